@@ -55,19 +55,44 @@ describe('a place of backups', () => {
     },
   );
 
-  it.each(['emptied', 'replaced'].flatMap((how) => [1, 45 * 24].map((hours) => ({ how, hours }))))(
-    'restores a tree that was $how only with consent, although the clock was then set back by $hours h',
-    async ({ how, hours }) => {
+  describe.each(['emptied', 'replaced'])('with a tree that was %s', (how) => {
+    async function loseTree(skewMs: number): Promise<string> {
       site.model.lose(site.work());
       if (how === 'replaced') site.work();
-      site.skewMs = -hours * HOUR_MS;
-      await site.backUp('tap');
+      site.skewMs = skewMs;
+      const { manifest } = await site.backUp('tap');
       await site.copy();
-      await expect(restored()).rejects.toThrow(new RegExp(`${id}.*--accept-loss`));
+      return manifest.id;
+    }
+
+    it.each([1, 45 * 24])('needs consent, although the clock then went back by %i h', async (hours) => {
+      await loseTree(-hours * HOUR_MS);
+      const refusal = new RegExp(`${id}.*--accept-loss`);
+      await expect(restored()).rejects.toThrow(refusal);
+      await expect(restored({ wanted: { timeMs: site.nowMs - 60_000 } })).rejects.toThrow(refusal);
+      site.skewMs = 0;
+      await site.backUp('tap');
+      await expect(restored()).rejects.toThrow(refusal);
       expect(await restored({ source: join(to, id) })).toContain('/app0');
       expect(await restored({ acceptsLoss: true })).toBe(present());
-    },
-  );
+    });
+
+    it('needs consent, although the good backups were made while the clock was ahead', async () => {
+      await rm(to, { recursive: true });
+      site.kill();
+      site.skewMs = HOUR_MS;
+      const good = (await site.backUp('walk')).manifest.id;
+      await loseTree(0);
+      site.nowMs += 2 * HOUR_MS;
+      await site.copy();
+      await expect(restored()).rejects.toThrow(new RegExp(`${good}.*--accept-loss`));
+    });
+
+    it('needs no consent once it was accepted, although the clock went back', async () => {
+      await site.store.accept(await loseTree(-HOUR_MS));
+      expect(await restored()).toBe(present());
+    });
+  });
 
   it('restores a tree that has grown from an empty first backup', async () => {
     await rm(to, { recursive: true });

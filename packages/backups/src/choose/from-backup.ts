@@ -93,8 +93,8 @@ export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice:
 }
 
 /**
- * Returns a loss if the newest tree does not continue that of a backup with a later date. After a clock was set back,
- * the backups of an emptied ensemble are listed as the oldest, so they get no mark.
+ * Returns a loss if the newest tree does not continue that of a backup with a later date. If that one was made while
+ * the clock was ahead, the backups of an emptied ensemble count as older, and get no mark.
  * @throws StartError
  */
 export function lossBeside(later: StoredBackup, point: BackupPoint, choice: Choice): string[] {

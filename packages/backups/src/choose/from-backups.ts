@@ -9,7 +9,7 @@ import { isPlaceError } from '../store/place.ts';
 import { covers, type Span, spansOf } from '../store/spans.ts';
 import { assembleMoment } from '../store/transactions.ts';
 import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
-import { byEnsemble, treeChangesOf } from '../verify/tree-changes.ts';
+import { byEnsemble, byTreeTime, treeChangesOf } from '../verify/tree-changes.ts';
 import {
   type BackupPoint,
   epochsOf,
@@ -198,8 +198,9 @@ function treeChangeOf(
   const losses = changed.map((text) => accepted(choice, text, NAME_ONE));
   if (isNewest) losses.push(...shrinkageSince(backup, point, choice));
   if (choice.wanted !== null || losses.length > 0) return { losses, warnings: [] };
-  const outranked = all
-    .slice(0, all.indexOf(backup))
+  const inOrder = byTreeTime(all);
+  const outranked = inOrder
+    .slice(0, inOrder.indexOf(backup))
     .filter(({ manifest }) => manifest.loaded !== null && !skipped.has(manifest.id));
   const later = outranked.find((each) => !changes.has(each)) ?? outranked[0];
   return { losses: later === undefined ? [] : lossBeside(later, point, choice), warnings: [] };

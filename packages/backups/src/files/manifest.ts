@@ -83,6 +83,11 @@ export function manifestText(content: Manifest): string {
   return `${JSON.stringify({ version: content.encryption === undefined ? 1 : VERSION, ...content }, null, 2)}\n`;
 }
 
+/** Returns the time of a backup's tree. It is not before its last transaction, even if the dashboard's clock was behind. */
+export function treeTimeOf({ atMs, lastTxnMs = 0 }: Manifest): number {
+  return Math.max(atMs, lastTxnMs);
+}
+
 /** Formats a time as the id of a backup begins. */
 export function idTime(ms: number): string {
   return new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');

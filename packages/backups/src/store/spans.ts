@@ -2,6 +2,7 @@ import { grouped } from '@vivarium/base';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
 import type { Wanted } from '../choose/restore-point.ts';
+import { treeTimeOf } from '../files/manifest.ts';
 import { sayBackup, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
 import type { StoredBackup } from './backup-store.ts';
 import { chainOf, type Piece, passes, startOf } from './pieces.ts';
@@ -62,7 +63,7 @@ export function spanOf(
 ): Span {
   const { manifest, records = [] } = backup;
   const start = startOf(backup);
-  const from = { zxid: Number(manifest.zxid), timeMs: Math.max(manifest.atMs, start?.timeMs ?? 0) };
+  const from = { zxid: Number(manifest.zxid), timeMs: treeTimeOf(manifest) };
   const usable = own.filter(({ sha256 }) => !faults.has(sha256));
   const pieces = start === null ? [] : chainOf(start, usable);
   const until = pieces.at(-1)?.last ?? start ?? from;
