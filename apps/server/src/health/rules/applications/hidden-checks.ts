@@ -63,6 +63,8 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
     const status = now.statuses[placeOf(check.unit, now)];
+    // Without its settings, a partition that refuses writes seems only to lack a copy.
+    if (check.unit.refusesWrites && status === 'degraded') return mayConcern(denied, check.unit.path, model);
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {
