@@ -2,14 +2,15 @@
 import { FAULT_KINDS, INVARIANTS, simulate } from '@vivarium/sim';
 import { swarm } from './swarm.mjs';
 
-const USAGE = `usage: npm run sim -- [--seed N | --seeds A..B] [--minutes M] [--members 1|3|5] [--observers N] [--reconfig] [--hand-over] [--twice] [--verbose]
+const USAGE = `usage: npm run sim -- [--seed N | --seeds A..B] [--minutes M] [--members 1|3|5] [--observers N] [--reconfig] [--hand-over] [--replace-void] [--twice] [--verbose]
        npm run sim -- --swarm [--origin TEXT]
        npm run sim -- --dashboard N | A..B
 
 Runs the member's own code under a seeded simulator: equal seeds give equal runs. With --swarm it runs a fixed list of seeds
 on all cores; --origin replaces 200 of them by seeds that follow from TEXT. With --reconfig members join, leave and change roles;
 with --hand-over the leader is asked to hand over every few seconds. With --dashboard the dashboard's observer watches
-the ensemble through a faulty network.
+the ensemble through a faulty network. A run is void if too little happens in it, or if its history is too long to search.
+With --replace-void the next seed after the range runs in its place, for two runs or a tenth of the range.
 Exit codes: 0 passed, 1 usage, 2 an invariant is broken, 3 not live after healing, 4 the tester itself fell, 5 void.`;
 const EXIT = { passed: 0, violation: 2, stuck: 3, void: 5 };
 const FELL = 4;
@@ -37,6 +38,7 @@ function parse(args) {
     verbose: false,
     reconfig: false,
     handOver: false,
+    replacesVoid: false,
   };
   for (let at = 0; at < args.length; at++) {
     const name = args[at];
@@ -46,6 +48,7 @@ function parse(args) {
     } else if (name === '--verbose' || name === '--twice' || name === '--reconfig')
       options[name.slice(2)] = true;
     else if (name === '--hand-over') options.handOver = true;
+    else if (name === '--replace-void') options.replacesVoid = true;
     else if (name === '--seed') options.from = options.to = integer(name, args[++at], 0);
     else if (name === '--seeds') {
       const match = /^(\d+)\.\.(\d+)$/.exec(args[++at] ?? '');
@@ -76,6 +79,8 @@ const acts = {
 };
 const sums = { passed: 0, violation: 0, stuck: 0, void: 0, fell: 0, operations: 0, faults: 0, hours: 0 };
 let worst = 0;
+const replacedMax = options.replacesVoid ? Math.max(2, (options.to - options.from + 1) / 10) : 0;
+let lastSeed = options.to;
 
 function describe(settings) {
   const on = FAULT_KINDS.filter((kind) => settings.faults[kind] > 0).map(
@@ -84,7 +89,7 @@ function describe(settings) {
   console.log(`seed ${settings.seed}  ${JSON.stringify({ ...settings, faults: on.join(' ') })}`);
 }
 
-for (let seed = options.from; seed <= options.to; seed++) {
+for (let seed = options.from; seed <= lastSeed; seed++) {
   const startedMs = performance.now();
   let result;
   try {
@@ -124,7 +129,8 @@ for (let seed = options.from; seed <= options.to; seed++) {
   for (const { invariant, atUs, message } of result.violations) {
     console.log(`  ${invariant} (${INVARIANTS[invariant]}) at ${(atUs / 1e6).toFixed(3)} s: ${message}`);
   }
-  if (worst === 0) worst = EXIT[result.status];
+  if (result.status === 'void' && sums.void <= replacedMax) lastSeed++;
+  else if (worst === 0) worst = EXIT[result.status];
 }
 console.log(
   `${sums.passed} passed, ${sums.violation} with violations, ${sums.stuck} stuck, ${sums.void} void, ${sums.fell} fell; ` +

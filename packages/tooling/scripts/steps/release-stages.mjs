@@ -17,6 +17,7 @@ function sim(members, observers, seedsPerUnit, ...more) {
     `${members}`,
     '--observers',
     `${observers}`,
+    '--replace-void',
     ...more,
   ];
 }
