@@ -4,6 +4,7 @@ interface Run {
   readonly observers: number;
   readonly minutes: number;
   readonly reconfig?: boolean;
+  readonly handOver?: boolean;
 }
 
 export const FIXED_ORIGIN: string;

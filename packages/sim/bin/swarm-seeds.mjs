@@ -31,6 +31,8 @@ export const REGRESSIONS = [
   ...[910_254, 910_301, 910_549, 910_660].map((seed) => ({ seed, ...CHANGING, minutes: 10 })),
   // A crash loses a reconfig's log entry but keeps its configuration file, which the next leader then activates.
   { seed: 920_042, ...CHANGING, minutes: 10 },
+  // A client hangs up while a hand-over holds back its createSession, and its member becomes the leader.
+  { seed: 143_728_594, members: 3, observers: 1, handOver: true, minutes: 10 },
 ];
 
 /** Returns the runs whose seeds do not depend on an origin. */

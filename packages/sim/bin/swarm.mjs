@@ -16,8 +16,9 @@ const REPEATED = 20;
 const MINIMA = { hours: 42, faults: 7500, operations: 400_000 };
 const WORKER = fileURLToPath(new URL('./swarm-worker.mjs', import.meta.url));
 
-export function commandOf({ seed, members, observers, minutes, reconfig }) {
-  const shape = `--members ${members} --observers ${observers}${reconfig ? ' --reconfig' : ''}`;
+export function commandOf({ seed, members, observers, minutes, reconfig, handOver }) {
+  const acts = `${reconfig ? ' --reconfig' : ''}${handOver ? ' --hand-over' : ''}`;
+  const shape = `--members ${members} --observers ${observers}${acts}`;
   return `npm run sim -- --seed ${seed} ${shape} --minutes ${minutes}`;
 }
 

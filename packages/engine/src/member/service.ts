@@ -162,6 +162,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.begin(at, outbox);
     this.pipeline.toLeader.isHolding = isHeld;
     if (isHeld) return;
+    this.sessions.forgetAbandoned(this.pipeline.sessionsInProposal());
     for (const [id, { timeoutMs }] of [...this.revalidating]) this.askLeader?.(id, timeoutMs);
     const { ensemble, toLeader } = this.pipeline;
     if (ensemble !== null) toLeader.release(ensemble, [...this.connections.values()], at, outbox);

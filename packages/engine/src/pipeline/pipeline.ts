@@ -6,6 +6,7 @@ import {
   JuteError,
   NO_SESSION,
   OpCode,
+  type SessionId,
   type TxnHeader,
   type Zxid,
 } from '@vivarium/jute';
@@ -227,6 +228,14 @@ export class Pipeline {
   abandon(connection: Connection): void {
     this.outstanding -= connection.waiting.length;
     connection.waiting.clear();
+  }
+
+  /** Returns the sessions whose creation or end is proposed, but not committed yet. */
+  sessionsInProposal(): Set<SessionId> {
+    const changing = [...this.proposals].filter(
+      ({ body }) => body.type === OpCode.createSession || body.type === OpCode.closeSession,
+    );
+    return new Set(changing.map(({ header }) => header.sessionId));
   }
 
   /** Drops all proposals after a disk failure, because they can never become durable. */

@@ -109,6 +109,19 @@ export class SessionTable {
     }
   }
 
+  /**
+   * Undoes the createSession and closeSession requests that a hand-over held back until their clients had disconnected.
+   * Otherwise a session would expire that was never created, or one would never expire.
+   * @param proposed the sessions whose request was proposed in time
+   */
+  forgetAbandoned(proposed: ReadonlySet<SessionId>): void {
+    for (const session of this.sessions.values()) {
+      if (session.connection !== null || proposed.has(session.id)) continue;
+      session.closing = false;
+      if (!session.committed) this.delete(session);
+    }
+  }
+
   /** Marks a session as closing. Its later requests get SessionExpired (-112) or no reply. */
   startClosing(session: Session): void {
     session.closing = true;

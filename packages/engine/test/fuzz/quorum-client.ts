@@ -73,6 +73,10 @@ export class SharedClient {
     return reader;
   }
 
+  hangUp(): void {
+    this.net.step(this.seat, { type: 'clientGone', connection: this.connection, cause: 'closed' });
+  }
+
   private send(bytes: Uint8Array): void {
     this.net.step(this.seat, { type: 'clientBytes', connection: this.connection, bytes });
   }

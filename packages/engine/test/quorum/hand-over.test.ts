@@ -1,4 +1,6 @@
 import {
+  type Codec,
+  counterOf,
   createRequest,
   ErrorCode,
   OpCode,
@@ -18,6 +20,7 @@ import { Led } from './led.ts';
 const ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 /** Longest pause in writes that a leader hand-over may cause. */
 const GAP_MAX_MS = 50;
+const NO_BODY: Codec<null> = { read: () => null, write: () => undefined };
 const ANY = { joiningServers: null, leavingServers: null, newMembers: 'nextLeader=any', curConfigId: -1 };
 
 /** Creates three members that are in sync, one client for each member, and the znode `/a`. Server 3 is the leader. */
@@ -62,6 +65,40 @@ describe('a hand-over among three members', () => {
     late.accept();
     const { version } = late.stat('/a');
     expect(version).toBe(2 * clients.length);
+  });
+
+  describe('with a client that hangs up while its request waits', () => {
+    /** Makes the old leader lead again, lets all sessions expire, and returns a new client. */
+    function afterTimeout({ net, isReady, old }: ReturnType<typeof ensemble>): SharedClient {
+      expect(net.runUntil(isReady, 10_000)).toBe(true);
+      net.step(net.seat(1), { type: 'handOverWanted', to: old.sid });
+      net.run(50_000);
+      expect(net.leader()).toBe(old);
+      old.outbox.clientOrders.length = 0;
+      return new SharedClient(net, old, 3);
+    }
+
+    it('HO2 expires a session whose closeSession was never proposed', () => {
+      const members = ensemble();
+      const client = members.clients.at(-1) as SharedClient;
+      client.ask(OpCode.create, createRequest, { path: '/a/lock', data: null, acl: ACL, flags: 1 });
+      members.net.step(members.old, { type: 'handOverWanted', to: 1 });
+      client.post(OpCode.closeSession, NO_BODY, null);
+      client.hangUp();
+      expect(afterTimeout(members).stat('/a').numChildren).toBe(0);
+    });
+
+    it('HO2 does not expire a session whose createSession was never proposed', () => {
+      const members = ensemble();
+      const { net, clients, old } = members;
+      net.step(old, { type: 'handOverWanted', to: 1 });
+      new SharedClient(net, old, 2, { isAnswered: false }).hangUp();
+      const last = afterTimeout(members);
+      write(last);
+      last.replies();
+      // The last epoch has the expiries, the last session and its write.
+      expect(counterOf(last.stat('/a').mzxid as Zxid)).toBe(clients.length + 2);
+    });
   });
 
   it('HO5 is refused to clients that may not change the members', () => {
