@@ -27,6 +27,8 @@ export interface CheckResult {
 const SOAK_ROUND_SECONDS = 60;
 const SOAK_POLL_SECONDS = 5;
 const OVERVIEW_CELL_MAX = 90;
+/** The dashboard samples less often than `doctor`, so it can need this much longer for an incident that recurs. */
+const LATE_SECONDS_MAX = 120;
 
 /** Stages a drill and watches it in all chosen ways at once. */
 export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckResult> {
@@ -57,12 +59,19 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     }
     if (overview !== null) {
       if (drill.needsHash === true && options.whitelist !== '*') await overview.checkNow();
+      const withLogs = verdicts.find(([way]) => way === 'logs')?.[1];
+      const isExpected = withLogs?.own.some(isAlarm) === true;
+      const showsRule = async (): Promise<boolean> =>
+        (await overview.rules()).some((rule) => isOwnRule(drill, rule));
+      let lateSeconds = 0;
+      for (; isExpected && lateSeconds < LATE_SECONDS_MAX && !(await showsRule()); lateSeconds += 1)
+        await scene.wait(1_000);
       const heading = await overview.verdict();
       const isHealthy = /^(Healthy|Nothing found in)\b/.test(heading);
-      const isNamed = (await overview.rules()).some((rule) => isOwnRule(drill, rule));
-      cells.overview = isNamed ? 'named' : heading.slice(0, OVERVIEW_CELL_MAX);
-      const withLogs = verdicts.find(([way]) => way === 'logs')?.[1];
-      if (!isNamed && withLogs?.own.some(isAlarm)) problems.push('overview: lacks the finding of doctor');
+      const isNamed = await showsRule();
+      const named = lateSeconds === 0 ? 'named' : `named ${lateSeconds} s later`;
+      cells.overview = isNamed ? named : heading.slice(0, OVERVIEW_CELL_MAX);
+      if (!isNamed && isExpected) problems.push('overview: lacks the finding of doctor');
       if (isHealthy && withLogs?.hasAlarm)
         problems.push('overview: says "Healthy" while doctor raises an alarm');
       if (!isHealthy && drill.rule === null) problems.push('overview: does not say "Healthy"');
