@@ -27,6 +27,7 @@ const HELP = `Stages ZooKeeper incidents on loopback addresses (Linux).
   --members N          servers of a drill that needs no certain number; default: 1; the tap needs 3
   --ways LIST          check: some of ${WAYS.join(',')}; default: all
   --at-once N          check, follow: drills side by side; default: 2
+  --part K/N           check: every Nth drill, beginning with the Kth; default: 1/1
   --allow-unchecked    check: accept "could not be checked"`;
 /** Time from the end of staging to an incident that strikes later. */
 const STRIKE_MS = 20_000;
@@ -44,6 +45,12 @@ function waysOf(list: string): Way[] {
     if (way === undefined) throw new Error(`--ways ${name}: must be one of ${WAYS.join(', ')}`);
     return way;
   });
+}
+
+function partOf(drills: readonly Drill[], part: string): Drill[] {
+  const [, first = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(part)?.map(Number) ?? [];
+  if (first < 1 || first > parts) throw new Error(`--part ${part}: must be K/N, with K from 1 to N`);
+  return drills.filter((_, at) => at % parts === first - 1);
 }
 
 function stage(drill: Drill, setup: Setup, seconds: number): Promise<number> {
@@ -123,6 +130,7 @@ async function main(): Promise<number> {
       members: { type: 'string', default: '1' },
       ways: { type: 'string', default: WAYS.join(',') },
       'at-once': { type: 'string', default: '2' },
+      part: { type: 'string', default: '1/1' },
       'allow-unchecked': { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
@@ -144,7 +152,8 @@ async function main(): Promise<number> {
   if (verb === 'check') {
     const allowsUnchecked = values['allow-unchecked'];
     const options = { ...setup, seconds: seconds('60'), ways: waysOf(values.ways), allowsUnchecked };
-    return check(drills.length === 0 ? DRILLS : drills, options, positive('at-once', values['at-once']));
+    const chosen = partOf(drills.length === 0 ? DRILLS : drills, values.part);
+    return check(chosen, options, positive('at-once', values['at-once']));
   }
   if (verb === 'soak' && only !== undefined) {
     const alarms = await soak(only, setup, seconds('3600'));

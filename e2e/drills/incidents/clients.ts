@@ -81,6 +81,7 @@ export const clientDrills: readonly Drill[] = [
     consequences: [
       ...['heavy-session', 'cannot-load', 'no-leader', 'leader-changes', 'member-silent', 'peer-unreachable'],
       'repeated-elections',
+      'join-loop',
       ...[
         'session-expired',
         'silent-session',

@@ -11,21 +11,21 @@ function drills(name, counts, ...args) {
   };
 }
 
+/** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
+function allDrills(name, ...args) {
+  return ['1/4', '2/4', '3/4', '4/4'].map((part) =>
+    drills(`${name}: ${part}`, { 'quarters of the drills': 1 }, 'check', '--part', part, ...args),
+  );
+}
+
 const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
 const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 
 /** The stages of the release check that stage incidents on real servers. */
 export const DRILL_STAGES = [
   drills('procedures of the manual, and changes of members', { 'runs of all procedures': 1 }, 'follow'),
-  drills('drills, all commands allowed', { 'runs of all drills': 1 }, 'check'),
-  drills(
-    "drills, Apache's default whitelist",
-    { 'runs of all drills': 1 },
-    'check',
-    '--whitelist',
-    'srvr',
-    '--allow-unchecked',
-  ),
+  ...allDrills('drills, all commands allowed'),
+  ...allDrills("drills, Apache's default whitelist", '--whitelist', 'srvr', '--allow-unchecked'),
   drills(
     'drills on Apache 3.6.4',
     { drills: LOAD_DRILLS.length + 1 },
