@@ -54,6 +54,10 @@ describe('marks of backups whose tree has changed', () => {
     ]);
   });
 
+  it("follow the dashboard's clock, although the leader's was ahead", () => {
+    expect(marks({ lastTxnMs: Date.UTC(2100, 0) }, EMPTY)).toEqual(['', 'lost 0']);
+  });
+
   it('do not name a damaged backup as the last good one', () => {
     expect(marks({}, { state: { hasChanged: true } }, EMPTY).at(-1)).toBe('lost 0');
   });

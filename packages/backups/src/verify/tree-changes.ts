@@ -1,5 +1,5 @@
 import type { TreeChangeKind } from '@vivarium/contract';
-import { isSameEnsemble, type Manifest, treeTimeOf } from '../files/manifest.ts';
+import { isSameEnsemble, type Manifest } from '../files/manifest.ts';
 import type { StoredBackup } from '../store/backup-store.ts';
 import { isVerified, stateOf } from './problems.ts';
 
@@ -31,12 +31,7 @@ type Size = Pick<NonNullable<Manifest['loaded']>, 'znodes' | 'ephemerals'>;
  * @param backups newest first, of any number of ensembles
  */
 export function treeChangesOf(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
-  return new Map(byEnsemble(backups).flatMap((each) => [...changesIn(byTreeTime(each).toReversed())]));
-}
-
-/** Sorts backups by `treeTimeOf`, newest first. */
-export function byTreeTime(backups: readonly StoredBackup[]): StoredBackup[] {
-  return backups.toSorted((a, b) => treeTimeOf(b.manifest) - treeTimeOf(a.manifest));
+  return new Map(byEnsemble(backups).flatMap((each) => [...changesIn(each.toReversed())]));
 }
 
 /** Splits a list into one for each ensemble, in the same order. */
