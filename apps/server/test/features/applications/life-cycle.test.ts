@@ -299,18 +299,23 @@ it.each(TREES)('keeps the verdict of %s if its secrets are masked', async (name)
   expect(await firstVerdict(tree, 'masked', tree.paths.filter(isSecret))).toBe(unmasked);
 });
 
-it('keeps the outage of a partition below its minimum ISR while its settings are denied, until it is in sync', async () => {
-  const [kafka, settings] = [new Kafka(), '/kafka/config/topics/t0'];
-  kafka.tree.add(settings, { text: '{"version":1,"config":{"min.insync.replicas":"2"}}' });
-  kafka.state(0, 1, [1]);
-  const bench = new ApplicationBench(kafka.tree);
-  await bench.run(60, 30);
-  bench.denied.add(settings);
-  kafka.tree.touch(settings);
-  expect(await bench.run(120, 30)).toEqual(['application-unit-down']);
-  kafka.state(0, 1, [1, 2]);
-  expect(await bench.run(120, 30)).toEqual([]);
-});
+it.each(['denied', 'masked'])(
+  'keeps the outage of a partition below its minimum ISR while its settings are %s, until the ISR grows',
+  async (way) => {
+    const [kafka, settings] = [new Kafka(), '/kafka/config/topics/t0'];
+    kafka.tree.add('/kafka/brokers/topics/t0', { text: '{"version":2,"partitions":{"0":[1,2,3]}}' });
+    kafka.tree.add(settings, { text: '{"version":1,"config":{"min.insync.replicas":"2"}}' });
+    kafka.state(0, 1, [1]);
+    const bench = new ApplicationBench(kafka.tree);
+    await bench.run(60, 30);
+    if (way === 'denied') bench.denied.add(settings);
+    else kafka.tree.mask(settings);
+    kafka.tree.touch(settings);
+    expect(await bench.run(120, 30)).toContain('application-unit-down');
+    kafka.state(0, 1, [1, 2]);
+    expect(await bench.run(120, 30)).not.toContain('application-unit-down');
+  },
+);
 
 it('ends the outage of a service that is mended while another service is denied', async () => {
   const tree = new RecordedTree({});

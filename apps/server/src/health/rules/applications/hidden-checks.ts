@@ -1,4 +1,11 @@
-import { type FailedCheck, type Model, RETIRED_MS, type Unit, unitName } from '@vivarium/applications';
+import {
+  type FailedCheck,
+  isWorking,
+  type Model,
+  RETIRED_MS,
+  type Unit,
+  unitName,
+} from '@vivarium/applications';
 import { isWithin, parentOf } from '@vivarium/jute';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
@@ -62,9 +69,12 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   if ('unit' in check) {
     // A service seems unused without its consumers, and served by old metadata without its providers.
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
-    const status = now.statuses[placeOf(check.unit, now)];
+    const at = placeOf(check.unit, now);
+    const status = now.statuses[at];
     // Without its settings, a partition that refuses writes seems only to lack a copy.
-    if (check.unit.refusesWrites && status === 'degraded') return mayConcern(denied, check.unit.path, model);
+    const hasGrown = workingCopies(model.units?.[at]) > workingCopies(check.unit);
+    if (check.unit.refusesWrites && status === 'degraded' && !hasGrown)
+      return hasMaskedValues || mayConcern(denied, check.unit.path, model);
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {
@@ -78,6 +88,10 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   }
   if (check.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return denied.length > 0 || (isIncomplete && unreadOf(before) === null);
+}
+
+function workingCopies(unit: Unit | undefined): number {
+  return unit?.copies.filter(({ state }) => isWorking(state)).length ?? 0;
 }
 
 function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
