@@ -25,7 +25,7 @@ export async function reachStranger(
   const tookMs = (): number => Math.round(performance.now() - startMs);
   const checked = await checkedAddress(host, port, ownPorts);
   if (checked === null || !isAllowed(checked.address)) {
-    await delay(FAILURE_MS - tookMs());
+    await delay(Math.max(0, FAILURE_MS - tookMs()));
     return [{ step: 'resolve', ok: false, tookMs: FAILURE_MS, text: null }];
   }
   const { address } = checked;

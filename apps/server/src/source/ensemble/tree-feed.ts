@@ -89,7 +89,8 @@ export class TreeFeed {
         const changed = [...this.#dirty].slice(0, ROUND_MAX);
         for (const [path] of changed) this.#dirty.delete(path);
         await inParallel(changed, STATS_IN_FLIGHT, ([path, zxid]) => this.#readStat(path, zxid));
-        if (this.#dirty.size > 0) await delay(untilMs - performance.now(), undefined, { ref: false });
+        const leftMs = Math.max(0, untilMs - performance.now());
+        if (this.#dirty.size > 0) await delay(leftMs, undefined, { ref: false });
       }
     } finally {
       this.#isReading = false;
