@@ -20,7 +20,7 @@ import { Led } from './led.ts';
 const ACL = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 /** Longest pause in writes that a leader hand-over may cause. */
 const GAP_MAX_MS = 50;
-const NO_BODY: Codec<null> = { read: () => null, write: () => undefined };
+const NO_BODY: Codec<null> = { name: 'no body', minBytes: 0, read: () => null, write: () => undefined };
 const ANY = { joiningServers: null, leavingServers: null, newMembers: 'nextLeader=any', curConfigId: -1 };
 
 /** Creates three members that are in sync, one client for each member, and the znode `/a`. Server 3 is the leader. */
