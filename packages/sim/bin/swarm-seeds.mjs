@@ -33,6 +33,8 @@ export const REGRESSIONS = [
   { seed: 920_042, ...CHANGING, minutes: 10 },
   // A client hangs up while a hand-over holds back its createSession, and its member becomes the leader.
   { seed: 143_728_594, members: 3, observers: 1, handOver: true, minutes: 10 },
+  // An ACL hides a deletion from a data watch. The client restores it beside a creation watch, and it fires.
+  { seed: 431_869_214, members: 3, observers: 1, handOver: true, minutes: 10 },
 ];
 
 /** Returns the runs whose seeds do not depend on an origin. */

@@ -121,7 +121,9 @@ class WatchChecker {
         const due = armed.due === null ? 'nothing' : hex64(armed.due.zxid);
         this.report(`the watch on ${path} reported ${hex64(zxid)} instead of ${due}`);
       }
-      if (!armed.isCurrent && armed.due === null) this.report(`a restored watch on ${path} reported nothing`);
+      // One of the two lists contradicts the tree, so such a watch fires without a change.
+      if (!armed.isCurrent && armed.due === null && !armed.isInBothLists)
+        this.report(`a restored watch on ${path} reported nothing`);
     }
     if (!isAwaited) this.report(`event ${type} on ${path} at ${hex64(zxid)}, for which no watch waits`);
   }
