@@ -37,7 +37,8 @@ export interface SessionEnd extends Pick<SessionFact, 'id' | 'alias' | 'isOwn' |
   readonly silence: Silence;
 }
 
-type Counted = Readonly<Record<'fromMs' | 'atMs' | 'by', number>>;
+type Period = Pick<SessionEnd, 'fromMs' | 'atMs'>;
+type Counted = Period & { readonly by: number };
 
 export interface ExpirySigns {
   /** Null unless a leader's `dump` is available. */
@@ -130,9 +131,13 @@ function counted(ends: readonly SessionEnd[], expired: readonly Counted[]): Sess
   return ends.filter((end) => expiriesDuring(end, expired) >= (together.get(end.atMs)?.length ?? 1));
 }
 
-function expiriesDuring({ fromMs, atMs }: SessionEnd, expired: readonly Counted[]): number {
-  const meanwhile = expired.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
-  return meanwhile.reduce((sum, { by }) => sum + by, 0);
+function expiriesDuring(end: SessionEnd, expired: readonly Counted[]): number {
+  return overlapping(end, expired).reduce((sum, { by }) => sum + by, 0);
+}
+
+/** Returns those of `all` that may have happened at the same time as the first argument. */
+export function overlapping<T extends Period>({ fromMs, atMs }: Period, all: readonly T[]): T[] {
+  return all.filter((each) => each.atMs >= fromMs && each.fromMs <= atMs);
 }
 
 function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: SessionsFact): SessionEnd[] {

@@ -52,6 +52,30 @@ describe('a session that ends', () => {
     expect(ids).toEqual([`${level} session-expired 127.0.0.66`]);
   });
 
+  it.each([2, 3, 5])('is advice if each of %i hosts abandons one every minute', async (hosts) => {
+    const abandoning = (second: number) => {
+      const clients = Array.from({ length: hosts }, (_, host) => {
+        const offset = (60 / hosts) * host;
+        const count = Math.floor((second + offset) / 60);
+        const heard = count * 60 - offset;
+        const session = 1_000 * (host + 1) + count;
+        return {
+          id: 66 + host,
+          session,
+          timeout: 60,
+          heard,
+          count,
+          port: second - heard < 12 ? 48931 : null,
+        };
+      });
+      const expired = clients.reduce((sum, { count }) => sum + count, 0);
+      return { clients, metrics: { stale_sessions_expired: expired } };
+    };
+    const { ids } = await watch(abandoning, { step: 12, seconds: 360 });
+    expect(ids).toContain('advice session-expired 127.0.0.66');
+    expect(ids.filter((id) => !id.startsWith('advice session-expired'))).toEqual([]);
+  });
+
   it('is nothing if another Vivarium opened it, or this one lost it before any member listed it', async () => {
     expect(await watch(ending({ timeout: 18.073 }, true))).toMatchObject({ ids: [], silent: [] });
     const counted = (second: number) => ({ metrics: { stale_sessions_expired: second > 9 ? 2 : 0 } });

@@ -6,7 +6,13 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
-import { type ExpirySigns, isOverdue, type SessionEnd, sessionEnds } from '../../facts/session-ends.ts';
+import {
+  type ExpirySigns,
+  isOverdue,
+  overlapping,
+  type SessionEnd,
+  sessionEnds,
+} from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
 import { status } from '../../facts/status.ts';
 import { inOneLine } from './one-line.ts';
@@ -45,8 +51,9 @@ export const sessionExpired = defineRule({
     const expired = signs.confirmed;
     const named = expired.filter(({ isOwn, address }) => !isOwn && address !== null);
     const hosts = grouped(named, ({ address }) => hostOf(address ?? ''));
-    const isRecurring = keepComing(signs, context.nowMs);
-    const parts = [...hosts].map(([host, ends]) => ofHost(host, ends, nameOf, isRecurring));
+    const parts = [...hosts].map(([host, ends]) =>
+      ofHost(host, ends, nameOf, keepComing(ends, signs, context.nowMs)),
+    );
     const many = {
       hosts: [...hosts.keys()],
       processes: named.flatMap(({ alias }) => nameOf(alias) ?? []),
@@ -92,19 +99,27 @@ export const sessionExpired = defineRule({
 const readingsOf = (all: readonly { readonly atMs: number }[]): number =>
   new Set(all.map(({ atMs }) => atMs)).size;
 
-function keepComing({ expired, confirmed }: ExpirySigns, nowMs: number): boolean {
-  return [expired ?? [], confirmed].some(
-    (all) => readingsOf(all.filter(({ atMs }) => nowMs - atMs < RECURRING.withinMs)) >= RECURRING.readings,
-  );
+/** Whether the expiries of the host with `ends` keep coming. */
+function keepComing(
+  ends: readonly SessionEnd[],
+  { expired, confirmed }: ExpirySigns,
+  nowMs: number,
+): boolean {
+  if (readingsOf(ends) < 2) return false;
+  const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < RECURRING.withinMs;
+  // `dump` misses short sessions, so every counted expiry that is not another host's may be one of this host.
+  const rises = (expired ?? [])
+    .filter(isRecent)
+    .filter((rise) => rise.by > overlapping(rise, confirmed).length - overlapping(rise, ends).length);
+  return [rises, ends.filter(isRecent)].some((all) => readingsOf(all) >= RECURRING.readings);
 }
 
 function ofHost(
   host: string,
   ends: readonly SessionEnd[],
   nameOf: ProcessOf,
-  isRecurring: boolean,
+  isRepeating: boolean,
 ): FindingDraft {
-  const isRepeating = isRecurring && readingsOf(ends) > 1;
   const silence =
     (['open', 'closed'] as const).find((each) => ends.some((end) => end.silence === each)) ?? 'unknown';
   const timeoutMs = ends.at(-1)?.timeoutMs ?? null;
