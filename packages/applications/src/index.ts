@@ -31,7 +31,7 @@ export type { Situation } from './model/problem.ts';
 export { type Recognised, recognise, type Shape } from './model/recipe-shape.ts';
 export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
-export { isWorking, livesOf, stateOfCopy, statusOfUnit } from './model/unit-status.ts';
+export { isWorking, livesOf, stateOfCopy, statusOfUnit, workingCopies } from './model/unit-status.ts';
 export {
   backlogCheck,
   type CheckKind,

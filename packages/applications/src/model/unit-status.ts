@@ -26,6 +26,10 @@ export function stateOfCopy({ process, state }: Copy, lives: Lives): CopyState {
 
 export const isWorking = (state: CopyState): boolean => state === 'leader' || state === 'working';
 
+/** Counts the copies whose stored state is a working one. */
+export const workingCopies = ({ copies }: Unit): number =>
+  copies.filter(({ state }) => isWorking(state)).length;
+
 export function statusOfUnit({ needs, copies, wanted, consumers = 0 }: Unit, lives: Lives): UnitStatus {
   if (needs === 'nothing') return 'idle';
   if (needs === 'unknown') return 'unknown';

@@ -2,7 +2,7 @@ import { joinPath } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { jsonIn, objectOf, parsedJson, textOf } from '../../model/reading.ts';
-import { isWorking } from '../../model/unit-status.ts';
+import { workingCopies } from '../../model/unit-status.ts';
 
 interface Settings {
   readonly minInSync: number | null;
@@ -42,8 +42,7 @@ export async function withSettings(root: string, units: readonly Unit[], tree: M
   return units.map((unit): Unit => {
     const settings = byTopic.get(unit.name);
     if (!settings || !isShrunk(unit)) return unit;
-    const inSync = unit.copies.filter(({ state }) => isWorking(state)).length;
-    const refusesWrites = inSync < (settings.minInSync ?? defaults?.minInSync ?? 1);
+    const refusesWrites = workingCopies(unit) < (settings.minInSync ?? defaults?.minInSync ?? 1);
     if (refusesWrites) return { ...unit, refusesWrites };
     return { ...unit, wanted: (unit.wanted ?? 0) - settings.observers };
   });

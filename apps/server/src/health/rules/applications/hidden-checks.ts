@@ -1,10 +1,10 @@
 import {
   type FailedCheck,
-  isWorking,
   type Model,
   RETIRED_MS,
   type Unit,
   unitName,
+  workingCopies,
 } from '@vivarium/applications';
 import { isWithin, parentOf } from '@vivarium/jute';
 import { memoized } from '../../../base/memoized.ts';
@@ -72,7 +72,8 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
     const at = placeOf(check.unit, now);
     const status = now.statuses[at];
     // Without its settings, a partition that refuses writes seems only to lack a copy.
-    const hasGrown = workingCopies(model.units?.[at]) > workingCopies(check.unit);
+    const unit = model.units?.[at];
+    const hasGrown = unit !== undefined && workingCopies(unit) > workingCopies(check.unit);
     if (check.unit.refusesWrites && status === 'degraded' && !hasGrown)
       return hasMaskedValues || mayConcern(denied, check.unit.path, model);
     return status === undefined ? isIncomplete : status === 'unknown';
@@ -88,10 +89,6 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   }
   if (check.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return denied.length > 0 || (isIncomplete && unreadOf(before) === null);
-}
-
-function workingCopies(unit: Unit | undefined): number {
-  return unit?.copies.filter(({ state }) => isWorking(state)).length ?? 0;
 }
 
 function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
