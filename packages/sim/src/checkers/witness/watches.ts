@@ -16,6 +16,8 @@ interface Armed {
    * Apache does, so both may fire.
    */
   readonly isInBothLists: boolean;
+  /** True if an event has made the client forget the watch, although the member may still send a second one. */
+  readonly isSpent: boolean;
   /** The watch reports only changes after this zxid. */
   since: Zxid;
   /** The first change that the watch must report; null if there is none. */
@@ -96,7 +98,8 @@ class WatchChecker {
       kind,
       path: call.path,
       isExists,
-      isInBothLists: before !== undefined && (before.isInBothLists || before.isExists !== isExists),
+      isInBothLists: before?.isSpent === false && (before.isInBothLists || before.isExists !== isExists),
+      isSpent: false,
       since: zxid,
       due,
       isCurrent: true,
@@ -115,14 +118,15 @@ class WatchChecker {
       this.judge.looked('I22');
       this.armed.delete(`${kind} ${path}`);
       if (armed.isInBothLists && !armed.isCurrent)
-        this.armed.set(`${kind} ${path}`, { ...armed, isInBothLists: false, isVague: true });
+        this.armed.set(`${kind} ${path}`, { ...armed, isInBothLists: false, isSpent: true, isVague: true });
       if (armed.isVague || this.isHidden(armed)) continue;
       if (armed.isCurrent && zxid !== armed.due?.zxid) {
         const due = armed.due === null ? 'nothing' : hex64(armed.due.zxid);
         this.report(`the watch on ${path} reported ${hex64(zxid)} instead of ${due}`);
       }
       // One of the two lists contradicts the tree, so such a watch fires without a change.
-      if (!armed.isCurrent && armed.due === null && !armed.isInBothLists)
+      const ofOlderList = armed.isExists ? EventType.nodeDeleted : EventType.nodeCreated;
+      if (!armed.isCurrent && armed.due === null && !(armed.isInBothLists && type === ofOlderList))
         this.report(`a restored watch on ${path} reported nothing`);
     }
     if (!isAwaited) this.report(`event ${type} on ${path} at ${hex64(zxid)}, for which no watch waits`);

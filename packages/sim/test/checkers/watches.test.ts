@@ -1,0 +1,48 @@
+import { ErrorCode, EventType, type Zxid } from '@vivarium/jute';
+import { describe, expect, it } from 'vitest';
+import { Judge } from '../../src/checkers/judge.ts';
+import { Effects } from '../../src/checkers/witness/effects.ts';
+import { checkWatches } from '../../src/checkers/witness/watches.ts';
+import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
+
+const { nodeCreated, nodeDataChanged, nodeDeleted } = EventType;
+
+function watch(type: 'getData' | 'exists', zxid: number, err: number = ErrorCode.ok): StreamItem {
+  const operation = { call: { type, path: '/a', watch: true }, reply: { err } } as Operation;
+  return { type: 'reply', operation, zxid: zxid as Zxid };
+}
+
+function reconnect(zxid: number, event: number): StreamItem[] {
+  return [
+    { type: 'detached' },
+    { type: 'event', event, path: '/a', zxid: -1 as Zxid },
+    { type: 'watchesRestored', zxid: zxid as Zxid },
+  ];
+}
+
+/** Checks a stream in which an ACL hides the deletion of `/a` at zxid 2. It is created again at zxid 5. */
+function reportsOf(more: readonly StreamItem[], isCreatedAgain = false): string[] {
+  const effects = new Effects();
+  effects.note([{ type: 'deleted', path: '/a', ownedBy: 2 }], 2 as Zxid);
+  if (isCreatedAgain) effects.note([{ type: 'created', path: '/a', ownedBy: 2 }], 5 as Zxid);
+  const stream = [watch('getData', 1), watch('exists', 3, ErrorCode.noNode), ...more];
+  const reports: string[] = [];
+  const judge = new Judge((_, message) => reports.push(message));
+  checkWatches({ id: 1n, client: 1, stream } as SessionRecord, effects, judge);
+  return reports;
+}
+
+describe('a watch that the client holds in both lists', () => {
+  it('may report the missed deletion after a reconnect', () => {
+    expect(reportsOf(reconnect(4, nodeDeleted))).toEqual([]);
+  });
+
+  it.each([nodeCreated, nodeDataChanged])('must not report event %i for a missing znode', (event) => {
+    expect(reportsOf(reconnect(4, event))).toHaveLength(1);
+  });
+
+  it('is in one list again if it is set after it has fired', () => {
+    const stream = [...reconnect(4, nodeDeleted), watch('getData', 6), ...reconnect(7, nodeCreated)];
+    expect(reportsOf(stream, true)).toHaveLength(1);
+  });
+});
