@@ -51,6 +51,29 @@ describe('retention of backups', () => {
     expect(kept(all, '1d')).toEqual(['12-26T13 all', '12-01T00 older']);
   });
 
+  const losses = [{ lineage: [] }, { lineage: ['b'] }, { znodes: 20 }];
+  it.each(losses)('spares those from before a change to %j, although one clock was wrong once', (loss) => {
+    const dates = ['12-10T00', '12-11T00', '12-12T00', '12-13T00', '12-14T00'];
+    const timeOf = (date: string): number => Date.parse(`2026-${date}:00Z`);
+    const errors = [-45, -2.5, 2.5, 45].map((days) => days * 24 * HOUR_MS);
+    for (const clock of ['atMs', 'lastTxnMs'])
+      for (const wrong of dates)
+        for (const errorMs of errors) {
+          const all = dates.map((date, at) =>
+            stored(date, {
+              ...(at > 1 && loss),
+              lastTxnMs: timeOf(date),
+              ...(date === wrong && { [clock]: timeOf(date) + errorMs }),
+            }),
+          );
+          const listed = all.toSorted((a, b) => b.manifest.atMs - a.manifest.atMs);
+          const ids = kept(listed, '0').map((each) => each.slice(0, 8));
+          expect(ids, `${clock} of ${wrong} is off by ${errorMs}`).toEqual(
+            expect.arrayContaining(dates.slice(0, 2)),
+          );
+        }
+  });
+
   it('spares those from before the tree has shrunk, and the last one of each unaccepted tree', () => {
     const all = [
       stored('12-26T13', { lineage: [] }),

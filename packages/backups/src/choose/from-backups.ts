@@ -1,7 +1,7 @@
 import { FaultError, many } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { ensembleLabel, treeTimeOf } from '../files/manifest.ts';
+import { ensembleLabel } from '../files/manifest.ts';
 import { recipientsOf } from '../store/age.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';
 import { listPieces, type Piece, PieceError } from '../store/pieces.ts';
@@ -9,7 +9,7 @@ import { isPlaceError } from '../store/place.ts';
 import { covers, type Span, spansOf } from '../store/spans.ts';
 import { assembleMoment } from '../store/transactions.ts';
 import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
-import { byEnsemble, treeChangesOf } from '../verify/tree-changes.ts';
+import { byEnsemble, byTreeTime, treeChangesOf } from '../verify/tree-changes.ts';
 import {
   type BackupPoint,
   epochsOf,
@@ -192,7 +192,7 @@ function treeChangeOf(
   const passed = spans.find((each) => each.backup.isAccepted === true && isPassed(each));
   const { backup } = passed ?? span;
   // Either clock can be wrong, the dashboard's or the leader's, so a mark in either order counts.
-  const inOrder = all.toSorted((a, b) => treeTimeOf(b.manifest) - treeTimeOf(a.manifest));
+  const inOrder = byTreeTime(all);
   const changes = new Map([...treeChangesOf(inOrder), ...treeChangesOf(all)]);
   const change = changes.get(backup);
   const changed = change === undefined ? [] : [changeProblem(change).text.en];

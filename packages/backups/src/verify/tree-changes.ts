@@ -1,5 +1,5 @@
 import type { TreeChangeKind } from '@vivarium/contract';
-import { isSameEnsemble, type Manifest } from '../files/manifest.ts';
+import { isSameEnsemble, type Manifest, treeTimeOf } from '../files/manifest.ts';
 import type { StoredBackup } from '../store/backup-store.ts';
 import { isVerified, stateOf } from './problems.ts';
 
@@ -31,7 +31,24 @@ type Size = Pick<NonNullable<Manifest['loaded']>, 'znodes' | 'ephemerals'>;
  * @param backups newest first, of any number of ensembles
  */
 export function treeChangesOf(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
-  return new Map(byEnsemble(backups).flatMap((each) => [...changesIn(each.toReversed())]));
+  return new Map(byEnsemble(backups).flatMap((each) => [...changesOfEnsemble(each)]));
+}
+
+/**
+ * A backup that was dated too early can make the new tree seem to be the old one, which has come back. The leader's
+ * clock corrects that. It can be wrong too, so its order counts only if it adds a mark to the newest backup.
+ */
+function changesOfEnsemble(newestFirst: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
+  const newest = newestFirst.find(({ manifest }) => manifest.loaded !== null);
+  const listed = changesIn(newestFirst.toReversed());
+  if (newest === undefined || listed.has(newest)) return listed;
+  const corrected = changesIn(byTreeTime(newestFirst).toReversed());
+  return corrected.has(newest) ? corrected : listed;
+}
+
+/** Sorts backups by `treeTimeOf`, newest first. */
+export function byTreeTime(backups: readonly StoredBackup[]): StoredBackup[] {
+  return backups.toSorted((a, b) => treeTimeOf(b.manifest) - treeTimeOf(a.manifest));
 }
 
 /** Splits a list into one for each ensemble, in the same order. */
