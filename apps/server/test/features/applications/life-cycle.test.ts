@@ -299,12 +299,19 @@ it.each(TREES)('keeps the verdict of %s if its secrets are masked', async (name)
   expect(await firstVerdict(tree, 'masked', tree.paths.filter(isSecret))).toBe(unmasked);
 });
 
-it.each(['denied', 'masked'])(
-  'keeps the outage of a partition below its minimum ISR while its settings are %s, until the ISR grows',
-  async (way) => {
-    const [kafka, settings] = [new Kafka(), '/kafka/config/topics/t0'];
+it.each(
+  ['denied', 'masked'].flatMap((way) =>
+    [2, 3].flatMap((minimum) => ['topics/t0', 'brokers/<default>'].map((place) => ({ way, minimum, place }))),
+  ),
+)(
+  'keeps the outage of a partition while the settings of $place are $way, until the ISR has $minimum replicas',
+  async ({ way, minimum, place }) => {
+    const [kafka, settings] = [new Kafka(), `/kafka/config/${place}`];
     kafka.tree.add('/kafka/brokers/topics/t0', { text: '{"version":2,"partitions":{"0":[1,2,3]}}' });
-    kafka.tree.add(settings, { text: '{"version":1,"config":{"min.insync.replicas":"2"}}' });
+    kafka.tree.add('/kafka/config/brokers/<default>', { text: '{"version":1,"config":{}}' });
+    // An earlier mask must not matter.
+    if (place === 'topics/t0') kafka.tree.mask('/kafka/config/brokers/<default>');
+    kafka.tree.add(settings, { text: `{"version":1,"config":{"min.insync.replicas":"${minimum}"}}` });
     kafka.state(0, 1, [1]);
     const bench = new ApplicationBench(kafka.tree);
     await bench.run(60, 30);
@@ -312,8 +319,10 @@ it.each(['denied', 'masked'])(
     else kafka.tree.mask(settings);
     kafka.tree.touch(settings);
     expect(await bench.run(120, 30)).toContain('application-unit-down');
-    kafka.state(0, 1, [1, 2]);
-    expect(await bench.run(120, 30)).not.toContain('application-unit-down');
+    for (const inSync of [2, 3]) {
+      kafka.state(0, 1, [1, 2, 3].slice(0, inSync));
+      expect((await bench.run(120, 30)).includes('application-unit-down')).toBe(inSync < minimum);
+    }
   },
 );
 

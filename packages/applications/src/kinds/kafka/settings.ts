@@ -5,7 +5,7 @@ import { jsonIn, objectOf, parsedJson, textOf } from '../../model/reading.ts';
 import { workingCopies } from '../../model/unit-status.ts';
 
 interface Settings {
-  readonly minInSync: number | null;
+  readonly minInSync: number | 'unset' | 'hidden';
   /** Replicas that stay outside the ISR by design, in Confluent Server. */
   readonly observers: number;
 }
@@ -14,15 +14,14 @@ const SETTINGS: PartReader<Settings> = {
   async read(path, tree) {
     const node = await tree.node(path);
     const json = node === 'absent' ? {} : jsonIn(node);
-    // Hidden settings may override the default, so they prove no minimum.
-    if (json === null) return { minInSync: 1, observers: 0 };
+    if (json === null) return { minInSync: 'hidden', observers: 0 };
     const config = objectOf(json.config);
     const placed = parsedJson(textOf(config['confluent.placement.constraints']))?.observers;
     const counts = Array.isArray(placed)
       ? placed.map((each) => Number(textOf(objectOf(each).count)) || 0)
       : [];
     const observers = counts.reduce((sum, count) => sum + count, 0);
-    return { minInSync: Number(textOf(config['min.insync.replicas'])) || null, observers };
+    return { minInSync: Number(textOf(config['min.insync.replicas'])) || 'unset', observers };
   },
 };
 
@@ -42,8 +41,14 @@ export async function withSettings(root: string, units: readonly Unit[], tree: M
   return units.map((unit): Unit => {
     const settings = byTopic.get(unit.name);
     if (!settings || !isShrunk(unit)) return unit;
-    const refusesWrites = workingCopies(unit) < (settings.minInSync ?? defaults?.minInSync ?? 1);
-    if (refusesWrites) return { ...unit, refusesWrites };
-    return { ...unit, wanted: (unit.wanted ?? 0) - settings.observers };
+    const workingMin = minimumOf(settings.minInSync === 'unset' ? defaults : settings);
+    if (workingCopies(unit) < (workingMin ?? 1)) return { ...unit, workingMin, refusesWrites: true };
+    return { ...unit, workingMin, wanted: (unit.wanted ?? 0) - settings.observers };
   });
+}
+
+function minimumOf(settings: Settings | null | undefined): number | null {
+  const minimum = settings?.minInSync ?? 'hidden';
+  if (minimum === 'hidden') return null;
+  return minimum === 'unset' ? 1 : minimum;
 }

@@ -73,9 +73,8 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
     const status = now.statuses[at];
     // Without its settings, a partition that refuses writes seems only to lack a copy.
     const unit = model.units?.[at];
-    const hasGrown = unit !== undefined && workingCopies(unit) > workingCopies(check.unit);
-    if (check.unit.refusesWrites && status === 'degraded' && !hasGrown)
-      return hasMaskedValues || mayConcern(denied, check.unit.path, model);
+    if (status === 'degraded' && unit?.workingMin === null && check.unit.refusesWrites)
+      return workingCopies(unit) < (check.unit.workingMin ?? 0);
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {
