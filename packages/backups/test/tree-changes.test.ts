@@ -58,6 +58,11 @@ describe('marks of backups whose tree has changed', () => {
     expect(marks({ lastTxnMs: Date.UTC(2100, 0) }, EMPTY)).toEqual(['', 'lost 0']);
   });
 
+  it("do not return after an acceptance, although the leader's clock was ahead before it", () => {
+    const [ahead, small] = [{ lastTxnMs: Date.UTC(2026, 11, 3, 12) }, { znodes: 20 }];
+    expect(marks(ahead, { ...small, state: { isAccepted: true } }, small, small).join('')).toBe('');
+  });
+
   it('do not name a damaged backup as the last good one', () => {
     expect(marks({}, { state: { hasChanged: true } }, EMPTY).at(-1)).toBe('lost 0');
   });

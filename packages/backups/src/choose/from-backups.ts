@@ -9,7 +9,7 @@ import { isPlaceError } from '../store/place.ts';
 import { covers, type Span, spansOf } from '../store/spans.ts';
 import { assembleMoment } from '../store/transactions.ts';
 import { changeProblem, keyNeeded, MANIFEST_FAULTS, transactionsUnlisted } from '../verify/problems.ts';
-import { byEnsemble, byTreeTime, treeChangesOf } from '../verify/tree-changes.ts';
+import { byEnsemble, byTreeTime, changesInOrder } from '../verify/tree-changes.ts';
 import {
   type BackupPoint,
   epochsOf,
@@ -193,7 +193,7 @@ function treeChangeOf(
   const { backup } = passed ?? span;
   // Either clock can be wrong, the dashboard's or the leader's, so a mark in either order counts.
   const inOrder = byTreeTime(all);
-  const changes = new Map([...treeChangesOf(inOrder), ...treeChangesOf(all)]);
+  const changes = new Map([...changesInOrder(inOrder), ...changesInOrder(all)]);
   const change = changes.get(backup);
   const changed = change === undefined ? [] : [changeProblem(change).text.en];
   if (choice.id !== undefined) return { losses: [], warnings: changed };

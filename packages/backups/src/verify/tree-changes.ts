@@ -42,8 +42,16 @@ function changesOfEnsemble(newestFirst: readonly StoredBackup[]): Map<StoredBack
   const newest = newestFirst.find(({ manifest }) => manifest.loaded !== null);
   const listed = changesIn(newestFirst.toReversed());
   if (newest === undefined || listed.has(newest)) return listed;
-  const corrected = changesIn(byTreeTime(newestFirst).toReversed());
+  // No backup may pass an accepted one, or the accepted change would be marked again.
+  const acceptedAt = newestFirst.findIndex(({ isAccepted }) => isAccepted === true);
+  const since = acceptedAt < 0 ? newestFirst : newestFirst.slice(0, acceptedAt);
+  const corrected = changesIn([...byTreeTime(since), ...newestFirst.slice(since.length)].toReversed());
   return corrected.has(newest) ? corrected : listed;
+}
+
+/** Returns the marks that follow from the given order alone, which is newest first. */
+export function changesInOrder(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
+  return new Map(byEnsemble(backups).flatMap((each) => [...changesIn(each.toReversed())]));
 }
 
 /** Sorts backups by `treeTimeOf`, newest first. */
