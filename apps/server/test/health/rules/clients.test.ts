@@ -76,6 +76,20 @@ describe('a session that ends', () => {
     expect(ids.filter((id) => !id.startsWith('advice session-expired'))).toEqual([]);
   });
 
+  it('is soon for a crash loop whose connections `cons` often misses', async () => {
+    const crashing = (second: number) => {
+      const count = Math.floor(second / 31);
+      const age = second % 31;
+      const client = { id: 66, session: 200 + count, timeout: 18, heard: second - age };
+      return {
+        clients: age < 18 ? [{ ...client, ...(age >= 9 && { port: null }) }] : [],
+        metrics: { stale_sessions_expired: age < 18 ? count : count + 1 },
+      };
+    };
+    const { ids } = await watch(crashing, { step: 24, seconds: 720 });
+    expect(ids).toContain('soon session-expired 127.0.0.66');
+  });
+
   it('is nothing if another Vivarium opened it, or this one lost it before any member listed it', async () => {
     expect(await watch(ending({ timeout: 18.073 }, true))).toMatchObject({ ids: [], silent: [] });
     const counted = (second: number) => ({ metrics: { stale_sessions_expired: second > 9 ? 2 : 0 } });

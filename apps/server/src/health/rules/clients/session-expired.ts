@@ -107,11 +107,15 @@ function keepComing(
 ): boolean {
   if (readingsOf(ends) < 2) return false;
   const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < RECURRING.withinMs;
-  // `dump` misses short sessions, so every counted expiry that is not another host's may be one of this host.
-  const rises = (expired ?? [])
-    .filter(isRecent)
-    .filter((rise) => rise.by > overlapping(rise, confirmed).length - overlapping(rise, ends).length);
-  return [rises, ends.filter(isRecent)].some((all) => readingsOf(all) >= RECURRING.readings);
+  if (readingsOf(ends.filter(isRecent)) >= RECURRING.readings) return true;
+  // Short sessions are often seen too late for a name, so an expiry that is nobody else's may be this host's.
+  const rises = (expired ?? []).filter(isRecent);
+  const ofThis = new Set(ends);
+  const ofOthers = confirmed.filter(
+    (end) => (end.isOwn || end.address !== null) && !ofThis.has(end) && overlapping(end, rises).length > 0,
+  );
+  const left = rises.reduce((sum, { by }) => sum + by, 0) - ofOthers.length;
+  return Math.min(left, readingsOf(rises)) >= RECURRING.readings;
 }
 
 function ofHost(
