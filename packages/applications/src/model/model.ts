@@ -71,8 +71,8 @@ export interface Unit {
   readonly degradedMs?: number;
   /** Set if it has too few copies to accept writes, which is an outage even with a leader. */
   readonly refusesWrites?: boolean;
-  /** How many working copies it needs to accept writes, if it lacks a copy; null if that setting is hidden. */
-  readonly workingMin?: number | null;
+  /** How many working copies it needs to accept writes, if it lacks a copy. `copies` is null if the setting is hidden. */
+  readonly minimum?: { readonly copies: number | null; readonly isDefault: boolean };
   /** How long its problem must last if routine work looks the same, ms. */
   readonly holdMs?: number;
   /** Shown beside the state, such as "being deleted". */

@@ -326,6 +326,19 @@ it.each(
   },
 );
 
+it("ends the outage of a partition when its topic's minimum is removed, although the default is masked", async () => {
+  const [kafka, settings] = [new Kafka(), '/kafka/config/topics/t0'];
+  kafka.tree.add('/kafka/config/brokers/<default>', { text: '{"version":1,"config":{}}' });
+  kafka.tree.mask('/kafka/config/brokers/<default>');
+  kafka.tree.add(settings, { text: '{"version":1,"config":{"min.insync.replicas":"2"}}' });
+  kafka.state(0, 1, [1]);
+  const bench = new ApplicationBench(kafka.tree);
+  expect(await bench.run(120, 30)).toContain('application-unit-down');
+  kafka.tree.add(settings, { text: '{"version":1,"config":{}}' });
+  kafka.tree.touch(settings);
+  expect(await bench.run(120, 30)).not.toContain('application-unit-down');
+});
+
 it('ends the outage of a service that is mended while another service is denied', async () => {
   const tree = new RecordedTree({});
   for (const service of ['shop.A', 'shop.B']) register(tree, service, 'consumers');

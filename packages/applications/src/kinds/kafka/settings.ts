@@ -41,9 +41,10 @@ export async function withSettings(root: string, units: readonly Unit[], tree: M
   return units.map((unit): Unit => {
     const settings = byTopic.get(unit.name);
     if (!settings || !isShrunk(unit)) return unit;
-    const workingMin = minimumOf(settings.minInSync === 'unset' ? defaults : settings);
-    if (workingCopies(unit) < (workingMin ?? 1)) return { ...unit, workingMin, refusesWrites: true };
-    return { ...unit, workingMin, wanted: (unit.wanted ?? 0) - settings.observers };
+    const isDefault = settings.minInSync === 'unset';
+    const minimum = { copies: minimumOf(isDefault ? defaults : settings), isDefault };
+    if (workingCopies(unit) < (minimum.copies ?? 1)) return { ...unit, minimum, refusesWrites: true };
+    return { ...unit, minimum, wanted: (unit.wanted ?? 0) - settings.observers };
   });
 }
 

@@ -71,10 +71,7 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
     if (check.kind === 'noProvider' && mayConcern(denied, check.unit.path, model)) return true;
     const at = placeOf(check.unit, now);
     const status = now.statuses[at];
-    // Without its settings, a partition that refuses writes seems only to lack a copy.
-    const unit = model.units?.[at];
-    if (status === 'degraded' && unit?.workingMin === null && check.unit.refusesWrites)
-      return workingCopies(unit) < (check.unit.workingMin ?? 0);
+    if (status === 'degraded') return isBelowHiddenMinimum(check.unit, model.units?.[at]);
     return status === undefined ? isIncomplete : status === 'unknown';
   }
   if (check.kind === 'noLeader') {
@@ -88,6 +85,13 @@ function isUnreadable(check: FailedCheck, { before, now }: Comparison): boolean 
   }
   if (check.kind === 'gone' && model.processes?.some(({ state }) => state !== 'gone')) return false;
   return denied.length > 0 || (isIncomplete && unreadOf(before) === null);
+}
+
+/** Without its settings, a unit that refuses writes seems only to lack a copy. */
+function isBelowHiddenMinimum({ refusesWrites, minimum }: Unit, now: Unit | undefined): boolean {
+  if (!refusesWrites || minimum === undefined || now?.minimum?.copies !== null) return false;
+  const wasRemoved = now.minimum.isDefault && !minimum.isDefault;
+  return !wasRemoved && workingCopies(now) < (minimum.copies ?? 0);
 }
 
 function unreadPaths({ refusals, coverage }: ApplicationState): string[] {
