@@ -116,8 +116,9 @@ function place(history: History, found: string[]): Map<string, Placed[]> {
   }
   const registers = new Map<string, Placed[]>();
   for (const one of known.values()) {
-    const { register } = one.write;
-    registers.set(register, [...(registers.get(register) ?? []), one]);
+    const writes = registers.get(one.write.register) ?? [];
+    writes.push(one);
+    registers.set(one.write.register, writes);
   }
   return registers;
 }
@@ -200,7 +201,8 @@ function checkSessions(history: History, found: string[]): void {
 /** Checks that each read returns the last write whose zxid is at most the zxid in the read's reply. */
 function checkReads(history: History, placed: ReadonlyMap<string, Placed[]>, found: string[]): void {
   for (const read of history.reads) {
-    const due = lastBefore(placed.get(read.register) ?? [], read.zxid + 1n);
+    const writes = placed.get(read.register) ?? [];
+    const due = writes[countBefore(writes, read.zxid + 1n) - 1];
     if (due === undefined || due.zxid === read.mzxid) continue;
     const late = read.mzxid < due.zxid;
     const seen = `"${read.value}" of ${hex(read.mzxid)}`;
@@ -218,8 +220,8 @@ function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, 
       continue;
     }
     const writes = placed.get(register) ?? [];
-    const before = lastBefore(writes, outcome.zxid);
-    const after = writes.find((write) => write.zxid > outcome.zxid);
+    const before = writes[countBefore(writes, outcome.zxid) - 1];
+    const after = writes[countBefore(writes, outcome.zxid + 1n)];
     // If the writes before and after the refused one have non-consecutive versions, an unobserved write may lie
     // between.
     const isCertain = before !== undefined && after?.version === before.version + 1;
@@ -229,8 +231,8 @@ function checkRefusals(history: History, placed: ReadonlyMap<string, Placed[]>, 
   }
 }
 
-/** Returns the last write whose zxid is lower than `zxid`, by binary search. */
-function lastBefore(writes: readonly Placed[], zxid: bigint): Placed | undefined {
+/** Counts the writes whose zxid is lower than `zxid`, by binary search. */
+function countBefore(writes: readonly Placed[], zxid: bigint): number {
   let low = 0;
   let high = writes.length;
   while (low < high) {
@@ -238,7 +240,7 @@ function lastBefore(writes: readonly Placed[], zxid: bigint): Placed | undefined
     if (writes[middle]!.zxid < zxid) low = middle + 1;
     else high = middle;
   }
-  return writes[low - 1];
+  return low;
 }
 
 function name(read: ReadRecord): string {

@@ -241,6 +241,9 @@ function proveChecker(): void {
     returnedMs: 4,
     outcome: { zxid: 11n, error: 0, version: 2 },
   };
+  const outcome = { zxid: 11n, error: -103, version: 0 };
+  const refused = { ...write, value: 'x', expected: 1, invokedMs: 2.2, returnedMs: 2.4, outcome };
+  const later = { ...second.outcome, zxid: 12n };
   const good = { ...read, invokedMs: 5, returnedMs: 6, zxid: 12n, value: 'b', version: 2, mzxid: 11n };
   const planted: readonly [string, History['writes'], History['reads'], boolean][] = [
     ['nothing', [first, second], [good], false],
@@ -259,6 +262,13 @@ function proveChecker(): void {
       true,
     ],
     ['a version twice', [first, { ...second, outcome: { zxid: 11n, error: 0, version: 1 } }], [], true],
+    ['a refusal at the expected version', [first, refused, { ...second, outcome: later }], [], true],
+    [
+      'a refusal at another version',
+      [first, { ...refused, expected: 0 }, { ...second, outcome: later }],
+      [],
+      false,
+    ],
     ['a client back in time', [first, second], [good, { ...good, invokedMs: 7, zxid: 11n }], true],
   ];
   for (const [what, writes, reads, isWrong] of planted) {
