@@ -201,21 +201,22 @@ function summarise(
   );
   report.note(`all killed, until all serve again: ${spread(recoveriesMs)}`);
   const kinds = new Set(injected.map((fault) => fault.kind));
+  const waitsMs = untilNextMs(history, injected);
   for (const kind of kinds) {
-    const times = injected
-      .filter((fault) => fault.kind === kind)
-      .map((fault) => untilNextMs(history, fault.atMs));
+    const times = waitsMs.filter((_, at) => injected[at]?.kind === kind);
     report.note(`${kind}: ${times.length} times, until the next acknowledged write: ${spread(times)}`);
   }
 }
 
-/** Returns the time from `atMs` to the first acknowledgement of a write that was sent after it. */
-function untilNextMs(history: History, atMs: number): number {
-  let next = Number.POSITIVE_INFINITY;
-  for (const { invokedMs, returnedMs, outcome } of history.writes) {
-    if (outcome?.error === 0 && invokedMs >= atMs) next = Math.min(next, returnedMs);
-  }
-  return next - atMs;
+/** Returns for each fault the time until the first acknowledgement of a write that was sent after it. */
+function untilNextMs(history: History, oldestFirst: readonly Injected[]): number[] {
+  const acknowledged = history.writes.filter(({ outcome }) => outcome?.error === 0);
+  acknowledged.sort((a, b) => a.returnedMs - b.returnedMs);
+  let next = 0;
+  return oldestFirst.map(({ atMs }) => {
+    while ((acknowledged[next]?.invokedMs ?? atMs) < atMs) next += 1;
+    return (acknowledged[next]?.returnedMs ?? Number.POSITIVE_INFINITY) - atMs;
+  });
 }
 
 function spread(times: readonly number[]): string {
