@@ -35,6 +35,8 @@ export const REGRESSIONS = [
   { seed: 143_728_594, members: 3, observers: 1, handOver: true, minutes: 10 },
   // An ACL hides a deletion from a data watch. The client restores it beside a creation watch, and it fires.
   { seed: 431_869_214, members: 3, observers: 1, handOver: true, minutes: 10 },
+  // A bit flips in a record that has only zeros in its first sector, because its checksum begins with one.
+  { seed: 27_075_669, members: 3, observers: 0, minutes: 10 },
 ];
 
 /** Returns the runs whose seeds do not depend on an origin. */

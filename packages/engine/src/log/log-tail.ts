@@ -17,6 +17,7 @@ export const RECORD_HEAD_BYTES = 12;
  * indicate an unwritten sector.
  */
 const SILENT_BYTES = 4;
+const CHECKSUM_BYTES = 8;
 /** Size of a TxnHeader. */
 const ENTRY_BYTES_MIN = 32;
 
@@ -97,10 +98,22 @@ function hasLostSector(tail: LogTail, recordEnd: number): boolean {
   let at = 0;
   while (at < end) {
     const next = at + SECTOR_BYTES - ((tail.offset + at) % SECTOR_BYTES);
-    if (next > SILENT_BYTES && isZero(tail.bytes, at, next)) return true;
+    const isProof =
+      next >= CHECKSUM_BYTES || (next > SILENT_BYTES && isIntactFrom(tail.bytes, next, recordEnd));
+    if (isProof && isZero(tail.bytes, at, next)) return true;
     at = next;
   }
   return false;
+}
+
+/**
+ * True if a record is whole from `from` on, which lies inside its checksum. A checksum can begin with zeros, so they
+ * show an unwritten sector only if nothing else is wrong.
+ */
+function isIntactFrom(bytes: Uint8Array, from: number, recordEnd: number): boolean {
+  if (bytes[recordEnd - 1] !== END_OF_RECORD) return false;
+  const difference = i32At(bytes, SILENT_BYTES) ^ adler32(bytes, RECORD_HEAD_BYTES, recordEnd - 1);
+  return difference << (8 * (from - SILENT_BYTES)) === 0;
 }
 
 /** Searches the tail for a valid record, starting at its second byte. Returns the offset, or -1 if there is none. */

@@ -1,0 +1,37 @@
+import { adler32 } from '@vivarium/jute';
+import { describe, expect, it } from 'vitest';
+import { judgeTail, SECTOR_BYTES } from '../../src/log/log-tail.ts';
+import { END_OF_RECORD } from '../../src/log/txn-record.ts';
+
+/** Returns two records whose checksums begin with `checksumZeros` bytes of zero, or with none. */
+function records(checksumZeros: number): Uint8Array {
+  const entry = Buffer.alloc(40, 1);
+  const zerosOf = (): number => Math.clz32(adler32(entry, 0, entry.length)) >> 3;
+  for (let turn = 0; turn < 1_000_000 && zerosOf() !== checksumZeros; turn++)
+    entry.writeUInt32BE(Math.imul(turn, 0x9e3779b1) >>> 0, 4 * (turn % 10));
+  expect(zerosOf()).toBe(checksumZeros);
+  const head = Buffer.alloc(12);
+  head.writeUInt32BE(adler32(entry, 0, entry.length), 4);
+  head.writeUInt32BE(entry.length, 8);
+  const record = [head, entry, Buffer.of(END_OF_RECORD)];
+  return new Uint8Array(Buffer.concat([...record, ...record]));
+}
+
+const verdictOf = (bytes: Uint8Array, inFirstSector: number): string =>
+  judgeTail({ bytes, offset: SECTOR_BYTES - inFirstSector, length: bytes.length }).type;
+
+describe.each([5, 6, 7])('a record that starts %i bytes before the end of a sector', (inFirstSector) => {
+  it.each([0, 1])('is corrupt after a flipped bit, if its checksum begins with %i zeros', (zeros) => {
+    const whole = records(zeros);
+    for (let bit = 8 * inFirstSector; bit < (8 * whole.length) / 2; bit++) {
+      const flipped = whole.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
+      expect(verdictOf(flipped, inFirstSector), `bit ${bit}`).toBe('corrupt');
+    }
+  });
+
+  it('is a lost write if that sector was not written, wherever the write stopped', () => {
+    const torn = records(0).fill(0, 0, inFirstSector);
+    for (let length = 13; length <= torn.length; length++)
+      expect(verdictOf(torn.subarray(0, length), inFirstSector), `${length} bytes`).toBe('lostWrite');
+  });
+});
