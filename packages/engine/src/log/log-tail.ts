@@ -98,9 +98,9 @@ function hasLostSector(tail: LogTail, recordEnd: number): boolean {
   let at = 0;
   while (at < end) {
     const next = at + SECTOR_BYTES - ((tail.offset + at) % SECTOR_BYTES);
-    const isProof =
-      next >= CHECKSUM_BYTES || (next > SILENT_BYTES && isIntactFrom(tail.bytes, next, recordEnd));
-    if (isProof && isZero(tail.bytes, at, next)) return true;
+    if (next > SILENT_BYTES && isZero(tail.bytes, at, next)) {
+      if (next >= CHECKSUM_BYTES || isIntactFrom(tail.bytes, next, recordEnd)) return true;
+    }
     at = next;
   }
   return false;
@@ -129,9 +129,9 @@ function findRecord(bytes: Uint8Array): number {
   return -1;
 }
 
-/** True if the tail is one record in which only the length field is wrong. */
-function isRecordOfOtherLength(bytes: Uint8Array): boolean {
-  const length = bytes.length - RECORD_OVERHEAD_BYTES;
+/** True if the first `end` bytes are one record in which only the length field is wrong. */
+function isRecordOfOtherLength(bytes: Uint8Array, end: number): boolean {
+  const length = end - RECORD_OVERHEAD_BYTES;
   return length >= ENTRY_BYTES_MIN && isRecord(bytes, 0, length);
 }
 
@@ -145,7 +145,11 @@ function isRecordOfOtherLength(bytes: Uint8Array): boolean {
  * 3. A group has at most `UNSYNCED_LIMIT_BYTES`. If more data than that follows the damaged record, the record belongs
  *    to an older, durable group.
  * 4. A write may also stop at any byte and leave no sector of zeros. Such a tail counts as an interrupted write only if
- *    no complete record follows, and the tail is not a complete record with a wrong length field.
+ *    no complete record follows.
+ * 5. A record that is complete but for its length field was written in full, whatever zeros the wrong length covers.
+ *
+ * Damage looks like an interrupted write in two cases: the record's own data fill a sector with zeros, or the damage
+ * clears exactly those bytes of the checksum that lie in the first sector.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;
@@ -156,11 +160,13 @@ export function judgeTail(tail: LogTail): TailVerdict {
   if (bytes.length > recordEnd + UNSYNCED_LIMIT_BYTES) {
     return { type: 'corrupt', reason: 'no valid record here, but data follow far behind' };
   }
+  const nextRecord = findRecord(bytes);
+  if (isRecordOfOtherLength(bytes, nextRecord === -1 ? bytes.length : nextRecord)) {
+    return { type: 'corrupt', reason: `the length of ${length} bytes is wrong` };
+  }
   if (hasLostSector(tail, recordEnd)) return { type: 'lostWrite', reason: 'a sector was not written' };
   const isCut = bytes.length < recordEnd || tail.length < RECORD_HEAD_BYTES;
-  if (isCut && findRecord(bytes) === -1 && !isRecordOfOtherLength(bytes)) {
-    return { type: 'lostWrite', reason: 'the last record is not complete' };
-  }
+  if (isCut && nextRecord === -1) return { type: 'lostWrite', reason: 'the last record is not complete' };
   if (!plausible) return { type: 'corrupt', reason: `a record cannot be ${length} bytes long` };
   if (isCut) return { type: 'corrupt', reason: `the length of ${length} bytes is wrong` };
   if (bytes[recordEnd - 1] !== END_OF_RECORD) return { type: 'corrupt', reason: 'the end mark is missing' };

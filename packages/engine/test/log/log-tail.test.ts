@@ -3,6 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { judgeTail, SECTOR_BYTES } from '../../src/log/log-tail.ts';
 import { END_OF_RECORD } from '../../src/log/txn-record.ts';
 
+function recordOf(entry: Buffer): Buffer {
+  const head = Buffer.alloc(12);
+  head.writeUInt32BE(adler32(entry, 0, entry.length), 4);
+  head.writeUInt32BE(entry.length, 8);
+  return Buffer.concat([head, entry, Buffer.of(END_OF_RECORD)]);
+}
+
+const withFlipped = (bytes: Uint8Array, bit: number): Uint8Array =>
+  bytes.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
+
 /** Returns two records whose checksums begin with `checksumZeros` bytes of zero, or with none. */
 function records(checksumZeros: number): Uint8Array {
   const entry = Buffer.alloc(40, 1);
@@ -10,11 +20,7 @@ function records(checksumZeros: number): Uint8Array {
   for (let turn = 0; turn < 1_000_000 && zerosOf() !== checksumZeros; turn++)
     entry.writeUInt32BE(Math.imul(turn, 0x9e3779b1) >>> 0, 4 * (turn % 10));
   expect(zerosOf()).toBe(checksumZeros);
-  const head = Buffer.alloc(12);
-  head.writeUInt32BE(adler32(entry, 0, entry.length), 4);
-  head.writeUInt32BE(entry.length, 8);
-  const record = [head, entry, Buffer.of(END_OF_RECORD)];
-  return new Uint8Array(Buffer.concat([...record, ...record]));
+  return new Uint8Array(Buffer.concat([recordOf(entry), recordOf(entry)]));
 }
 
 const verdictOf = (bytes: Uint8Array, inFirstSector: number): string =>
@@ -23,15 +29,41 @@ const verdictOf = (bytes: Uint8Array, inFirstSector: number): string =>
 describe.each([5, 6, 7])('a record that starts %i bytes before the end of a sector', (inFirstSector) => {
   it.each([0, 1])('is corrupt after a flipped bit, if its checksum begins with %i zeros', (zeros) => {
     const whole = records(zeros);
-    for (let bit = 8 * inFirstSector; bit < (8 * whole.length) / 2; bit++) {
-      const flipped = whole.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
-      expect(verdictOf(flipped, inFirstSector), `bit ${bit}`).toBe('corrupt');
-    }
+    for (let bit = 8 * inFirstSector; bit < (8 * whole.length) / 2; bit++)
+      expect(verdictOf(withFlipped(whole, bit), inFirstSector), `bit ${bit}`).toBe('corrupt');
   });
 
   it('is a lost write if that sector was not written, wherever the write stopped', () => {
     const torn = records(0).fill(0, 0, inFirstSector);
     for (let length = 13; length <= torn.length; length++)
       expect(verdictOf(torn.subarray(0, length), inFirstSector), `${length} bytes`).toBe('lostWrite');
+  });
+});
+
+describe('records with a value of zeros', () => {
+  const plain = recordOf(Buffer.alloc(40, 1));
+  const zeros = recordOf(Buffer.alloc(3 * SECTOR_BYTES).fill(1, 0, 40));
+  const starts = Array.from({ length: SECTOR_BYTES }, (_, at) => at + 1);
+
+  it.each([
+    ['before such a record', [plain, zeros, plain]],
+    ['in such a record', [zeros, plain]],
+    ['in such a record at the end of the log', [zeros]],
+  ])('are corrupt after a flipped bit in a length %s', (_, log) => {
+    const whole = new Uint8Array(Buffer.concat(log));
+    for (let bit = 8 * 8; bit < 8 * 12; bit++) {
+      const flipped = withFlipped(whole, bit);
+      expect(
+        starts.filter((start) => verdictOf(flipped, start) !== 'corrupt'),
+        `bit ${bit}`,
+      ).toEqual([]);
+    }
+  });
+
+  it('are a lost write if the sector with the first header was not written', () => {
+    for (const start of starts.slice(4)) {
+      const torn = new Uint8Array(Buffer.concat([zeros, plain])).fill(0, 0, start);
+      expect(verdictOf(torn, start), `${start} bytes`).toBe('lostWrite');
+    }
   });
 });
