@@ -1,9 +1,12 @@
 // Each kind of job runs again and again, and each time a later one of its storage calls fails. With
 // VIVARIUM_DISK_STRIDE=1 no call is skipped. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED ask for other trees.
+import { readdir } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView, NodeView, UndoOffer, UndoResult } from '@vivarium/contract';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
 import { JobRunner } from '../../../src/writes/jobs/job-runner.ts';
 import { Asker } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
@@ -24,14 +27,18 @@ const [ROOT, HERE, THERE] = ['/run', '/run/here', '/run/there'];
 let dashboard: TestDashboard;
 let asker: Asker;
 let jobs: JobRunner;
+let undoStore: UndoStore;
 let zk: ZooKeeper;
 
 beforeAll(() => disk.install());
 beforeAll(async () => {
   const opened = vi.spyOn(JobRunner, 'open');
+  const undoOpened = vi.spyOn(UndoStore, 'open');
   dashboard = await startTestDashboard({ log: () => undefined });
   jobs = await opened.mock.results[0]?.value;
+  undoStore = await undoOpened.mock.results[0]?.value;
   opened.mockRestore();
+  undoOpened.mockRestore();
   asker = await Asker.enter(dashboard);
   zk = new ZooKeeper(dashboard.member);
   await zk.connect();
@@ -68,6 +75,12 @@ async function prepare(kind: string, wanted: Tree): Promise<[string, object]> {
   return [route, request];
 }
 
+/** An undo reads all records about its paths, so each round would otherwise take longer than the last. */
+async function forgetUndoRecords(): Promise<void> {
+  for (const name of await readdir(join(dashboard.dataDir, 'ensembles', 'test', 'undo')))
+    await undoStore.forget(basename(name, '.jsonl'));
+}
+
 async function replant(nodes: readonly (Znode | null)[]): Promise<void> {
   const old = Object.keys(await readTree(zk, ROOT)).reverse();
   await Promise.all(old.map((path) => zk.delete(path)));
@@ -100,6 +113,7 @@ describe.each([
         const wanted = { ...treeAt(HERE, others), [`${HERE}/e1`]: { data: 'new', acl: OPEN } };
         const wrote: boolean[] = [];
         do {
+          await forgetUndoRecords();
           await replant(nodes);
           const after = wrote.length * (SINGLE_WRITES.includes(kind) ? 1 : STRIDE);
           wrote.push(await writeAndUndo(kind, wanted, { after, code, lasts }));
