@@ -1,4 +1,4 @@
-import { adler32 } from '@vivarium/jute';
+import { adler32, adler32OfView } from '@vivarium/jute';
 import { END_OF_RECORD, RECORD_OVERHEAD_BYTES } from './txn-record.ts';
 
 /** A disk writes this many bytes completely or not at all. */
@@ -129,10 +129,23 @@ function findRecord(bytes: Uint8Array): number {
   return -1;
 }
 
-/** True if the first `end` bytes are one record in which only the length field is wrong. */
-function isRecordOfOtherLength(bytes: Uint8Array, end: number): boolean {
-  const length = end - RECORD_OVERHEAD_BYTES;
-  return length >= ENTRY_BYTES_MIN && isRecord(bytes, 0, length);
+/** True if the tail starts with a record in which only the length field is wrong. Tries every end mark. */
+function isRecordOfOtherLength(bytes: Uint8Array): boolean {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let checksum = 1;
+  let summed = RECORD_HEAD_BYTES;
+  let mark = bytes.indexOf(END_OF_RECORD, RECORD_HEAD_BYTES + ENTRY_BYTES_MIN);
+  while (mark !== -1) {
+    checksum = adler32OfView(view, summed, mark, checksum);
+    if (checksum === view.getUint32(SILENT_BYTES)) return isRecord(bytes, 0, mark - RECORD_HEAD_BYTES);
+    summed = mark;
+    mark = bytes.indexOf(END_OF_RECORD, mark + 1);
+  }
+  return false;
+}
+
+function wrongLength(length: number): TailVerdict {
+  return { type: 'corrupt', reason: `the length of ${length} bytes is wrong` };
 }
 
 /**
@@ -148,8 +161,8 @@ function isRecordOfOtherLength(bytes: Uint8Array, end: number): boolean {
  *    no complete record follows.
  * 5. A record that is complete but for its length field was written in full, whatever zeros the wrong length covers.
  *
- * Damage looks like an interrupted write in two cases: the record's own data fill a sector with zeros, or the damage
- * clears exactly those bytes of the checksum that lie in the first sector.
+ * The format does not record where a group ends. So damage that meets rule 2 or 4 is cut off too, for example a zeroed
+ * sector, a zeroed last end mark, or a flipped bit in a record whose own data fill a sector with zeros.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;
@@ -160,15 +173,14 @@ export function judgeTail(tail: LogTail): TailVerdict {
   if (bytes.length > recordEnd + UNSYNCED_LIMIT_BYTES) {
     return { type: 'corrupt', reason: 'no valid record here, but data follow far behind' };
   }
-  const nextRecord = findRecord(bytes);
-  if (isRecordOfOtherLength(bytes, nextRecord === -1 ? bytes.length : nextRecord)) {
-    return { type: 'corrupt', reason: `the length of ${length} bytes is wrong` };
-  }
+  if (isRecordOfOtherLength(bytes)) return wrongLength(length);
   if (hasLostSector(tail, recordEnd)) return { type: 'lostWrite', reason: 'a sector was not written' };
   const isCut = bytes.length < recordEnd || tail.length < RECORD_HEAD_BYTES;
-  if (isCut && nextRecord === -1) return { type: 'lostWrite', reason: 'the last record is not complete' };
+  if (isCut && findRecord(bytes) === -1) {
+    return { type: 'lostWrite', reason: 'the last record is not complete' };
+  }
   if (!plausible) return { type: 'corrupt', reason: `a record cannot be ${length} bytes long` };
-  if (isCut) return { type: 'corrupt', reason: `the length of ${length} bytes is wrong` };
+  if (isCut) return wrongLength(length);
   if (bytes[recordEnd - 1] !== END_OF_RECORD) return { type: 'corrupt', reason: 'the end mark is missing' };
   return { type: 'corrupt', reason: 'the checksum does not match' };
 }

@@ -49,6 +49,8 @@ describe('records with a value of zeros', () => {
     ['before such a record', [plain, zeros, plain]],
     ['in such a record', [zeros, plain]],
     ['in such a record at the end of the log', [zeros]],
+    ['before such a record that was interrupted', [plain, zeros.subarray(0, 50)]],
+    ['of a record whose value is a record', [recordOf(plain), zeros, plain]],
   ])('are corrupt after a flipped bit in a length %s', (_, log) => {
     const whole = new Uint8Array(Buffer.concat(log));
     for (let bit = 8 * 8; bit < 8 * 12; bit++) {
