@@ -28,6 +28,7 @@ let dashboard: TestDashboard;
 let asker: Asker;
 let jobs: JobRunner;
 let undoStore: UndoStore;
+let oldRecords: string[] = [];
 let zk: ZooKeeper;
 
 beforeAll(() => disk.install());
@@ -75,10 +76,13 @@ async function prepare(kind: string, wanted: Tree): Promise<[string, object]> {
   return [route, request];
 }
 
-/** An undo reads all records about its paths, so each round would otherwise take longer than the last. */
-async function forgetUndoRecords(): Promise<void> {
-  for (const name of await readdir(join(dashboard.dataDir, 'ensembles', 'test', 'undo')))
-    await undoStore.forget(basename(name, '.jsonl'));
+/**
+ * Keeps only the undo records of the last round. An undo reads all records about its paths, so each round would
+ * otherwise take longer than the one before.
+ */
+async function forgetOldRecords(): Promise<void> {
+  for (const name of oldRecords) await undoStore.forget(basename(name, '.jsonl'));
+  oldRecords = await readdir(join(dashboard.dataDir, 'ensembles', 'test', 'undo'));
 }
 
 async function replant(nodes: readonly (Znode | null)[]): Promise<void> {
@@ -113,7 +117,7 @@ describe.each([
         const wanted = { ...treeAt(HERE, others), [`${HERE}/e1`]: { data: 'new', acl: OPEN } };
         const wrote: boolean[] = [];
         do {
-          await forgetUndoRecords();
+          await forgetOldRecords();
           await replant(nodes);
           const after = wrote.length * (SINGLE_WRITES.includes(kind) ? 1 : STRIDE);
           wrote.push(await writeAndUndo(kind, wanted, { after, code, lasts }));
