@@ -93,6 +93,8 @@ function isZero(bytes: Uint8Array, from: number, to: number): boolean {
  * the bytes before the record are ignored, because an earlier write made them durable.
  */
 function hasLostSector(tail: LogTail, recordEnd: number): boolean {
+  // No write leaves anything but zeros here, so the length beside them cannot be trusted either.
+  if (!isZero(tail.bytes, 0, SILENT_BYTES)) return false;
   // Ignore zeros after the last byte of data: they may be padding, so they do not indicate an unwritten sector.
   const end = Math.min(recordEnd, tail.bytes.length);
   let at = 0;
@@ -137,7 +139,10 @@ function isRecordOfOtherLength(bytes: Uint8Array): boolean {
   let mark = bytes.indexOf(END_OF_RECORD, RECORD_HEAD_BYTES + ENTRY_BYTES_MIN);
   while (mark !== -1) {
     checksum = adler32OfView(view, summed, mark, checksum);
-    if (checksum === view.getUint32(SILENT_BYTES)) return isRecord(bytes, 0, mark - RECORD_HEAD_BYTES);
+    // Padding and the next record both begin with zeros. Requiring them makes a match by chance far less likely.
+    if (checksum === view.getUint32(SILENT_BYTES) && isZero(bytes, mark + 1, mark + 1 + SILENT_BYTES)) {
+      return isRecord(bytes, 0, mark - RECORD_HEAD_BYTES);
+    }
     summed = mark;
     mark = bytes.indexOf(END_OF_RECORD, mark + 1);
   }
@@ -161,8 +166,9 @@ function wrongLength(length: number): TailVerdict {
  *    no complete record follows.
  * 5. A record that is complete but for its length field was written in full, whatever zeros the wrong length covers.
  *
- * The format does not record where a group ends. So damage that meets rule 2 or 4 is cut off too, for example a zeroed
- * sector, a zeroed last end mark, or a flipped bit in a record whose own data fill a sector with zeros.
+ * The format does not record where a group ends, so some damage passes all these rules and is cut off too: a zeroed
+ * sector, a zeroed last end mark, a flipped bit in a value that also fills a sector with zeros, or a wrong checksum beside
+ * a wrong length that covers such a value. Rule 5 sees only what the reader has buffered, at least 16 MiB.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;

@@ -69,3 +69,18 @@ describe('records with a value of zeros', () => {
     }
   });
 });
+
+it('refuses a header of garbage before a value of zeros, whatever length it claims', () => {
+  const log = Buffer.concat([recordOf(Buffer.alloc(40, 1)), recordOf(Buffer.alloc(3 * SECTOR_BYTES))]);
+  log.fill(0xa5, 0, 8);
+  for (let length = 32; length <= 2 ** 28; length *= 2) {
+    log.writeUInt32BE(length, 8);
+    expect(verdictOf(log, SECTOR_BYTES), `${length} bytes`).toBe('corrupt');
+  }
+});
+
+it('accepts an interrupted record whose beginning has the checksum of the whole', () => {
+  // Adler-32 repeats after 65,521 equal bytes.
+  const record = recordOf(Buffer.alloc(40 + 65_521, END_OF_RECORD).fill(1, 0, 40));
+  expect(verdictOf(record.subarray(0, 8 * SECTOR_BYTES), SECTOR_BYTES)).toBe('lostWrite');
+});
