@@ -90,8 +90,11 @@ async function restored(options: Omit<RestoreOptions, 'to' | 'signal'>): Promise
     const files = join(to, 'version-2');
     return contentOf((await historyOf(historyFilesAmong(files, readdirSync(files))).lastState())!.tree);
   } catch (error) {
-    if (error instanceof StartError) return error;
-    throw error;
+    if (!(error instanceof StartError)) throw error;
+    // A flipped bit can rename the ensemble in a manifest. The operator then names the right one, as told.
+    if (options.ensemble === undefined && error.message.includes('--ensemble'))
+      return await restored({ ...options, ensemble: NO_ENSEMBLE.ensemble.name });
+    return error;
   } finally {
     rmSync(to, { recursive: true, force: true });
   }
