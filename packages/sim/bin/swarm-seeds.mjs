@@ -37,6 +37,8 @@ export const REGRESSIONS = [
   { seed: 431_869_214, members: 3, observers: 1, handOver: true, minutes: 10 },
   // A bit flips in a record that has only zeros in its first sector, because its checksum begins with one.
   { seed: 27_075_669, members: 3, observers: 0, minutes: 10 },
+  // A leader sends uncommitted transactions in a snapshot and fails. The receiver then leads, and commits them.
+  ...[448_495_886, 1_003_287_325].map((seed) => ({ seed, members: 3, observers: 0, minutes: 10 })),
 ];
 
 /** Returns the runs whose seeds do not depend on an origin. */

@@ -53,6 +53,12 @@ export class Broadcasts {
     return place === undefined || logged === undefined ? null : { logged, place };
   }
 
+  /** Returns the proposals of a zxid's epoch up to that zxid; none if no proposal has it. */
+  upTo(zxid: Zxid): readonly Logged[] {
+    const count = (this.places.get(zxid) ?? -1) + 1;
+    return this.primaries.get(epochOf(zxid))?.proposed.slice(0, count) ?? [];
+  }
+
   primaryOf(epoch: number): number | null {
     return this.primaries.get(epoch)?.sid ?? null;
   }

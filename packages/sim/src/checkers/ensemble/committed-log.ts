@@ -90,6 +90,7 @@ export class CommittedLog {
       }
       this.checkOrder(sid, delivered, order);
     }
+    if (delivered === null) this.deliverSnapshot(sid, epoch, log.base);
     this.compare(sid, epoch, log, applied);
   }
 
@@ -196,6 +197,22 @@ export class CommittedLog {
         this.judge.report(invariant, `member ${sid} delivered ${hex64(zxid)} ${what} after ${hex64(before)}`);
       }
       before = zxid;
+    }
+  }
+
+  /**
+   * Delivers what a member has only in its snapshot at `base`. Nobody may have delivered that yet, because a leader
+   * sends its snapshot before it is established, and can fail in between.
+   */
+  private deliverSnapshot(sid: number, epoch: number, base: Zxid): void {
+    if (this.has(base)) return;
+    for (const each of this.broadcasts.upTo(base).filter(({ zxid }) => !this.has(zxid))) {
+      if (each.zxid < (this.last?.zxid ?? 0)) {
+        this.judge.report('I6', `member ${sid} delivered ${hex64(each.zxid)}, which others passed over`);
+        return;
+      }
+      this.extend(sid, each);
+      this.deliveredIn.push(epoch);
     }
   }
 
