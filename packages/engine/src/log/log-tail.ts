@@ -164,11 +164,12 @@ function wrongLength(length: number): TailVerdict {
  *    to an older, durable group.
  * 4. A write may also stop at any byte and leave no sector of zeros. Such a tail counts as an interrupted write only if
  *    no complete record follows.
- * 5. A record that is complete but for its length field was written in full, whatever zeros the wrong length covers.
+ * 5. A record that is complete but for its length field, and is followed by four zeros or by nothing, was written in
+ *    full, whatever zeros the wrong length covers. This rule sees only what the reader has buffered, at least 16 MiB.
  *
- * The format does not record where a group ends, so some damage passes all these rules and is cut off too: a zeroed
- * sector, a zeroed last end mark, a flipped bit in a value that also fills a sector with zeros, or a wrong checksum beside
- * a wrong length that covers such a value. Rule 5 sees only what the reader has buffered, at least 16 MiB.
+ * The format does not record where a group ends, so some damage passes all these rules and is cut off too. Examples are
+ * a zeroed sector, a zeroed last end mark, a wrong checksum of a record whose own data fill a sector with zeros, and a
+ * wrong checksum beside a wrong length that reaches such a sector or the end of the file.
  */
 export function judgeTail(tail: LogTail): TailVerdict {
   const { bytes } = tail;

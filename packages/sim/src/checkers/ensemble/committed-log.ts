@@ -201,8 +201,8 @@ export class CommittedLog {
   }
 
   /**
-   * Delivers what a member has only in its snapshot at `base`. Nobody may have delivered that yet, because a leader
-   * sends its snapshot before it is established, and can fail in between.
+   * Delivers what a member has only in its snapshot at `base`. It is possible that no member has delivered it
+   * yet, because a leader sends its snapshot before it is established, and can fail in between.
    */
   private deliverSnapshot(sid: number, epoch: number, base: Zxid): void {
     if (this.has(base)) return;
