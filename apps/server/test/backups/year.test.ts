@@ -93,7 +93,7 @@ async function restored(options: Omit<RestoreOptions, 'to' | 'signal'>): Promise
     if (!(error instanceof StartError)) throw error;
     // A flipped bit can rename the ensemble in a manifest. The operator then names the right one, as told.
     if (options.ensemble === undefined && /has backups of .+, .+ --ensemble/s.test(error.message))
-      return await restored({ ...options, ensemble: NO_ENSEMBLE.ensemble.name });
+      return await restored({ ...options, ensemble: 'test' });
     return error;
   } finally {
     rmSync(to, { recursive: true, force: true });
