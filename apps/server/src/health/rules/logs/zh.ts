@@ -40,7 +40,7 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
   ],
   'slow-fsync': [
     'fsync 缓慢',
-    'quorum 需要该成员时，写入就得等待；等待过久会使客户端断开。',
+    '多数派需要该成员时，写入就得等待；等待过久会使客户端断开。',
     '请检查 dataLogDir 是否与快照或其他程序共用磁盘。',
   ],
   pause: [

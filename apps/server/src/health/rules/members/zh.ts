@@ -36,7 +36,7 @@ export const zh: typeof en = {
       consequence: `${v.isUncertain ? '这些成员的' : ''}客户端无法写入，通常也无法读取。`,
       fix: v.isEnough
         ? '运行中的成员已足够，说明它们互相连不上或无法加载数据。请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
-        : `应有达到法定人数的成员在运行且可以连通。成员停止的原因见其日志。${KEEP_DOWN}`,
+        : `正在运行且可以连通的成员应足以构成多数派。成员停止的原因见其日志。${KEEP_DOWN}`,
     }),
     alone: (name) => ({
       text: `${name} 在运行，但不提供服务`,
@@ -63,7 +63,7 @@ export const zh: typeof en = {
     title: '只有一个 leader',
     found: (names) => ({
       text: '多个成员都自称 leader',
-      evidence: `${names} 报告的模式都是 leader。`,
+      evidence: `${names} 报告的角色都是 leader。`,
       source: STATUS,
       consequence: '客户端可能读写到不同的数据。',
       fix: SPLIT,
@@ -77,7 +77,7 @@ export const zh: typeof en = {
     }),
     found: (names) => ({
       text: '这些服务器没有组成一个集群',
-      evidence: `${names} 的模式是 standalone。`,
+      evidence: `${names} 的角色是 standalone。`,
       source: STATUS,
       consequence: '每台单机服务器都接受写入，各有各的数据。',
       fix: SPLIT,
@@ -101,7 +101,7 @@ export const zh: typeof en = {
       text: `从本机连接不到 ${name}`,
       consequence: isCounted
         ? '上次检查时，其他成员与它的连接仍在，问题很可能出在本机与该成员之间。'
-        : '无法得知它是否仍在为客户端服务、是否计入法定人数。',
+        : '无法得知它是否仍在为客户端服务、是否计入多数派。',
     }),
     unresolved: (host) => ({ evidence: `DNS 没有返回 ${host} 的地址。`, fix: CHECK_DNS }),
     missing: (n, names) => ({
@@ -118,7 +118,7 @@ export const zh: typeof en = {
       text: `${name} 在运行，但没有加入 leader`,
       evidence: '其他成员已有 leader，它却不处理写入。',
       source: 'srvr',
-      consequence: '它的客户端必须改用其他成员，它也不计入法定人数。',
+      consequence: '它的客户端必须改用其他成员，它也不计入多数派。',
       fix: `请查看它和 leader 的日志末尾${hasLog ? '' : '，或用 --server-log 传入日志'}。从中可以看出它是连不上、读不了某个事务，还是正在接收快照。`,
     }),
   },
@@ -181,7 +181,7 @@ export const zh: typeof en = {
       text: `${v.name} 的磁盘很慢：一次 fsync 耗时 ${count(v.ms)} 毫秒`,
       evidence: `这是 ${span(v.spanMs, 'zh')}内 ${count(v.n)} 次同步的平均值，上限为 ${count(v.limit)} 毫秒。`,
       source: 'mntr（fsynctime）',
-      consequence: '法定人数需要此成员时，写入都要等待，会话可能过期。',
+      consequence: '多数派需要此成员时，写入都要等待，会话可能过期。',
       fix: CHECK_DISK,
     }),
   },
@@ -322,8 +322,8 @@ export const zh: typeof en = {
       text: `各成员对 server ${v.sid} 的配置不一致`,
       evidence: `${v.name}：${v.theirs ?? '没有此行'}；${v.seers}：${v.ours ?? '没有此行'}。`,
       source: '各成员的服务器列表',
-      consequence: '各成员计算的法定人数可能不同，选举可能失败或导致分裂。',
-      fix: '请比较所有成员的 server 行，确认以哪份为准。如果某个成员曾在另一个 quorum 中服务过，它加入本集群时会丢掉那些写入。',
+      consequence: '各成员计算的多数派可能不同，选举可能失败或导致分裂。',
+      fix: '请比较所有成员的 server 行，确认以哪份为准。如果某个成员曾在另一个多数派中服务过，它加入本集群时会丢掉那些写入。',
     }),
     sidTwice: (sid, seers) => ({
       text: `两台服务器都使用 id ${sid}`,
@@ -336,7 +336,7 @@ export const zh: typeof en = {
       text: `${at} 处的成员与其他成员互相拒绝连接`,
       evidence: `${seers}：${why}。`,
       source: '成员自己的报告',
-      consequence: '该成员无法参与法定人数。',
+      consequence: '该成员无法计入多数派。',
       fix: '请比较各成员在 quorum 端口上使用的证书、信任库和登录信息。',
     }),
   },

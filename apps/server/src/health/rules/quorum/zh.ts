@@ -1,7 +1,7 @@
 import { count, span } from '@vivarium/base';
 import type { en, JoinFailure } from './en.ts';
 
-const OUT = '它无法为客户端提供服务，也不计入 quorum。每次同步还会加重 leader 的负担。';
+const OUT = '它无法为客户端提供服务，也不计入多数派。每次同步还会加重 leader 的负担。';
 const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
   connect: [
     '连不上 leader 的 quorum 端口',
@@ -9,7 +9,7 @@ const FAILURES: Readonly<Record<JoinFailure, readonly [string, string]>> = {
   ],
   handshake: [
     'leader 还没发送数据，连接就断开了',
-    '请查看 leader 同一时间的日志。常见原因有：leader 没有凑齐 quorum、中间有代理、TLS 或 SASL 配置不一致。',
+    '请查看 leader 同一时间的日志。常见原因有：leader 没有凑齐多数派、中间有代理、TLS 或 SASL 配置不一致。',
   ],
   'too-slow': [
     '同步数据的耗时超过了 initLimit',
@@ -62,7 +62,7 @@ export const zh: typeof en = {
       text: `${v.name} 反复与 leader 断开又重新加入`,
       evidence: `leader 没有变化，而这在 10 分钟内发生了 ${count(v.times)} 次。${v.line ?? ''}`,
       source: v.line === null ? 'mntr（looking_count）' : v.path,
-      consequence: '每次断开，它的客户端都会掉线，quorum 也会少一个成员。',
+      consequence: '每次断开，它的客户端都会掉线，多数派也会少一个成员。',
       fix: '成员在 syncLimit × tickTime 内没有响应就会被断开。请检查它是否有停顿、磁盘是否过慢，以及它到 leader 的网络。',
     }),
   },

@@ -135,7 +135,7 @@ const MEANINGS: Meanings = {
     '使用 SASL 密码的客户端无法登录。它们需要改用 Kerberos 或 TLS，除非允许在成员和客户端上设置 zookeeper.fips-mode=false。',
   ],
   throttled: [
-    '被限流的请求进入了 quorum，这是 ZooKeeper 的缺陷',
+    '被限流的请求被提交给了多数派，这是 ZooKeeper 的缺陷',
     '请检查是否设置了 zookeeper.throttled_op_wait_time，并查看后续版本的发布说明。',
   ],
   'snapshot-failed': ['无法写入快照', '请检查 dataDir 的剩余空间、inode 和属主。'],
@@ -144,8 +144,8 @@ const MEANINGS: Meanings = {
     '原因是日志中的异常。如果是 SyncThread，请检查 dataLogDir 所在的磁盘。',
   ],
 };
-const OUT = '该成员无法为客户端提供服务，也不计入 quorum。';
-const SILENT = '新的客户端很可能无法连接。它可能仍在为已连接的客户端服务，也可能仍计入 quorum。';
+const OUT = '该成员无法为客户端提供服务，也不计入多数派。';
+const SILENT = '新的客户端很可能无法连接。它可能仍在为已连接的客户端服务，也可能仍计入多数派。';
 const UNKNOWN = 'Vivarium 无法识别这条日志。请查看日志中它前后的内容。';
 
 export const zh: typeof en = {

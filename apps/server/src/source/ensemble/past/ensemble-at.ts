@@ -105,7 +105,7 @@ const say = sayIn<Sentences>({
     led: (took) => `ZooKeeper had a leader all the time in the ${took} before.`,
   },
   zh: {
-    noQuorum: (took, ago) => `${ended(ago)}ZooKeeper 有 ${took}未达到法定人数。`,
+    noQuorum: (took, ago) => `${ended(ago)}ZooKeeper 有 ${took}没有多数派。`,
     election: (_, ago) => `${ended(ago)}ZooKeeper 进行了选举。`,
     pause: (took, ago, member) =>
       `${ended(ago)}ZooKeeper 的${member === null ? ' leader' : `成员 ${member}`} 有 ${took}没有应答。`,
