@@ -41,10 +41,15 @@ const code = (text: string): string => `\`${text}\``;
 const cell = (text: string): string => text.replace(/[|*<]/g, '\\$&');
 
 function sectionOf(application: Application): string {
+  const firstPaths = new Map<string, string>();
   const rows = Object.entries(application.znodes).map(([id, { path, risk }]) => {
     const { is = '', ifDeleted = '' } = application.words.en.znodes[id]?.(CAPITALS) ?? {};
     const shown = path === '' ? 'the root' : code(path.replace(/:(\w+)/g, (_, name) => name.toUpperCase()));
-    return `| ${shown} | ${cell(`It is ${is}`)} | ${risk} | ${cell(ifDeleted)} |\n`;
+    const meaning = `${cell(`It is ${is}`)} | ${risk} | ${cell(ifDeleted)}`;
+    const first = firstPaths.get(meaning);
+    if (first !== undefined) return `| ${shown} | See ${first}. | ${risk} | |\n`;
+    firstPaths.set(meaning, shown);
+    return `| ${shown} | ${meaning} |\n`;
   });
   const secrets = [...new Set(secretsOf(application))].map(code).join(', ');
   return `
