@@ -27,6 +27,7 @@ const CHAPTERS = [
     topics: [
       'commands',
       'configuration',
+      'zoo-cfg',
       'health-rules',
       'application-reference',
       'http-api',

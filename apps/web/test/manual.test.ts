@@ -13,9 +13,9 @@ const RELEASED = {
     configuration connecting contributing dashboard data-folders error-codes first-steps fixes health
     health-rules history http-api import install kerberos kubernetes observer operations pages performance
     protocol restore security server team tree tree-index troubleshooting upgrading values variables
-    library stored-formats
+    library stored-formats zoo-cfg
     README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh
-    fixes.zh`),
+    fixes.zh pages.zh values.zh`),
   topics: words(`
     alerts audit backups connecting connectionLoss ensembles errors failover health jobs lists metrics
     recipes start dataLoss replace restart restore`),
@@ -39,6 +39,8 @@ const RELEASED = {
     history.html#metrics
     pages.html#failover
     pages.html#recipes
+    pages.zh.html#故障切换
+    pages.zh.html#应用场景
     troubleshooting.html#connectionloss
     troubleshooting.html#lists-of-sessions-or-watches-are-empty
     troubleshooting.zh.html#connectionloss

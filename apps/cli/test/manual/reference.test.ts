@@ -49,7 +49,7 @@ const INTRO = `# Commands, flags and environment variables
 
 This page lists every command of \`vivarium\` with its flags, and the environment variables that it reads.
 It is generated from the command line. \`vivarium COMMAND --help\` prints the same text, and \`vivarium --version\` the version.
-The keys of vivarium.yaml are in [a list of their own](configuration.md), and those of zoo.cfg in [the server's page](../guide/server.md).
+The keys of vivarium.yaml are in [a list of their own](configuration.md), and those of zoo.cfg in [another](zoo-cfg.md).
 `;
 
 const block = (content: string): string => `\n\`\`\`text\n${content.trimEnd()}\n\`\`\`\n`;

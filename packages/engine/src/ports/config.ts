@@ -1,6 +1,6 @@
 import type { SaslLogins } from './sasl.ts';
 
-/** The part of zoo.cfg that a member needs; times in ms. docs/guide/server.md lists the defaults. */
+/** The part of zoo.cfg that a member needs; times in ms. docs/reference/zoo-cfg.md lists the defaults. */
 export interface MemberConfig {
   /** Server id; a standalone server uses 1. */
   readonly sid: number;

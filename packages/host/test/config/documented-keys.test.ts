@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 mkdirSync(join(folder, 'data'));
 writeFileSync(join(folder, 'data', 'myid'), '1\n');
 
-const page = readFileSync(new URL('../../../../docs/guide/server.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../../docs/reference/zoo-cfg.md', import.meta.url), 'utf8');
 
 /** Configuration of an ensemble member with a TLS port, so that every part of the configuration reader runs. */
 const complete: Readonly<Record<string, string>> = {
@@ -85,7 +85,7 @@ function record(keys: Readonly<Record<string, string>>): RecordingSettings {
 
 /** Returns the cells of the table under a heading, without the header and its separator. */
 function rowsUnder(heading: string): string[][] {
-  const section = page.split(`\n### ${heading}\n`)[1]?.split(/\n##/)[0] ?? '';
+  const section = page.split(`\n## ${heading}\n`)[1]?.split(/\n##/)[0] ?? '';
   const lines = section.split('\n').filter((line) => line.startsWith('|'));
   return lines.slice(2).map((line) =>
     line
@@ -104,7 +104,7 @@ const refused = rowsUnder('Refused');
 const keysOf = (rows: readonly string[][]): string[] => rows.flatMap(([cell]) => codeIn(cell));
 const refusedKeys = keysOf(refused).map((line) => line.split('=')[0] as string);
 
-describe('the tables of zoo.cfg keys in docs/guide/server.md', () => {
+describe('the tables of zoo.cfg keys in docs/reference/zoo-cfg.md', () => {
   it('list every key that the server reads', () => {
     const named = new Set([...keysOf(honoured), ...keysOf(passedOver), ...refusedKeys]);
     expect([...settings.read].filter((key) => !named.has(key))).toEqual([]);
