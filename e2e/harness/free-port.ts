@@ -7,19 +7,23 @@ import { createServer } from 'node:net';
  */
 const LOWEST = 10_000;
 const HIGHEST = 21_000;
-/** Size of each test worker's own port range. Workers of unit tests and browser tests run at the same time. */
-const EACH_WORKER = 1_000;
+/** Number of test workers with a port range of their own. Workers of unit tests and browser tests run at the same time. */
+const WORKERS = 11;
 /** Added to the worker number of a browser test, so that it gets a different port range than unit test workers. */
 const BROWSER_WORKERS_FROM = 7;
-const { VITEST_POOL_ID, TEST_PARALLEL_INDEX, VIVARIUM_ALL_PORTS } = process.env;
+const { VITEST_POOL_ID, TEST_PARALLEL_INDEX, VIVARIUM_ALL_PORTS, TEST_PORT_PART = '1/1' } = process.env;
+/** Stages of the release check that run side by side get a part each, so that none takes the port of a killed server. */
+const [part = 1, parts = 1] = TEST_PORT_PART.split('/').map(Number);
+const eachPart = Math.floor((HIGHEST - LOWEST) / parts);
+const eachWorker = Math.floor(eachPart / WORKERS);
 const worker =
   TEST_PARALLEL_INDEX === undefined
     ? Number(VITEST_POOL_ID ?? 0)
     : BROWSER_WORKERS_FROM + Number(TEST_PARALLEL_INDEX);
 /** The interop suites share one worker, and need more ports than its range has. */
 const hasAll = worker === 0 || VIVARIUM_ALL_PORTS === '1';
-const lowest = hasAll ? LOWEST : LOWEST + (((worker - 1) * EACH_WORKER) % (HIGHEST - LOWEST));
-const highest = hasAll ? HIGHEST : lowest + EACH_WORKER;
+const lowest = LOWEST + (part - 1) * eachPart + (hasAll ? 0 : ((worker - 1) % WORKERS) * eachWorker);
+const highest = lowest + (hasAll ? eachPart : eachWorker);
 
 /** Ports of the range that have not been tried yet. The list is refilled when it is empty. */
 let untried: number[] = [];

@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { run } from '../harness/index.ts';
+import { type Finished, run } from '../harness/index.ts';
 
 /** Maps each Debian package to a file whose existence shows that the package is installed. */
 type Packages = Readonly<Record<string, string>>;
@@ -43,6 +43,12 @@ function missingPackages(wanted: Packages): string[] {
   return Object.keys(wanted).filter((name) => !existsSync(wanted[name]!));
 }
 
+/** Waits until no other suite runs apt-get, which would fail at its own lock, and then runs it. */
+function aptGet(...args: string[]): Promise<Finished> {
+  const env = { DEBIAN_FRONTEND: 'noninteractive' };
+  return run('flock', ['--close', '/etc/apt', 'apt-get', ...args], { env, timeoutMs: 600_000 });
+}
+
 /** Installs missing packages if this process is root; returns those that are still missing. */
 export async function installMissingPackages(wanted: Packages): Promise<string[]> {
   const missing = missingPackages(wanted);
@@ -53,12 +59,8 @@ export async function installMissingPackages(wanted: Packages): Promise<string[]
     mkdirSync('/etc/ssh', { recursive: true });
     writeFileSync('/etc/ssh/sshd_not_to_be_run', '');
   }
-  const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const update = await run('apt-get', ['update', '-q'], { env, timeoutMs: 300_000 });
-  const install = await run('apt-get', ['install', '-q', '-y', '--no-install-recommends', ...missing], {
-    env,
-    timeoutMs: 600_000,
-  });
+  const update = await aptGet('update', '-q');
+  const install = await aptGet('install', '-q', '-y', '--no-install-recommends', ...missing);
   if (install.code !== 0) process.stdout.write(`${update.stderr}\n${install.stdout}\n${install.stderr}\n`);
   return missingPackages(wanted);
 }

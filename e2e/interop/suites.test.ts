@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { INTEROP_STAGES } from '../../packages/tooling/scripts/steps/interop-stages.mjs';
+import { GATE_STAGES, LONG_STAGES } from '../../packages/tooling/scripts/steps/release-stages.mjs';
 import { removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { useQuickJava } from '../harness/quick-java.ts';
 import { register } from './adapter.ts';
@@ -26,7 +26,9 @@ afterAll(({}, { tasks }) => {
 });
 
 it('the release check runs each suite that CI leaves out', { tags: ['ci'] }, () => {
-  const staged = INTEROP_STAGES.map((stage) => stage.arguments()[1]);
+  const staged = [...GATE_STAGES, ...LONG_STAGES]
+    .map((stage) => stage.arguments(1))
+    .flatMap(([script, suite]) => (script?.endsWith('/interop.mjs') ? [suite] : []));
   const known = [...CI_SUITES, ...RELEASE_SUITES].map(({ name }) => name);
   expect(RELEASE_SUITES.filter(({ name }) => !staged.includes(name))).toEqual([]);
   expect(known).toEqual(expect.arrayContaining(staged));

@@ -1,23 +1,34 @@
 // `npm run release-check`: runs tests that take too long for CI. It stops when its time limit is reached, and the next
 // call continues from there.
-import { randomInt } from 'node:crypto';
+import { closeSync, openSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
-import { describeStage, failuresOf, isComplete, nextStage } from './steps/release-progress.mjs';
-import { missingFor, STAGES } from './steps/release-stages.mjs';
-import { addResult, commitsFrom, currentCommit, forgetResults, readResults } from './steps/release-state.mjs';
+import { runInLanes } from './steps/release-lanes.mjs';
+import { describeGate, describeStage, failuresOf, isComplete, openUnits } from './steps/release-progress.mjs';
+import { GATE_STAGES, stagesNamed } from './steps/release-stages.mjs';
+import {
+  addResult,
+  commitsFrom,
+  currentCommit,
+  forgetResults,
+  logOf,
+  readResults,
+} from './steps/release-state.mjs';
 import { node } from './steps/run.mjs';
 
-const HELP = `Runs the checks that are too long for CI: planted bugs with fresh seeds, seed ranges of the simulator, storms of hostile frames,
-faults on real processes. It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
-  --for 60m      stop after so many minutes (m) or hours (h); the unit that runs is finished first
+const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
+It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
+  --long         run the long forms instead: fresh seeds, long runs under load, and soaks
+  --for 60m      stop after so many minutes (m) or hours (h); the units that run are finished first
   --only TEXT    only stages whose name contains this; may be given more than once
+  --part K/N     only every Nth stage, beginning with the Kth
+  --at-once N    stages side by side, from 1 to 8; default: 3. Some stages always run alone
   --since REV    count the results of this commit and of later ones; default: only those of the current commit
   --restart      forget the results of all earlier calls
   --list         the stages and how far they are, and nothing else
 Exit codes: 0 nothing failed (complete or not), 1 something failed, 2 usage.`;
-const SEED_MAX = 2 ** 30;
+const TAIL_LINES = 40;
 const MINUTE_MS = 60_000;
 const UNITS_MS = { m: MINUTE_MS, h: 60 * MINUTE_MS };
 
@@ -30,8 +41,11 @@ function options() {
   try {
     return parseArgs({
       options: {
+        long: { type: 'boolean', default: false },
         for: { type: 'string' },
-        only: { type: 'string', multiple: true, default: [] },
+        only: { type: 'string', multiple: true, default: [''] },
+        part: { type: 'string', default: '1/1' },
+        'at-once': { type: 'string', default: '3' },
         since: { type: 'string' },
         restart: { type: 'boolean', default: false },
         list: { type: 'boolean', default: false },
@@ -50,37 +64,59 @@ function durationMs(text) {
   return Number(match[1]) * UNITS_MS[match[2]];
 }
 
-async function runUnit(stage, seed) {
-  const startedMs = performance.now();
-  console.log(`\n== ${stage.name}${stage.seeds === 0 ? '' : `, seeds from ${seed}`}`);
-  // As in `npm test`, unit tests import the build, which is several times faster than the source.
-  const env = { ...process.env, VIVARIUM_BUILT: '1', ...stage.environment?.(seed) };
-  const code = await node(stage.arguments(seed), { env });
-  if (interrupted) return;
-  const seconds = Math.round((performance.now() - startedMs) / 1000);
-  console.log(`== exit code ${code} after ${seconds} s`);
-  addResult({ stage: stage.name, seed, commit, seconds, code });
+function laneCount(text) {
+  return /^[1-8]$/.test(text) ? Number(text) : usage(`--at-once ${text}: must be a number from 1 to 8`);
 }
 
-/** Yields the units that have failed, and then new ones until each stage has all its units. */
-function* unitsToRun(stages) {
-  for (const stage of stages)
-    for (const { seed } of failuresOf(stage, readResults(commits))) yield [stage, seed];
-  const next = () => nextStage(stages, readResults(commits));
-  for (let stage = next(); stage !== undefined; stage = next()) yield [stage, randomInt(SEED_MAX)];
+function chosenStages({ only, long, part }) {
+  const stages = [...new Set(only.flatMap((text) => stagesNamed(text, long)))];
+  if (stages.length === 0) usage(`no stage's name contains ${only.join(' or ')}`);
+  const [, first = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(part)?.map(Number) ?? [];
+  if (first < 1 || first > parts) usage(`--part ${part}: must be K/N, with K from 1 to N`);
+  return stages.filter((_, at) => at % parts === first - 1);
+}
+
+const secondsSince = (ms) => Math.round((performance.now() - ms) / 1000);
+
+async function runUnit(unit, lane) {
+  const { stage, seed } = unit;
+  const startedMs = performance.now();
+  const log = logOf(unit);
+  console.log(`== ${stage.name}: started, writes to ${log}`);
+  const env = {
+    ...process.env,
+    // As in `npm test`, unit tests import the build, which is several times faster than the source.
+    VIVARIUM_BUILT: '1',
+    TEST_PORT_PART: stage.runsAlone ? '1/1' : `${lane}/${lanes}`,
+    ...stage.environment?.(seed),
+  };
+  const output = openSync(log, 'a');
+  const code = await node(stage.arguments(seed), { env, stdio: ['ignore', output, output] });
+  closeSync(output);
+  if (interrupted) return;
+  const seconds = secondsSince(startedMs);
+  console.log(`== ${stage.name}: exit code ${code} after ${seconds} s`);
+  if (code !== 0) console.log(readFileSync(log, 'utf8').split('\n').slice(-TAIL_LINES).join('\n'));
+  if (currentCommit() === commit)
+    addResult({ stage: stage.name, isGate: stage.isGate, seed, commit, seconds, code });
+  else {
+    console.error(
+      'release-check: the checkout has changed, so the running stages do not count. Call it again.',
+    );
+    interrupted = true;
+    process.exitCode = 1;
+  }
 }
 
 function exitWithSummary(stages) {
   const results = readResults(commits);
   console.log(`\nCommit ${commit}`);
-  for (const stage of stages) {
-    const missing = missingFor(stage);
-    console.log(missing === null ? describeStage(stage, results).join('\n') : `- ${stage.name}: ${missing}`);
-  }
+  for (const stage of stages) console.log(describeStage(stage, results).join('\n'));
+  if (!values.long) console.log(describeGate(GATE_STAGES, results, commit));
   const complete = stages.filter((stage) => isComplete(stage, results));
   const failed = stages.filter((stage) => failuresOf(stage, results).length > 0);
   console.log(`${complete.length} of ${stages.length} stages are complete, ${failed.length} failed`);
-  process.exit(failed.length === 0 ? 0 : 1);
+  process.exit(failed.length === 0 ? (process.exitCode ?? 0) : 1);
 }
 
 let interrupted = false;
@@ -90,6 +126,7 @@ if (values.help) {
   process.exit(0);
 }
 const limitMs = durationMs(values.for);
+const lanes = laneCount(values['at-once']);
 const startedMs = performance.now();
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.on(signal, () => {
@@ -100,16 +137,12 @@ const commit = currentCommit();
 const earlier = values.since === undefined ? [] : commitsFrom(values.since);
 if (earlier === null) usage(`--since ${values.since}: must be the current commit or one of its ancestors`);
 const commits = [commit, ...earlier];
-const wanted = STAGES.filter(
-  ({ name }) => values.only.length === 0 || values.only.some((each) => name.includes(each)),
-);
-if (wanted.length === 0) usage(`no stage's name contains ${values.only.join(' or ')}`);
+const wanted = chosenStages(values);
 if (values.restart) forgetResults();
 if (values.list) exitWithSummary(wanted);
 await ensureInstalled();
 await ensureBuilt();
-for (const [stage, seed] of unitsToRun(wanted.filter((each) => missingFor(each) === null))) {
-  if (interrupted || performance.now() - startedMs > limitMs) break;
-  await runUnit(stage, seed);
-}
+const isOver = () => interrupted || performance.now() - startedMs > limitMs;
+await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
+console.log(`\nThis call took ${secondsSince(startedMs)} s.`);
 exitWithSummary(wanted);

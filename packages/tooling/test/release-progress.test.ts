@@ -1,26 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import {
+  describeGate,
   describeStage,
   failuresOf,
   isComplete,
-  nextStage,
+  openUnits,
   type Result,
-  type Stage,
 } from '../scripts/steps/release-progress.mjs';
+import type { Stage } from '../scripts/steps/release-stages.mjs';
 
 const [FIRST, SECOND] = ['a'.repeat(40), 'b'.repeat(40)];
 
 const stageOf = (name: string, units: number): Stage => ({
   name,
   units,
-  counts: { runs: 20 },
+  isGate: false,
   arguments: () => ['interop.mjs', 'damaged folders'],
   environment: (seed) => ({ SEED: `${seed}` }),
 });
 const [long, short] = [stageOf('long', 4), stageOf('short', 2)];
 
-const run = ({ name }: Stage, seed: number, code = 0, commit = FIRST): Result => ({
+const run = ({ name, isGate }: Stage, seed: number, code = 0, commit = FIRST): Result => ({
   stage: name,
+  isGate,
   seed,
   commit,
   seconds: 10,
@@ -29,25 +31,22 @@ const run = ({ name }: Stage, seed: number, code = 0, commit = FIRST): Result =>
 
 describe('the release check', () => {
   it('runs the least complete stage next, and ends when each has all its units', () => {
-    const results: Result[] = [];
-    for (let seed = 0; seed < 10; seed++) {
-      const stage = nextStage([long, short], results);
-      if (stage !== undefined) results.push(run(stage, seed));
-    }
+    const results = openUnits([long, short], []).map(({ stage, seed }) => run(stage, seed));
+    expect(openUnits([long, short], results)).toEqual([]);
     expect(results.map(({ stage }) => stage)).toEqual(['long', 'short', 'long', 'long', 'short', 'long']);
     expect([isComplete(long, results), isComplete(short, results)]).toEqual([true, true]);
   });
 
   it('does not replace a failed unit by one with other seeds', () => {
     const results = [run(short, 1, 2), run(short, 2)];
-    expect(nextStage([short], results)).toBeUndefined();
+    expect(openUnits([short], results)).toEqual([{ stage: short, seed: 1 }]);
     expect(isComplete(short, results)).toBe(false);
     expect(failuresOf(short, results)).toEqual([results[0]]);
   });
 
-  it('prints the command that repeats a failed unit, and does not count what that unit tests', () => {
+  it('prints the command that repeats a failed unit', () => {
     expect(describeStage(short, [run(short, 7, 2), run(short, 8), run(long, 9)])).toEqual([
-      '- short: 1 of 2 units passed, 1 failed, in 20 s at aaaaaaaa; runs: 20',
+      '- short: 1 of 2 units passed, 1 failed, in 20 s at aaaaaaaa',
       "    exit code 2: SEED=7 node interop.mjs 'damaged folders'",
     ]);
   });
@@ -56,7 +55,7 @@ describe('the release check', () => {
     const results = [run(short, 1, 2), run(short, 2), run(short, 1, 0, SECOND)];
     expect(isComplete(short, results)).toBe(true);
     expect(describeStage(short, results)).toEqual([
-      '- short: 2 of 2 units passed, 0 failed, in 20 s at bbbbbbbb, aaaaaaaa; runs: 40',
+      '- short: 2 of 2 units passed, 0 failed, in 20 s at bbbbbbbb, aaaaaaaa',
       '    failed at aaaaaaaa, passed at bbbbbbbb',
     ]);
   });
@@ -72,5 +71,40 @@ describe('the release check', () => {
     expect(describeStage(short, results)[1]).toBe(
       '    failed at aaaaaaaa with changes, passed at aaaaaaaa with changes',
     );
+  });
+});
+
+describe('the gate', () => {
+  const kills = { ...stageOf('kills', 1), isGate: true };
+  const pods = { ...stageOf('pods', 1), isGate: true, runsAlone: true };
+  const gate = [kills, pods];
+  const open = (results: Result[]): string[] => openUnits(gate, results).map(({ stage }) => stage.name);
+
+  it('has the same seeds at each call, unlike the long forms', () => {
+    expect(openUnits(gate, [])).toEqual(openUnits(gate, []));
+    expect(openUnits([long], [])).not.toEqual(openUnits([long], []));
+  });
+
+  it('resumes with the failed stages, then those that run alone, and skips those that passed', () => {
+    expect(open([])).toEqual(['pods', 'kills']);
+    expect(open([run(kills, 1, 1)])).toEqual(['kills', 'pods']);
+    expect(open([run(pods, 1)])).toEqual(['kills']);
+  });
+
+  it('keeps its results apart from those of the long form of a stage', () => {
+    const longKills = stageOf('kills', 1);
+    expect(isComplete(kills, [run(longKills, 1)])).toBe(false);
+    expect(isComplete(longKills, [run(kills, 1)])).toBe(false);
+  });
+
+  it('passes only if every stage has passed at one unmodified commit', () => {
+    const verdict = (...more: Result[]): string => describeGate(gate, [run(kills, 1), ...more], FIRST);
+    expect(verdict(run(pods, 1))).toBe('The gate has passed at aaaaaaaa.');
+    expect(verdict()).toBe('The gate has not passed: it lacks 1 of its 2 stages.');
+    expect(verdict(run(pods, 1, 1))).toBe(verdict());
+    expect(verdict(run(pods, 1, 0, SECOND))).toContain('but 1 of them at an earlier commit');
+    const modified = `${FIRST} with changes`;
+    const results = gate.map((stage) => run(stage, 1, 0, modified));
+    expect(describeGate(gate, results, modified)).toContain('but 2 of them');
   });
 });

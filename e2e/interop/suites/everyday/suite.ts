@@ -16,6 +16,7 @@ const APACHE = NEWEST_APACHE;
 /** Does everyday tasks in a laptop's window, on three of Apache's members with the default whitelist and without the tap. */
 export const everydaySuite: Suite = {
   name: 'everyday tasks',
+  timeoutMinutes: 20,
   async run(report) {
     const ensemble = await startMembers();
     const vivarium = await Vivarium.start('--members', '1');

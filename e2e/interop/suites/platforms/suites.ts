@@ -7,7 +7,7 @@ import { type WithBrowser, withFirefox, withWebKit } from './browsers.ts';
 import { checkMainUses } from './main-uses.ts';
 import { underWine } from './wine.ts';
 
-const WORKFLOW = fileURLToPath(new URL('../../../../.github/workflows/ci.yml', import.meta.url));
+const root = fileURLToPath(new URL('../../../../', import.meta.url));
 
 /** Checks the browsers and systems that the other suites do not use. */
 export const platformSuites: readonly Suite[] = [
@@ -17,8 +17,8 @@ export const platformSuites: readonly Suite[] = [
   {
     name: 'workflow',
     run: (report) =>
-      report.check('actionlint accepts the workflow', async () => {
-        await command(await condaProgram('actionlint', 'actionlint'), [WORKFLOW], {});
+      report.check('actionlint accepts the workflows', async () => {
+        await command(await condaProgram('actionlint', 'actionlint'), [], { cwd: root });
       }),
   },
 ];

@@ -1,69 +1,33 @@
 import { FROM_SOURCE } from './run.mjs';
 
-/** Creates a stage that runs the command line of the drills once. */
-function drills(name, counts, ...args) {
-  return {
-    name,
-    units: 1,
-    seeds: 0,
-    counts,
-    arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args],
-  };
-}
+const drills = (...args) => ({ arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args] });
 
 /** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
 function allDrills(name, ...args) {
-  return ['1/4', '2/4', '3/4', '4/4'].map((part) =>
-    drills(`${name}: ${part}`, { 'quarters of the drills': 1 }, 'check', '--part', part, ...args),
-  );
+  return ['1/4', '2/4', '3/4', '4/4'].map((part) => ({
+    name: `${name}: ${part}`,
+    gate: drills('check', '--part', part, ...args),
+  }));
 }
 
 const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
 const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 
+const loadDrills = (server, ...more) => drills('check', '--server', server, ...more, ...LOAD_DRILLS);
+
 /** The stages of the release check that stage incidents on real servers. */
 export const DRILL_STAGES = [
-  drills('procedures of the manual, and changes of members', { 'runs of all procedures': 1 }, 'follow'),
   ...allDrills('drills, all commands allowed'),
   ...allDrills("drills, Apache's default whitelist", '--whitelist', 'srvr', '--allow-unchecked'),
-  drills(
-    'drills on Apache 3.6.4',
-    { drills: LOAD_DRILLS.length + 1 },
-    'check',
-    '--server',
-    '3.6.4',
-    'zxid-rollover',
-    ...LOAD_DRILLS,
-  ),
-  drills(
-    'drills on Apache 3.4.14',
-    { drills: LOAD_DRILLS.length + 1 },
-    'check',
-    '--server',
-    '3.4.14',
-    '--allow-unchecked',
-    'zxid-rollover',
-    ...LOAD_DRILLS,
-  ),
-  drills(
-    'drills on our members',
-    { drills: LOAD_DRILLS.length },
-    'check',
-    '--server',
-    'vivarium',
-    ...LOAD_DRILLS,
-  ),
-  drills('no false alarm: recipes of kazoo and Curator', { 'minutes watched': 15 }, 'recipes'),
-  drills('no false alarm: ordinary clients', { 'minutes watched': 15 }, 'soak', 'ordinary', '--for', '900'),
-  drills('level heap on a busy tree', { 'hours watched': 2 }, 'memory'),
-  ...['healthy', 'demo', 'kafka'].map((name) =>
-    drills(
-      `no false alarm: ${name}`,
-      { 'seconds watched': Number(SOAK_SECONDS) },
-      'soak',
-      name,
-      '--for',
-      SOAK_SECONDS,
-    ),
-  ),
+  { name: 'drills on Apache 3.6.4', gate: loadDrills('3.6.4', 'zxid-rollover') },
+  { name: 'drills on Apache 3.4.14', gate: loadDrills('3.4.14', '--allow-unchecked', 'zxid-rollover') },
+  { name: 'drills on our members', gate: loadDrills('vivarium') },
+  { name: 'procedures of the manual, and changes of members', gate: drills('follow') },
+  { name: 'level heap on a busy tree', long: drills('memory') },
+  ...['healthy', 'demo', 'kafka'].map((name) => ({
+    name: `no false alarm: ${name}`,
+    long: drills('soak', name, '--for', SOAK_SECONDS),
+  })),
+  { name: 'no false alarm: recipes of kazoo and Curator', long: drills('recipes') },
+  { name: 'no false alarm: ordinary clients', long: drills('soak', 'ordinary', '--for', '900') },
 ];

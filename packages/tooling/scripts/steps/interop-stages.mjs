@@ -1,6 +1,21 @@
-const interop = (suite) => () => ['packages/tooling/scripts/interop.mjs', suite, '--release'];
+const shortForm = (suite) => ({ arguments: () => ['packages/tooling/scripts/interop.mjs', suite] });
+const longForm = (suite) => ({ arguments: () => [...shortForm(suite).arguments(), '--release'] });
+const bothForms = (suite) => ({ gate: shortForm(suite), long: longForm(suite) });
 
-/** Suites that run once, and have nothing to count. */
+/** Runs the long form of a suite with the gate's fixed seed, and with a fresh one in the long check. */
+function seeded(suite, variable) {
+  const form = { ...longForm(suite), environment: (seed) => ({ [variable]: `${seed}` }) };
+  return { gate: form, long: form };
+}
+
+function forApplications(name, suite, kinds) {
+  return kinds.map((kind) => ({
+    name: `${name}: ${kind}`,
+    gate: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
+  }));
+}
+
+/** Suites that have only one form. */
 const PLAIN_SUITES = [
   'AdminServer',
   'audit-addresses',
@@ -11,11 +26,9 @@ const PLAIN_SUITES = [
   'containers',
   'curator',
   'everyday tasks',
-  'cut follower',
   'dashboard-apache',
   'directories',
   'documented examples',
-  'drills',
   'dubbo override',
   'ensemble deployment',
   'ensemble kazoo',
@@ -24,7 +37,6 @@ const PLAIN_SUITES = [
   'fuzz',
   'hand-overs',
   'kazoo reconfig',
-  'kazoo',
   'kerberos',
   'member changes',
   'member logins',
@@ -51,178 +63,56 @@ const PLAIN_SUITES = [
   'zkServer.sh',
 ];
 
-/** The stages of the release check that run an interop suite in its long form. */
+/** The stages of the release check that run an interop suite. */
 export const INTEROP_STAGES = [
-  {
-    name: 'real processes, faults under load',
-    units: 1,
-    seeds: 0,
-    counts: { 'faults at least': 600, 'operations at least': 3_000_000 },
-    arguments: interop('ensemble faults'),
-  },
-  {
-    name: 'mixed ensembles, leaders killed',
-    units: 1,
-    seeds: 0,
-    counts: { 'leaders killed in each mix': 20 },
-    arguments: interop('mixed ensembles'),
-  },
-  ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({
-    name,
-    units: 1,
-    seeds: 0,
-    counts: { 'members replaced': 30 },
-    arguments: interop(name),
-  })),
-  {
-    name: 'kill -9 of one server',
-    units: 5,
-    seeds: 0,
-    counts: { kills: 60, 'acknowledged writes at least': 100_000 },
-    arguments: interop('kill -9'),
-  },
-  {
-    name: 'kill -9 of an embedded ensemble',
-    units: 1,
-    seeds: 0,
-    counts: { kills: 60, 'acknowledged writes at least': 100_000 },
-    arguments: interop('embedded kill -9'),
-  },
-  {
-    name: "one random script on Apache's server and ours",
-    units: 1,
-    seeds: 0,
-    counts: { 'steps compared': 20_000 },
-    arguments: interop('differential'),
-  },
-  {
-    name: 'our client over restarts of its server',
-    units: 1,
-    seeds: 0,
-    counts: { 'restarts of each server': 100 },
-    arguments: interop('client restarts'),
-  },
-  {
-    name: 'kill -9 of a dashboard that writes',
-    units: 1,
-    seeds: 1,
-    counts: { kills: 200 },
-    environment: (seed) => ({ VIVARIUM_KILL_SEED: `${seed}` }),
-    arguments: interop('dashboard kill -9'),
-  },
-  {
-    name: 'Kafka on the embedded ensemble',
-    units: 1,
-    seeds: 0,
-    counts: { 'brokers and members killed': 2 },
-    arguments: interop('kafka'),
-  },
-  {
-    name: 'tests of the Go client',
-    units: 1,
-    seeds: 0,
-    counts: { 'tests at least': 25 },
-    arguments: interop('go-zk'),
-  },
-  {
-    name: 'failovers as the dashboard records them',
-    units: 1,
-    seeds: 0,
-    counts: { 'leaders killed at least': 100 },
-    arguments: interop('failover'),
-  },
-  {
-    name: 'modes and failovers on common set-ups',
-    units: 1,
-    seeds: 0,
-    counts: { 'pairs of a set-up and an event': 49 },
-    arguments: interop('common set-ups'),
-  },
-  {
-    name: 'pods, watched in every way to connect',
-    units: 1,
-    seeds: 0,
-    counts: { 'pairs of an event in pods and a way to connect': 64 },
-    arguments: interop('pods'),
-  },
-  {
-    name: 'dashboards behind slow links',
-    units: 1,
-    seeds: 0,
-    counts: { 'minutes of 3,000 writes a second': 10 },
-    arguments: interop('slow links'),
-  },
+  { name: 'modes and failovers on common set-ups', runsAlone: true, gate: longForm('common set-ups') },
+  { name: 'pods, watched in every way to connect', runsAlone: true, gate: longForm('pods') },
+  { name: 'dashboards behind slow links', runsAlone: true, ...bothForms('slow links') },
   {
     name: 'a first read behind a slow link',
-    units: 1,
-    seeds: 0,
-    counts: { 'topics read at 30 kB/s': 1_000 },
-    arguments: interop('first read over a narrow link'),
+    runsAlone: true,
+    gate: longForm('first read over a narrow link'),
   },
-  {
-    name: 'clean-up among locks in use',
-    units: 1,
-    seeds: 0,
-    counts: { 'lock parents': 100_000 },
-    arguments: interop('clean-up'),
-  },
+  { name: 'interop: cut follower', runsAlone: true, gate: longForm('cut follower') },
+  // These are far from the outages of the same applications, so that no two stages install one application at once.
+  ...forApplications("verdicts beside an application's own", 'verdicts', [
+    'patroni',
+    'kafka',
+    'solr',
+    'clickhouse',
+  ]),
+  { name: 'failovers as the dashboard records them', gate: longForm('failover') },
+  { name: 'kill -9 of a dashboard that writes', ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED') },
+  { name: 'kill -9 of an embedded ensemble', gate: longForm('embedded kill -9') },
+  { name: 'kill -9 of one server', gate: longForm('kill -9'), long: { ...longForm('kill -9'), units: 5 } },
+  { name: 'mixed ensembles, leaders killed', gate: longForm('mixed ensembles') },
+  { name: 'real processes, faults under load', ...bothForms('ensemble faults') },
+  ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({ name, ...bothForms(name) })),
+  { name: 'our client over restarts of its server', ...bothForms('client restarts') },
+  { name: 'clean-up among locks in use', ...bothForms('clean-up') },
+  { name: 'Kafka on the embedded ensemble', gate: longForm('kafka') },
+  { name: 'tests of the Go client', gate: longForm('go-zk') },
   ...['Firefox', 'WebKit', 'wine', 'workflow'].map((suite) => ({
     name: `other platforms: ${suite}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'platforms checked': 1 },
-    arguments: interop(suite),
+    gate: longForm(suite),
   })),
-  {
-    name: 'the Helm chart',
-    units: 1,
-    seeds: 0,
-    counts: { 'journeys through the main uses': 1 },
-    arguments: interop('chart'),
-  },
-  {
-    name: 'backups to S3',
-    units: 1,
-    seeds: 0,
-    counts: { 'uploads killed': 1 },
-    arguments: interop('backups to S3'),
-  },
-  {
-    name: 'verdict on damaged folders',
-    units: 1,
-    seeds: 1,
-    counts: { 'damaged folders': 200 },
-    environment: (seed) => ({ VIVARIUM_DAMAGE_SEED: `${seed}` }),
-    arguments: interop('damaged folders'),
-  },
-  {
-    name: 'outages ended by the procedures of the manual',
-    units: 1,
-    seeds: 0,
-    counts: { drills: 3 },
-    arguments: interop('recovery drills'),
-  },
-  ...['dubbo', 'patroni', 'kafka', 'hdfs', 'flink', 'solr', 'hbase'].map((kind) => ({
-    name: `outage of a real application: ${kind}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'outages named and ended': 1 },
-    environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
-    arguments: interop('applications'),
-  })),
-  ...['patroni', 'kafka', 'solr', 'clickhouse'].map((kind) => ({
-    name: `verdicts beside an application's own: ${kind}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'routine operations and faults compared': 8 },
-    environment: () => ({ VIVARIUM_APPLICATIONS: kind }),
-    arguments: interop('verdicts'),
-  })),
-  ...PLAIN_SUITES.map((suite) => ({
-    name: `interop: ${suite}`,
-    units: 1,
-    seeds: 0,
-    counts: { runs: 1 },
-    arguments: interop(suite),
-  })),
+  { name: 'the Helm chart', gate: longForm('chart') },
+  { name: 'backups to S3', gate: longForm('backups to S3') },
+  { name: 'verdict on damaged folders', ...seeded('damaged folders', 'VIVARIUM_DAMAGE_SEED') },
+  { name: 'outages ended by the procedures of the manual', gate: longForm('recovery drills') },
+  ...forApplications('outage of a real application', 'applications', [
+    'dubbo',
+    'patroni',
+    'kafka',
+    'hdfs',
+    'flink',
+    'solr',
+    'hbase',
+  ]),
+  ...PLAIN_SUITES.map((suite) => ({ name: `interop: ${suite}`, gate: shortForm(suite) })),
+  // CI runs the short forms of these two.
+  { name: "one random script on Apache's server and ours", long: longForm('differential') },
+  { name: 'interop: kazoo', runsAlone: true, long: longForm('kazoo') },
+  // The gate's stages of drills include the five of this suite.
+  { name: 'interop: drills', long: longForm('drills') },
 ];

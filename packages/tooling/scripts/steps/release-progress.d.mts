@@ -1,15 +1,15 @@
-/** A stage of release-stages.mjs. */
-export interface Stage {
-  readonly name: string;
-  readonly units: number;
-  readonly counts: Readonly<Record<string, number>>;
-  arguments(seed: number): readonly string[];
-  environment?(seed: number): Readonly<Record<string, string>>;
+import type { Stage } from './release-stages.mjs';
+
+export interface Unit {
+  readonly stage: Stage;
+  readonly seed: number;
 }
 
 /** One run of one unit. */
 export interface Result {
   readonly stage: string;
+  /** A result without this field is that of a long form. */
+  readonly isGate?: boolean;
   readonly seed: number;
   readonly commit: string;
   readonly seconds: number;
@@ -19,5 +19,6 @@ export interface Result {
 /** Returns the last run of each unit that has not passed since it failed. */
 export function failuresOf(stage: Stage, results: readonly Result[]): Result[];
 export function isComplete(stage: Stage, results: readonly Result[]): boolean;
-export function nextStage(stages: readonly Stage[], results: readonly Result[]): Stage | undefined;
+export function openUnits(stages: readonly Stage[], results: readonly Result[]): Unit[];
+export function describeGate(stages: readonly Stage[], results: readonly Result[], commit: string): string;
 export function describeStage(stage: Stage, results: readonly Result[]): string[];

@@ -1,9 +1,15 @@
 // Derives from the results of the release check how far each stage is, and what runs next.
+import { randomInt } from 'node:crypto';
+
+/** The seed of the gate. It is fixed, so that a run can be repeated, and differs from the seeds of CI. */
+const GATE_SEED = 1_001;
+const SEED_MAX = 2 ** 30;
 
 /** Returns the runs of each unit of a stage, oldest first. A unit is identified by its seed. */
 function unitsOf(stage, results) {
   const units = new Map();
-  for (const result of results.filter((each) => each.stage === stage.name))
+  const isOfStage = ({ stage: name, isGate = false }) => name === stage.name && isGate === stage.isGate;
+  for (const result of results.filter(isOfStage))
     units.set(result.seed, [...(units.get(result.seed) ?? []), result]);
   return [...units.values()];
 }
@@ -20,12 +26,20 @@ export function isComplete(stage, results) {
   return unitsOf(stage, results).filter((runs) => !hasFailed(runs)).length >= stage.units;
 }
 
-/** Returns the least complete stage that lacks a unit, so that every stage gets its share however short the call is. */
-export function nextStage(stages, results) {
-  const open = stages
-    .map((stage) => ({ stage, share: unitsOf(stage, results).length / stage.units }))
-    .filter(({ share }) => share < 1);
-  return open.sort((a, b) => a.share - b.share)[0]?.stage;
+/**
+ * Returns the units that have failed, and then those that have not run. The least complete stages come first, so that each
+ * gets its share of a short call. Stages that run alone are kept together, because the lanes must empty before each.
+ */
+export function openUnits(stages, results) {
+  const failed = stages.flatMap((stage) => failuresOf(stage, results).map(({ seed }) => ({ stage, seed })));
+  const missing = [...stages.filter((each) => each.runsAlone), ...stages.filter((each) => !each.runsAlone)]
+    .flatMap((stage) => {
+      const all = Array.from({ length: stage.units }, (_, at) => ({ stage, share: at / stage.units }));
+      return all.slice(unitsOf(stage, results).length);
+    })
+    .sort((a, b) => a.share - b.share)
+    .map(({ stage }) => ({ stage, seed: stage.isGate ? GATE_SEED : randomInt(SEED_MAX) }));
+  return [...failed, ...missing];
 }
 
 const shortName = (commit) => commit.replace(/^(\w{8})\w+/, '$1');
@@ -51,10 +65,21 @@ export function describeStage(stage, results) {
   const passed = latest.filter(({ code }) => code === 0).length;
   const seconds = latest.reduce((sum, each) => sum + each.seconds, 0);
   const commits = [...new Set(latest.map(({ commit }) => shortName(commit)))];
-  const counts = Object.entries(stage.counts).map(([what, count]) => `${what}: ${count * passed}`);
   return [
     `- ${stage.name}: ${passed} of ${stage.units} units passed, ${units.length - passed} failed, ` +
-      `in ${seconds} s at ${commits.join(', ')}; ${counts.join(', ')}`,
+      `in ${seconds} s at ${commits.join(', ')}`,
     ...units.flatMap((runs) => [...describeFailures(stage, runs)]).map((line) => `    ${line}`),
   ];
+}
+
+/** Returns the verdict on all stages of the gate. Only the results of one unmodified commit let it pass. */
+export function describeGate(stages, results, commit) {
+  const countOpen = (counted) => stages.filter((stage) => !isComplete(stage, counted)).length;
+  const open = countOpen(results);
+  if (open > 0) return `The gate has not passed: it lacks ${open} of its ${stages.length} stages.`;
+  const [hash] = commit.split(' ');
+  const elsewhere = countOpen(results.filter((each) => each.commit === hash));
+  return elsewhere === 0
+    ? `The gate has passed at ${shortName(hash)}.`
+    : `All stages of the gate have passed, but ${elsewhere} of them at an earlier commit or with changes.`;
 }

@@ -1,231 +1,166 @@
-// Release tests that take too long for CI. They are grouped into stages, and each stage is split into units. A unit is
-// one command, which runs for between a minute and two hours. The release check can stop after any unit and continue later.
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+// The tests that take too long for CI. A stage has a form for the gate, a form for `--long`, or both. A form is one
+// command, and each run of it is a unit. release-stages.d.mts explains the fields.
 import { DRILL_STAGES } from './drill-stages.mjs';
 import { INTEROP_STAGES } from './interop-stages.mjs';
-import { bin, FROM_SOURCE, root } from './run.mjs';
+import { bin, FROM_SOURCE } from './run.mjs';
 
 const HERE = 'packages/tooling/scripts/steps';
+const SIM = 'packages/sim/bin/sim.mjs';
+const STORM_FRAMES = '500000';
+const HUNT_SEEDS = '600';
+
+const command = (...args) => ({ arguments: () => args });
+const vitest = (...paths) => command(bin('vitest/vitest.mjs'), 'run', ...paths);
+const slowTests = (stage) => command('packages/tooling/scripts/test-slow.mjs', stage);
+const otherNode = (major) => command(`${HERE}/other-node.mjs`, major);
+const range = (first, count) => `${first}..${first + count - 1}`;
+
+/** Runs a command once in the gate, and `units` times in the long check. */
+const repeated = (units, form) => ({ gate: form, long: { ...form, units } });
 
 function sim(members, observers, seedsPerUnit, ...more) {
-  return (seed) => [
-    'packages/sim/bin/sim.mjs',
-    '--seeds',
-    `${seed}..${seed + seedsPerUnit - 1}`,
-    '--members',
-    `${members}`,
-    '--observers',
-    `${observers}`,
-    '--replace-void',
-    ...more,
-  ];
-}
-
-const STORM_FRAMES = 500_000;
-const PLAN_RUNS = 100;
-const HUNT_SEEDS = 600;
-const OBSERVER_SEEDS = 250;
-const DAY_HOURS = 24;
-
-function vitest(...paths) {
-  return [bin('vitest/vitest.mjs'), 'run', ...paths];
+  const shape = ['--members', `${members}`, '--observers', `${observers}`];
+  return {
+    arguments: (seed) => [SIM, '--seeds', range(seed, seedsPerUnit), ...shape, '--replace-void', ...more],
+  };
 }
 
 function storm(file) {
-  return () => vitest(`packages/engine/test/fuzz/${file}`);
+  return repeated(5, {
+    ...vitest(`packages/engine/test/fuzz/${file}`),
+    environment: (seed) => ({ VIVARIUM_STORM_SEED: `${seed}`, VIVARIUM_STORM_FRAMES: STORM_FRAMES }),
+  });
 }
 
-/**
- * The stages of the release check. Fields of a stage:
- * - `units`: number of units that make the stage complete.
- * - `seeds`: number of seeds that each unit uses; 0 if it takes none.
- * - `counts`: what one unit tests, for the summary.
- * - `arguments`: returns the command-line arguments for `node`.
- * - `environment`: optional; returns further environment variables.
- * - `needs`: optional; a file without which the stage cannot run.
- */
-export const STAGES = [
-  {
-    name: 'planted bugs',
-    units: 1,
-    seeds: HUNT_SEEDS,
-    counts: { 'seeds at most for each planted bug': HUNT_SEEDS },
-    needs: 'packages/sim/test/planted-bugs.ts',
-    arguments: (seed) => [...FROM_SOURCE, `${HERE}/hunt-planted-bugs.mjs`, `${seed}`, `${HUNT_SEEDS}`],
-  },
-  {
-    name: 'simulator, one member',
-    units: 50,
-    seeds: 20,
-    counts: { 'simulated runs of 10 minutes': 20 },
-    arguments: sim(1, 0, 20),
-  },
-  {
-    name: 'simulator, three members',
-    units: 250,
-    seeds: 20,
-    counts: { 'simulated runs of 10 minutes': 20 },
-    arguments: sim(3, 0, 20),
-  },
-  {
-    name: 'simulator, five members and an observer',
-    units: 100,
-    seeds: 10,
-    counts: { 'simulated runs of 10 minutes': 10 },
-    arguments: sim(5, 1, 10),
-  },
+function secondWriter(runs) {
+  return {
+    ...vitest('apps/server/test/writes/plans/second-writer'),
+    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_PLAN_RUNS: `${runs}` }),
+  };
+}
+
+const SIMULATOR_STAGES = [
+  // This has the pinned seeds, and stands in the gate for the next four stages.
+  { name: 'simulator, all ensembles with fixed seeds', gate: command(SIM, '--swarm') },
   {
     name: 'simulator, all ensembles with fresh seeds',
-    units: 1,
-    seeds: 1,
-    counts: { 'simulated runs of 10 minutes': 200 },
-    arguments: (seed) => ['packages/sim/bin/sim.mjs', '--swarm', '--origin', `${seed}`],
+    long: { arguments: (seed) => [SIM, '--swarm', '--origin', `${seed}`] },
   },
+  { name: 'simulator, one member', long: { ...sim(1, 0, 20), units: 50 } },
+  { name: 'simulator, three members', long: { ...sim(3, 0, 20), units: 250 } },
+  { name: 'simulator, five members and an observer', long: { ...sim(5, 1, 10), units: 100 } },
+  { name: 'simulator, changing members', ...repeated(50, sim(3, 2, 20, '--reconfig')) },
+  { name: 'simulator, handing over leadership', ...repeated(50, sim(3, 1, 20, '--hand-over')) },
+  {
+    name: "simulator, the dashboard's observer",
+    ...repeated(8, {
+      arguments: (seed) => [...FROM_SOURCE, 'packages/sim/test/observer/run.ts', range(seed, 250)],
+    }),
+  },
+  // In the gate, "long unit tests" looks for the planted bugs that have a recorded seed.
+  {
+    name: 'planted bugs',
+    long: { arguments: (seed) => [...FROM_SOURCE, `${HERE}/hunt-planted-bugs.mjs`, `${seed}`, HUNT_SEEDS] },
+  },
+];
+
+const RANDOM_STAGES = [
   {
     name: 'a day of writes, limits of disk and memory',
-    units: 2,
-    seeds: 1,
-    counts: { 'simulated hours': DAY_HOURS },
-    environment: (seed) => ({ VIVARIUM_DAY_SEED: `${seed}`, VIVARIUM_DAY_HOURS: `${DAY_HOURS}` }),
-    arguments: () =>
-      vitest(
+    ...repeated(2, {
+      ...vitest(
         'packages/observe/test/history/simulated-day.test.ts',
         'packages/host/test/embedded/simulated-day.test.ts',
       ),
-  },
-  {
-    name: "simulator, the dashboard's observer",
-    units: 8,
-    seeds: OBSERVER_SEEDS,
-    counts: { 'observed runs of 3 minutes': OBSERVER_SEEDS },
-    arguments: (seed) => [
-      ...FROM_SOURCE,
-      'packages/sim/test/observer/run.ts',
-      `${seed}..${seed + OBSERVER_SEEDS - 1}`,
-    ],
-  },
-  {
-    name: 'simulator, changing members',
-    units: 50,
-    seeds: 20,
-    counts: { 'simulated runs of 10 minutes': 20 },
-    arguments: sim(3, 2, 20, '--reconfig'),
-  },
-  {
-    name: 'simulator, handing over leadership',
-    units: 50,
-    seeds: 20,
-    counts: { 'simulated runs of 10 minutes': 20 },
-    arguments: sim(3, 1, 20, '--hand-over'),
-  },
-  {
-    name: 'bulk writes against a second client',
-    units: 5,
-    seeds: 1,
-    counts: { 'random scenarios for each kind of write': PLAN_RUNS },
-    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_PLAN_RUNS: `${PLAN_RUNS}` }),
-    arguments: () => vitest('apps/server/test/writes/plans/second-writer'),
-  },
-  {
-    name: 'bulk writes on a failing disk',
-    units: 2,
-    seeds: 1,
-    counts: { 'random trees with each storage call failing': 1 },
-    environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
-    arguments: () => vitest('apps/server/test/writes/plans/failing-disk'),
+      environment: (seed) => ({ VIVARIUM_DAY_SEED: `${seed}`, VIVARIUM_DAY_HOURS: '24' }),
+    }),
   },
   {
     name: 'a year of backups with faults',
-    units: 20,
-    seeds: 1,
-    counts: { 'simulated years of backups': 1 },
-    environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}` }),
-    arguments: () => [...vitest('apps/server/test/backups/year'), 'apps/server/test/backups/failed-reads'],
+    ...repeated(20, {
+      ...vitest('apps/server/test/backups/year', 'apps/server/test/backups/failed-reads'),
+      environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}` }),
+    }),
   },
   {
-    name: 'hostile clients of a member',
-    units: 5,
-    seeds: STORM_FRAMES,
-    counts: { 'hostile frames': STORM_FRAMES },
-    environment: (seed) => ({ VIVARIUM_STORM_SEED: `${seed}`, VIVARIUM_STORM_FRAMES: `${STORM_FRAMES}` }),
-    arguments: storm('storm-of-frames'),
+    name: 'bulk writes against a second client',
+    gate: secondWriter(20),
+    long: { ...secondWriter(100), units: 5 },
   },
   {
-    name: 'hostile strangers on the ports between members',
-    units: 5,
-    seeds: STORM_FRAMES,
-    counts: { 'hostile frames': STORM_FRAMES },
-    environment: (seed) => ({ VIVARIUM_STORM_SEED: `${seed}`, VIVARIUM_STORM_FRAMES: `${STORM_FRAMES}` }),
-    arguments: storm('quorum-strangers'),
+    name: 'bulk writes on a failing disk',
+    ...repeated(2, {
+      ...vitest('apps/server/test/writes/plans/failing-disk'),
+      environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
+    }),
   },
   {
-    name: 'impostors around a member',
-    units: 5,
-    seeds: STORM_FRAMES,
-    counts: { 'hostile frames': STORM_FRAMES },
-    environment: (seed) => ({ VIVARIUM_STORM_SEED: `${seed}`, VIVARIUM_STORM_FRAMES: `${STORM_FRAMES}` }),
-    arguments: storm('quorum-impostors'),
+    name: 'verdicts on broken and hidden trees',
+    ...repeated(2, {
+      ...vitest('apps/server/test/features/applications/life-cycle'),
+      environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
+    }),
   },
+  { name: 'hostile clients of a member', ...storm('storm-of-frames') },
+  { name: 'hostile strangers on the ports between members', ...storm('quorum-strangers') },
+  { name: 'impostors around a member', ...storm('quorum-impostors') },
+  // In the gate, "interop: fuzz" runs the same fuzzer.
   {
     name: 'hostile frames on a server of its own',
-    units: 10,
-    seeds: 1,
-    counts: { 'hostile frames': STORM_FRAMES },
-    arguments: (seed) => [
-      ...FROM_SOURCE,
-      'e2e/fuzz/run.ts',
-      '--seed',
-      `${seed}`,
-      '--frames',
-      `${STORM_FRAMES}`,
-    ],
+    long: {
+      units: 10,
+      arguments: (seed) => [...FROM_SOURCE, 'e2e/fuzz/run.ts', '--seed', `${seed}`, '--frames', STORM_FRAMES],
+    },
   },
+];
+
+// Stages start in this order. Those that only compute are neighbours, so that they rarely slow a stage with timeouts.
+const STAGES = [
+  { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
+  { name: 'browser tests beyond those of CI', runsAlone: true, gate: slowTests('release-browser') },
+  // The workflow of CI has the oldest Node.js and that of the image, so the gate adds only the newest.
+  { name: 'Node 26', runsAlone: true, gate: otherNode('26') },
+  ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
   {
     name: 'outages as clients measure them',
-    units: 5,
-    seeds: 0,
-    counts: { 'leaders killed': 1 },
-    environment: () => ({ VIVARIUM_COMPARE_OUTAGE: '1' }),
-    arguments: () => vitest('apps/server/test/source/ensemble/embedded.test.ts'),
+    runsAlone: true,
+    ...repeated(5, {
+      ...vitest('apps/server/test/source/ensemble/embedded.test.ts'),
+      environment: () => ({ VIVARIUM_COMPARE_OUTAGE: '1' }),
+    }),
   },
   ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
     name: `cost of watching large applications: ${cell}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'large trees': cell === 'dump' ? 1 : 4 },
-    arguments: () => [...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell],
+    runsAlone: cell === 'first',
+    gate: command(...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell),
   })),
-  ...['22', '24', '26'].map((major) => ({
-    name: `Node ${major}`,
-    units: 1,
-    seeds: 0,
-    counts: { 'runs of the first steps and of the unit tests': 1 },
-    arguments: () => [`${HERE}/other-node.mjs`, major],
-  })),
-  {
-    name: 'verdicts on broken and hidden trees',
-    units: 2,
-    seeds: 3,
-    counts: { 'random orders of faults in each recorded tree': 3 },
-    environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
-    arguments: () => vitest('apps/server/test/features/applications/life-cycle'),
-  },
-  ...Object.entries({
-    release: 'long unit tests',
-    'release-browser': 'browser tests beyond those of CI',
-  }).map(([stage, name]) => ({
-    name,
-    units: 1,
-    seeds: 0,
-    counts: { runs: 1 },
-    arguments: () => ['packages/tooling/scripts/test-slow.mjs', stage],
-  })),
-  ...INTEROP_STAGES,
   ...DRILL_STAGES,
+  ...INTEROP_STAGES,
+  ...SIMULATOR_STAGES,
+  ...RANDOM_STAGES,
 ];
 
-/** Returns why a stage cannot run in this checkout; null if it can run. */
-export function missingFor({ needs }) {
-  return needs === undefined || existsSync(join(root, needs)) ? null : `${needs} is not here`;
+function stagesIn(form) {
+  return STAGES.filter((stage) => form in stage).map(({ name, runsAlone, [form]: fields }) => ({
+    name,
+    runsAlone,
+    isGate: form === 'gate',
+    units: 1,
+    ...fields,
+  }));
+}
+
+export const GATE_STAGES = stagesIn('gate');
+export const LONG_STAGES = stagesIn('long');
+
+/**
+ * Returns the stages whose name contains `text`, in the wanted form. A stage that lacks this form is included if `text`
+ * is its whole name, or if nothing else matches.
+ */
+export function stagesNamed(text, isLong) {
+  const forms = isLong ? [LONG_STAGES, GATE_STAGES] : [GATE_STAGES, LONG_STAGES];
+  const [wanted, others] = forms.map((stages) => stages.filter(({ name }) => name.includes(text)));
+  const isExact = ({ name }) => name === text;
+  if (wanted.length === 0) return others;
+  return wanted.some(isExact) ? wanted : [...wanted, ...others.filter(isExact)];
 }

@@ -6,6 +6,7 @@ import { root } from './run.mjs';
 
 // Not below node_modules, which each installation deletes.
 const FILE = join(root, '.cache', 'release-check.jsonl');
+const LOGS = join(root, '.cache', 'release-check');
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
 
@@ -46,6 +47,12 @@ export function addResult(result) {
   appendFileSync(FILE, `${JSON.stringify(result)}\n`);
 }
 
+/** Returns the path for the output of a unit, and creates its folder. */
+export function logOf({ stage, seed }) {
+  mkdirSync(LOGS, { recursive: true });
+  return join(LOGS, `${stage.name.replace(/\W+/g, '-')}-${seed}.log`);
+}
+
 export function forgetResults() {
-  rmSync(FILE, { force: true });
+  for (const path of [FILE, LOGS]) rmSync(path, { recursive: true, force: true });
 }

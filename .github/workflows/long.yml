@@ -1,0 +1,42 @@
+name: Long simulations and soaks
+
+on:
+  schedule:
+    - cron: '17 1 * * 6'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long:
+    runs-on: ubuntu-latest
+    # No unit starts after three hours, and the longest takes a little more than two.
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1/4, 2/4, 3/4, 4/4]
+    container:
+      image: node:24-bookworm
+      options: --privileged --init --shm-size 4g
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      # Any interop suite installs the Debian packages that the soaks need too.
+      - run: npm run test:interop -- workflow
+      - run: npm run release-check -- --long --for 3h --part ${{ matrix.part }}
+      - name: Keep the logs, which name the failed seeds
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ strategy.job-index }}
+          path: .cache/release-check/
+          include-hidden-files: true
+          retention-days: 30

@@ -1,1 +1,0 @@
-export const INTEROP_STAGES: readonly { arguments(): readonly string[] }[];
