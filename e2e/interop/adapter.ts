@@ -24,6 +24,7 @@ export function register(suite: Suite, tags: readonly string[] = []): void {
   it(suite.name, options, async ({ task, skip, onTestFinished }) => {
     const obstacle = (await suite.obstacle?.()) ?? null;
     if (obstacle !== null) {
+      if (tags.includes('ci')) throw new Error(`CI needs this suite, but it cannot run here: ${obstacle}`);
       // The JSON report has a test's metadata, but not the note of `skip`.
       Object.assign(task.meta, { obstacle });
       skip(obstacle);

@@ -94,7 +94,7 @@ export interface Suite {
    * suites that check the main uses, durability, undo, audit or access.
    */
   readonly mayRepeat?: string;
-  /** Returns why this machine cannot run the suite; null if it can. */
+  /** Returns why this machine cannot run the suite; null if it can. A suite of CI then fails, and another is skipped. */
   obstacle?(): Promise<string | null>;
   run(report: SuiteReport): Promise<void>;
 }
