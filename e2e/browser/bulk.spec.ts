@@ -1,5 +1,5 @@
 import { ZooKeeper } from '@vivarium/client';
-import { SlowNetwork, startServer } from '../harness/index.ts';
+import { Relay, startServer } from '../harness/index.ts';
 import { openPage } from './menu.ts';
 import { chooseDelete } from './node-menu.ts';
 import { expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.ts';
@@ -58,7 +58,7 @@ test('deleting ephemeral nodes needs a second confirmation', async ({ page, viva
 
 test('a cancelled delete reports the remaining nodes, also after a reload', async ({ page }) => {
   const server = await startServer({ kind: 'vivarium' });
-  const network = await SlowNetwork.before(server.port);
+  const network = await Relay.before(server.port);
   const vivarium = await Vivarium.connectedTo(network.address);
   const other = new ZooKeeper(server.address);
   try {

@@ -14,9 +14,9 @@ export { EnsembleLinks } from './ensemble-links.ts';
 export { EnsembleLoad } from './ensemble-load.ts';
 export { fourLetterWord } from './four-letter-word.ts';
 export { freePort } from './free-port.ts';
-export { Gate } from './gate.ts';
 export { Keeper, type KeeperOptions } from './keeper.ts';
 export { parseRead, type RawReconfig, type RawReply, RawSession } from './raw-session.ts';
+export { Relay } from './relay.ts';
 export { prepareServer, type RunningServer, type ServerOptions, startServer, writeConfig } from './server.ts';
 export {
   apacheClassPath,
@@ -26,5 +26,4 @@ export {
   vivariumCommand,
   vivariumScript,
 } from './server-command.ts';
-export { SlowNetwork } from './slow-network.ts';
 export { freshDirectory, removeWorkDirectories, workDirectory } from './work-directory.ts';

@@ -8,7 +8,7 @@ import { until } from '../../../e2e/harness/until.ts';
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { send } from './send.ts';
 import { type Serving, serve } from './serve.ts';
-import { type OnRequest, SlowLink } from './slow-link.ts';
+import { type OnRequest, startSlowLink } from './slow-link.ts';
 
 export interface TestDashboard {
   readonly serving: Serving;
@@ -61,7 +61,7 @@ export async function startTestDashboard({
   const port = server.clientPort;
   if (port === null) throw new Error('the member opened no client port');
   const link =
-    delayMs === 0 && onRequest === undefined ? null : await SlowLink.before(port, delayMs, onRequest);
+    delayMs === 0 && onRequest === undefined ? null : await startSlowLink(port, delayMs, onRequest);
   const serving = await serve({
     port: 0,
     dataDir,

@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
-import { installApacheVersion, type RunningServer, SlowNetwork, startServer } from '../../harness/index.ts';
+import { installApacheVersion, Relay, type RunningServer, startServer } from '../../harness/index.ts';
 import { Outcomes, quantile, spread } from '../dashboard/outcome.ts';
 import { summarize } from '../figures.ts';
 import { backup, bare, grow, type Purpose, search, type Tree } from './readers.ts';
@@ -89,7 +89,7 @@ async function compare(run: Run, tree: Tree, purpose: Purpose, where: string, go
 
 /** Runs once: these times are long, and nearly all waiting. */
 async function overLink(run: Run, tree: Tree, { port }: RunningServer): Promise<void> {
-  const link = await SlowNetwork.before(port);
+  const link = await Relay.before(port);
   link.latencyMs = LINK_MS;
   const far = { ...tree, address: link.address };
   for (const purpose of PURPOSES)

@@ -1,4 +1,4 @@
-import { Gate, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
+import { Relay, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
 import { Dashboard, GIVE_UP_MS, timeUntil } from './dashboard.ts';
 import { Processes } from './processes.ts';
 import { Tally } from './tally.ts';
@@ -6,7 +6,7 @@ import type { WatchedTree } from './trees.ts';
 
 /** A way to the server that can be cut, and whose traffic is counted. */
 interface Link {
-  readonly gate: Gate;
+  readonly gate: Relay;
   readonly tally: Tally;
 }
 
@@ -49,7 +49,7 @@ export class Site {
   }
 
   async link(server = this.server): Promise<Link> {
-    const [gate, tally] = [await Gate.before(server.port), new Tally()];
+    const [gate, tally] = [await Relay.before(server.port), new Tally()];
     gate.onJoin = tally.follow;
     this.#opened.push(gate);
     return { gate, tally };

@@ -29,7 +29,7 @@ export class Tally {
   replyBytes = 0;
   dumpBytes = 0;
 
-  /** Follows one connection; see `Gate.onJoin`. */
+  /** Follows one connection; see `Relay.onJoin`. */
   readonly follow = (client: Socket, server: Socket): void => {
     let rest = Buffer.alloc(0);
     let frames = 0;

@@ -1,6 +1,6 @@
 import { ZooKeeper } from '@vivarium/client';
 import { startServer } from '../../harness/index.ts';
-import { startNarrowLink } from '../../harness/narrow-link.ts';
+import { Relay } from '../../harness/relay.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
@@ -8,7 +8,7 @@ test('says so when it falls behind on a slow link, keeps the open znode current,
   page,
 }) => {
   const server = await startServer({ kind: 'vivarium' });
-  const link = await startNarrowLink(server.port, 30_000);
+  const link = await Relay.before(server.port, { bytesPerSecond: 30_000 });
   const client = new ZooKeeper(server.address);
   const vivarium = await Vivarium.connectedTo(link.address);
   try {

@@ -1,7 +1,7 @@
 import { type ClientState, TreeCache, type WatchEvent, ZooKeeper } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import { Random } from '../../../packages/engine/test/fuzz/random.ts';
-import { Gate, type RunningServer, type ServerKind, startServer } from '../../harness/index.ts';
+import { Relay, type RunningServer, type ServerKind, startServer } from '../../harness/index.ts';
 import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { reference, subject } from '../subject.ts';
@@ -55,10 +55,10 @@ interface Watched {
   readonly events: WatchEvent[];
 }
 
-/** The client under test, and a second client that changes the watched nodes. Both connect through a `Gate` proxy. */
+/** The client under test, and a second client that changes the watched nodes. Both connect through a `Relay`. */
 class Survivor {
-  readonly #gate: Gate;
-  readonly #writerGate: Gate;
+  readonly #gate: Relay;
+  readonly #writerGate: Relay;
   readonly #random: Random;
   readonly #client: ZooKeeper;
   readonly #writer: ZooKeeper;
@@ -71,8 +71,8 @@ class Survivor {
   #fired = 0;
 
   private constructor(
-    gate: Gate,
-    writerGate: Gate,
+    gate: Relay,
+    writerGate: Relay,
     random: Random,
     client: ZooKeeper,
     writer: ZooKeeper,
@@ -91,7 +91,7 @@ class Survivor {
   }
 
   static async begin(server: RunningServer, seed: number): Promise<Survivor> {
-    const [gate, writerGate] = [await Gate.before(server.port), await Gate.before(server.port)];
+    const [gate, writerGate] = [await Relay.before(server.port), await Relay.before(server.port)];
     const options = { sessionTimeoutMs: SESSION_TIMEOUT_MS, requestDeadlineMs: STEP_DEADLINE_MS };
     const client = new ZooKeeper(gate.address, options);
     const writer = new ZooKeeper(writerGate.address, options);

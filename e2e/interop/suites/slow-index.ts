@@ -5,7 +5,7 @@ import type { ApplicationDetails, NodeView } from '@vivarium/contract';
 import { installApacheVersion, NEWEST_APACHE } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { startServer } from '../../harness/index.ts';
-import { startNarrowLink } from '../../harness/narrow-link.ts';
+import { Relay } from '../../harness/relay.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
 
@@ -29,7 +29,7 @@ export const slowIndexSuite: Suite = {
     const stops: (() => Promise<unknown>)[] = [() => server.kill(), () => client.close()];
     try {
       await fill(client);
-      const link = await startNarrowLink(server.port, BYTES_PER_SECOND);
+      const link = await Relay.before(server.port, { bytesPerSecond: BYTES_PER_SECOND });
       stops.push(link.close);
       const vivarium = await Vivarium.connectedTo(link.address);
       stops.push(() => vivarium.discard());

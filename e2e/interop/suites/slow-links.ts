@@ -5,7 +5,7 @@ import type { EnsembleView, NodeView } from '@vivarium/contract';
 import { installApacheVersion, NEWEST_APACHE } from '../../harness/apache-versions.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { type RunningServer, spawnGroup, startServer } from '../../harness/index.ts';
-import { startNarrowLink } from '../../harness/narrow-link.ts';
+import { Relay } from '../../harness/relay.ts';
 import { vivariumCommand } from '../../harness/server-command.ts';
 import { terminate, Vivarium } from '../../harness/vivarium-up.ts';
 import { isRelease } from '../form.ts';
@@ -97,7 +97,7 @@ async function expectSmallHeap(
 }
 
 async function linkTo({ server, stops }: Scene, kBs: number): Promise<string> {
-  const link = await startNarrowLink(server.port, kBs * 1_000);
+  const link = await Relay.before(server.port, { bytesPerSecond: kBs * 1_000 });
   stops.push(link.close);
   return link.address;
 }

@@ -4,10 +4,11 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Relay } from '../../../e2e/harness/relay.ts';
 import { systemClock } from '../src/clock.ts';
 import { type TreeChange, TreeObserver } from '../src/index.ts';
-import { CuttingProxy } from './cutting-proxy.ts';
 import { ManualClock } from './manual-clock.ts';
+import { RequestFaults } from './request-faults.ts';
 
 let folder: string;
 const ends: (() => Promise<unknown>)[] = [];
@@ -44,9 +45,10 @@ async function rig({
   sessionTimeoutMs = 4_000,
 } = {}) {
   const server = await serverIn('one');
-  const proxy = await CuttingProxy.before(server.clientPort as number);
-  proxy.old = old;
-  ends.push(() => proxy.stop());
+  const faults = new RequestFaults();
+  faults.old = old;
+  const proxy = await Relay.before(server.clientPort as number, faults);
+  ends.push(() => proxy.close());
   const other = new ZooKeeper(`127.0.0.1:${server.clientPort}`);
   await other.connect();
   ends.push(() => other.close());
@@ -75,7 +77,7 @@ async function rig({
   };
   const lines = () =>
     told.map((each) => `${each.type} ${'path' in each ? each.path : 'cause' in each ? each.cause : ''}`);
-  return { server, proxy, other, tree, drainWhen };
+  return { server, proxy, faults, other, tree, drainWhen };
 }
 
 describe('TreeObserver', () => {
@@ -190,7 +192,7 @@ describe('TreeObserver', () => {
 
 it('narrows to what is read when it falls behind, asks for reloads, and widens when the writes end', async () => {
   const clock = new ManualClock();
-  const { proxy, other, tree, drainWhen } = await rig({ clock, sessionTimeoutMs: 10_000 });
+  const { faults, other, tree, drainWhen } = await rig({ clock, sessionTimeoutMs: 10_000 });
   const busy = await other.createNode('/busy'.padEnd(4_000, 'x'));
   await other.create('/open');
   tree.start();
@@ -207,9 +209,9 @@ it('narrows to what is read when it falls behind, asks for reloads, and widens w
     await other.setData(path, 'x');
   };
 
-  proxy.dropsPings = true;
+  faults.dropsPings = true;
   await vi.waitUntil(() => other.setData(busy, 'x').then(() => tree.isNarrowed), { timeout: 60_000 });
-  proxy.dropsPings = false;
+  faults.dropsPings = false;
   await drainWhen((lines) => lines.includes('reset fell-behind'));
   expect(tree.watching).toBe('one-shot');
 

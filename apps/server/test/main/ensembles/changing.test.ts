@@ -2,7 +2,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AddEnsembleResult, GuardView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { SlowLink } from '../../slow-link.ts';
+import { startSlowLink } from '../../slow-link.ts';
 import { Desktop, formOf, SAVED, startStandalone } from './desktop.ts';
 
 async function start() {
@@ -58,7 +58,7 @@ describe('a saved connection', () => {
   it('sends nothing to a new address before the user trusts it with the login', async () => {
     const { server, desktop, name, edit } = await start();
     const onRequest = vi.fn();
-    const link = await SlowLink.before(server.port, 0, onRequest);
+    const link = await startSlowLink(server.port, 0, onRequest);
     onTestFinished(() => link.close());
     const addresses = [`127.0.0.1:${link.port}`];
     const servers = `${addresses},${server.address}`;

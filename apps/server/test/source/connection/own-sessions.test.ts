@@ -9,7 +9,7 @@ import { isOwnTimeout } from '../../../src/source/connection/own-sessions.ts';
 import { checkServer } from '../../../src/source/connection/server-check.ts';
 import { FourLetterClient } from '../../../src/source/four-letter/ask-members.ts';
 import { parseDump } from '../../../src/source/four-letter/parse-dump.ts';
-import { SlowLink } from '../../slow-link.ts';
+import { startSlowLink } from '../../slow-link.ts';
 
 const host = '127.0.0.1';
 /** Shorter than the sessions' timeouts, so that an expiry cannot pass for a close. */
@@ -55,7 +55,7 @@ async function listen(answer: (word: string) => string | null) {
 
 it('closes a session through another server when its own server is gone', async () => {
   const { port, clients, sessions } = await start();
-  const link = await SlowLink.before(port, 0);
+  const link = await startSlowLink(port, 0);
   const client = clients.openAt(`${host}:${link.port}`);
   await client.create('/mine', '', { mode: 'ephemeral' });
   await link.close();
@@ -68,7 +68,7 @@ it('closes a session through another server when its own server is gone', async 
 
 it('closes a session that the server grants after its client has given up', async () => {
   const { port, clients, sessions } = await start();
-  const link = await SlowLink.before(port, 0);
+  const link = await startSlowLink(port, 0);
   const release = link.holdReplies();
   onTestFinished(() => link.close());
   const client = clients.openAt(`${host}:${link.port}`);
