@@ -28,8 +28,14 @@ export class Entries {
     this.timeMs = timeMs ?? (() => this.zxid);
   }
 
-  create(path: string, data: string | null = null, acl: Acl[] = OPEN, ephemeral = false) {
-    const txn = { path, data: bytesOf(data), acl, ephemeral, parentCVersion: -1 };
+  create(path: string, data: string | Uint8Array | null = null, acl: Acl[] = OPEN, ephemeral = false) {
+    const txn = {
+      path,
+      data: data instanceof Uint8Array ? data : bytesOf(data),
+      acl,
+      ephemeral,
+      parentCVersion: -1,
+    };
     return this.entry(OpCode.create, (writer) => createTxn.write(writer, txn));
   }
 

@@ -1,0 +1,134 @@
+// @vitest-environment happy-dom
+import { renderHook, screen } from '@testing-library/react';
+import type { JobView, UndoOffer } from '@vivarium/contract';
+import { afterEach, describe, expect, it, type Mock, vi } from 'vitest';
+import { undoneWrites } from '../../../src/shared/api/undo.ts';
+import { useOfferUndo } from '../../../src/shared/guard/offer-undo.ts';
+import { UndoDialog } from '../../../src/shared/jobs/undo-dialog.tsx';
+import { useUndoState } from '../../../src/shared/jobs/use-job.ts';
+import { toast } from '../../../src/shared/ui/toast.ts';
+import { button, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
+import { heldJob } from './held-job.ts';
+
+const OFFER = { id: 'u1' } as UndoOffer;
+const STEP = { op: 'setData', path: '/app/db', expectsVersion: 4 };
+const { plan: _plan, ...someJob } = heldJob;
+const DONE: JobView = { ...someJob, kind: 'undo', query: 'u1', state: 'done', fault: null, endedAtMs: 1 };
+const RUNNING: JobView = { ...DONE, state: 'running', endedAtMs: null };
+const PARTIAL: JobView = {
+  ...DONE,
+  counts: [
+    ['undone', 1],
+    ['failed', 1],
+  ],
+};
+
+/** Starts a bench whose undo has these facts, and gets this answer when it is sent. */
+function benchOf(facts: object, answer: unknown = { job: null }): PageBench {
+  const bench = new PageBench();
+  bench.answers['/undo'] = (query) => (query.has('id') ? { writes: 1, steps: [STEP], ...facts } : answer);
+  const data = { change: 'changed', before: btoa('old'), after: btoa('new'), withheld: null };
+  bench.answers['/undo/values'] = () => ({ data, acl: null });
+  return bench;
+}
+
+const said = (): string | undefined => toast.get()?.text;
+
+afterEach(() => undoneWrites.set([]));
+
+describe('the dialog of an undo', () => {
+  async function open(bench: PageBench): Promise<Mock> {
+    const onClose = vi.fn();
+    await bench.show(<UndoDialog id="u1" onClose={onClose} />);
+    await settle();
+    return onClose;
+  }
+
+  it('shows the way back to the old value, and writes only after Undo is pressed', async () => {
+    const bench = benchOf({});
+    const onClose = await open(bench);
+    expect(textOf('undo-steps')).toMatch(/setData\/app\/db\s*4/);
+    expect(textOf('change-diff')).toContain('− new\n+ old');
+    expect(bench.posts).toEqual([]);
+    await press('Undo');
+    expect(bench.posts).toMatchObject([['/undo', { id: 'u1' }]]);
+    expect([said(), onClose.mock.calls.length, undoneWrites.get()]).toEqual(['Undone', 1, ['u1']]);
+  });
+
+  it('warns of wider ACLs and of a final undo, and waits for a protected path to be typed', async () => {
+    await open(benchOf({ wider: 2, isFinal: true }));
+    screen.getByText(/^Access widens: 2 znodes/);
+    screen.getByText(/too large to be undone in turn/);
+    report({ guard: { ...OPEN, prefixes: ['/app'] } });
+    expect(button('Undo').disabled).toBe(true);
+  });
+
+  it('stays open and points to the history if the znode has changed since', async () => {
+    const onClose = await open(benchOf({}, refusal('BADVERSION')));
+    await press('Undo');
+    expect(screen.getByText('Open History').getAttribute('href')).toContain('tab=history');
+    expect([said(), onClose.mock.calls.length, undoneWrites.get()]).toEqual([undefined, 0, []]);
+  });
+
+  it.each([
+    ['closes after a complete job', DONE, 1],
+    ['stays open after a job that left a znode', PARTIAL, 0],
+  ])('%s', async (_, job, closes) => {
+    const onClose = await open(benchOf({}, { job: job.id }));
+    await press('Undo');
+    expect(onClose).not.toHaveBeenCalled();
+    report({ jobs: [job] });
+    expect(onClose).toHaveBeenCalledTimes(closes);
+  });
+});
+
+describe('Undo in the message after a write', () => {
+  async function pressAction(): Promise<void> {
+    toast.get()?.action?.run();
+    await settle();
+  }
+
+  function undo(): Promise<void> {
+    renderHook(useOfferUndo).result.current('Saved', OFFER);
+    return pressAction();
+  }
+
+  it.each([{ wider: 1 }, { isFinal: true }])('asks again before an undo with %j', async (facts) => {
+    const bench = benchOf(facts);
+    await undo();
+    expect([said(), bench.posts]).toEqual([expect.stringMatching(/^Not undone yet/), []]);
+    await pressAction();
+    expect([said(), bench.posts]).toEqual(['Undone', [['/undo', { id: 'u1', guard: { reviewed: true } }]]]);
+  });
+
+  it('names a refusal', async () => {
+    benchOf({}, refusal('BADVERSION'));
+    await undo();
+    expect(said()).toMatch(/^Not undone\. BADVERSION/);
+  });
+
+  it.each<[string, JobView]>([
+    ['Undone', DONE],
+    ['Not everything was undone', { ...DONE, state: 'cancelled' }],
+    ['Not everything was undone', { ...PARTIAL, fault: heldJob.fault }],
+  ])('says "%s" only when its job has ended', async (text, job) => {
+    benchOf({}, { job: job.id });
+    report({ jobs: [RUNNING] });
+    await undo();
+    expect(said()).toMatch(/^Undo started/);
+    report({ jobs: [job] });
+    await settle();
+    expect(said()).toContain(text);
+  });
+});
+
+it.each([
+  ['undone', DONE],
+  ['undoing', RUNNING],
+  ['partlyUndone', PARTIAL],
+  [null, { ...DONE, query: 'another' }],
+])('a job counts as %s by the undo that names it', (state, undo) => {
+  benchOf({});
+  report({ jobs: [undo] });
+  expect(renderHook(() => useUndoState({ ...heldJob, undo: OFFER })).result.current).toBe(state);
+});

@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest';
+import {
+  knownMarginOf,
+  type StoppableEnsemble,
+  type StoppableMember,
+  stopSafetyOf,
+} from '../src/stop-safety.ts';
+
+const FACTS = {
+  leader: { mode: 'leader' },
+  follower: {},
+  observer: { role: 'observer', mode: 'observer' },
+  looking: { mode: 'looking' },
+  stale: { isStale: true },
+  staleLeader: { mode: 'leader', isStale: true },
+  noMode: { mode: null },
+  down: { state: 'down' },
+  unseen: { state: 'unknown' },
+  missing: { state: 'unknown', isMissing: true },
+  stray: { server: null },
+  doubted: { state: 'down', isDoubted: true },
+} satisfies Record<string, Partial<StoppableMember>>;
+
+/** Creates members that are known only from polls. Without a leader among them, followers follow an unseen one. */
+function polled(words: string): StoppableEnsemble {
+  const usual = { role: 'voter', mode: 'follower', state: 'up', thread: null, phase: null } as const;
+  const kinds = words.split(' ') as (keyof typeof FACTS)[];
+  const members = kinds.map((kind, at): StoppableMember => ({ id: at + 1, ...usual, ...FACTS[kind] }));
+  const leader = members.find(({ mode }) => mode === 'leader')?.id ?? null;
+  return { members, cuts: [], leader, isLeaderUnseen: leader === null && kinds.includes('follower') };
+}
+
+it.each([
+  ['leader follower follower', 'newElection safe safe'],
+  ['leader follower down observer', 'quorumLost quorumLost - safe'],
+  ['leader follower looking', 'quorumLost quorumLost safe'],
+  ['leader follower missing', 'quorumLost quorumLost -'],
+  ['leader follower unseen', 'unknown unknown -'],
+  ['leader follower stale', 'unknown unknown safe'],
+  ['leader follower noMode', 'unknown unknown safe'],
+  ['staleLeader follower follower', 'unknown unknown unknown'],
+  ['leader follower follower stray', 'newElection safe safe unknown'],
+  ['leader follower follower doubted', 'unknown unknown unknown -'],
+  ['leader follower follower down', 'quorumLost quorumLost quorumLost -'],
+  ['leader follower follower follower down', 'newElection safe safe safe -'],
+  ['looking follower follower follower follower', 'unknown safe safe safe safe'],
+  ['unseen follower follower', '- unknown unknown'],
+  ['looking down unseen', 'noQuorum - -'],
+  ['looking unseen unseen', 'unknown - -'],
+])('stopping each of the polled members "%s" is "%s"', (members, outcomes) => {
+  const ensemble = polled(members);
+  expect(ensemble.members.map(({ id }) => stopSafetyOf(ensemble, id)?.outcome ?? '-').join(' ')).toBe(
+    outcomes,
+  );
+});
+
+it.each([
+  ['leader follower follower observer', 1],
+  ['leader follower down observer', 0],
+  ['leader follower unseen', null],
+  ['leader follower stale', null],
+  ['leader follower follower doubted', null],
+  ['leader follower follower follower unseen', 1],
+])('the polled members "%s" can surely lose this many voters: %s', (members, margin) => {
+  expect(knownMarginOf(polled(members))).toBe(margin);
+});
