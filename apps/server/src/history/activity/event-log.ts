@@ -15,6 +15,7 @@ import type { KnownClient } from '../../features/applications/tracker/known-clie
 import type { EnsembleAt } from '../../source/ensemble/past/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { NoticeList, type Repeated } from '../notices/notice-list.ts';
+import { CompressedList } from './compressed-list.ts';
 
 const AGE_MAX_MS = 30 * DAY_MS;
 const MIB = 1024 * 1024;
@@ -78,7 +79,8 @@ export class EventLog {
   readonly lastStoredMs: number | null;
   readonly #file: JsonLines<typeof schema>;
   readonly #wallMs: () => number;
-  #events: LoggedEvent[];
+  /** A busy tree adds 300 events a minute for hours, and only pages read them. */
+  #events: CompressedList<LoggedEvent>;
   /** Size of `#events` as lines. It has its own count, because the file does not grow while writes fail. */
   #bytes: number;
   #pending: LoggedEvent[] = [];
@@ -90,7 +92,7 @@ export class EventLog {
   private constructor(file: JsonLines<typeof schema>, stored: readonly LoggedEvent[], wallMs: () => number) {
     this.#file = file;
     this.#wallMs = wallMs;
-    this.#events = this.#recent(stored);
+    this.#events = new CompressedList(this.#recent(stored), wallMs);
     this.#bytes = file.bytes;
     this.lastStoredMs =
       stored.length === 0 ? null : stored.reduce((last, { atMs }) => Math.max(last, atMs), 0);
@@ -104,7 +106,7 @@ export class EventLog {
 
   /** All events that are kept, oldest first. */
   get events(): readonly LoggedEvent[] {
-    return this.#events;
+    return this.#events.all;
   }
 
   add(facts: LoggedFacts, atMs = this.#wallMs()): void {
@@ -126,9 +128,11 @@ export class EventLog {
     if (events.length === 0) return;
     this.#bytes += bytesOf(events);
     if (this.#bytes > BYTES_MAX) {
-      const kept = this.#recent(withinLimits(this.#events));
-      this.#events = [...kept, ...markOfDropped(this.#events, kept)];
-      this.#bytes = bytesOf(this.#events);
+      const { all } = this.#events;
+      const kept = this.#recent(withinLimits(all));
+      const lines = [...kept, ...markOfDropped(all, kept)];
+      this.#events = new CompressedList(lines, this.#wallMs);
+      this.#bytes = bytesOf(lines);
     }
     // If a write fails, the file reports that, and the events are only in memory.
     this.#writing = this.#writing.then(() => this.#append(events)).catch(() => undefined);

@@ -16,3 +16,18 @@ it('drops the oldest addresses at its size limit, but neither other events nor n
   const text = await readFile(join(dir, 'events.jsonl'), 'utf8');
   expect(text.split('\n', 2)).toEqual([newer.trim(), '{"v":1,"atMs":0,"kind":"zxid","zxid":1}']);
 });
+
+it('holds old events as objects only while they are being read', async () => {
+  let nowMs = 0;
+  const log = await EventLog.open((await storedFolder()).dir, () => nowMs);
+  const firstAfter = (ms: number) => {
+    nowMs += ms;
+    for (let zxid = 0; zxid < 300; zxid += 1) log.add({ kind: 'zxid', zxid });
+    return log.events[0];
+  };
+  const [first, soon, later] = [0, 5_000, 60_000].map(firstAfter);
+  await log.close();
+  expect(soon).toBe(first);
+  expect(later).not.toBe(first);
+  expect([later, log.events.length]).toEqual([first, 900]);
+});
