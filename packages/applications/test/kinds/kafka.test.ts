@@ -208,3 +208,14 @@ it('shares the copies of partitions with the same placement', async () => {
 it('escapes the name of a topic in the command that deletes it, which takes a regular expression', () => {
   expect(kafka.znodes.topic.command({ topic: 'orders.eu' })).toMatch(/--delete --topic 'orders\\\.eu'$/);
 });
+
+it('keeps one placement for all leader epochs of a partition', async () => {
+  const unitAt = async (epoch: number) => {
+    const path = `${ORDERS}/partitions/0/state`;
+    const tree = sample().add(path, json({ version: 1, leader: 1, isr: [1, 2], leader_epoch: epoch }));
+    return (await modelOf(kafka, tree, '/')).units?.find((unit) => unit.path === path);
+  };
+  const [before, after] = [await unitAt(7), await unitAt(8)];
+  expect([before?.cells?.epoch, after?.cells?.epoch]).toEqual([7, 8]);
+  expect(after?.copies).toBe(before?.copies);
+});

@@ -51,17 +51,20 @@ function stateOfReplica(broker: number, state: PartitionState | null): CopyState
 }
 
 function shapeOf({ replicas, adding, removing }: Assignment, state: PartitionState | null): Shape {
-  const key = [replicas, adding, removing, state?.leader, state?.isr, state?.epoch].join(' ');
-  return sharedShape(key, () => ({
+  // The epoch is no part of the key, because it only rises: each election would leave a shape behind.
+  const key = [replicas, adding, removing, state?.leader, state?.isr].join(' ');
+  const epoch = state?.epoch ?? null;
+  const shape = sharedShape(key, () => ({
     copies: replicas.map((broker) => {
       const copy = { process: String(broker), state: stateOfReplica(broker, state) };
       return sharedCopy(`${broker} ${copy.state}`, () => copy);
     }),
     // Replicas that are being added do not count, as in `OngoingReassignmentState` (Partition.scala).
     wanted: replicas.filter((broker) => !adding.includes(broker)).length,
-    cells: { replicas: replicas.join(', '), isr: state?.isr.join(', ') ?? null, epoch: state?.epoch ?? null },
+    cells: { replicas: replicas.join(', '), isr: state?.isr.join(', ') ?? null, epoch },
     ...(adding.length + removing.length === 0 ? {} : { note: say((t) => t.moving(adding, removing)) }),
   }));
+  return shape.cells.epoch === epoch ? shape : { ...shape, cells: { ...shape.cells, epoch } };
 }
 
 function partitionUnit(topic: string, name: string, part: string, shape: Shape): Unit {
