@@ -31,7 +31,9 @@ const NONE: Readonly<Counts> = { created: 0, deleted: 0, changed: 0, txns: 0, wr
 
 /** Counts the writes of the last minute per subtree. Only subtrees near the root are tracked (see `DEPTH_MAX`). */
 export class WriteRates {
-  readonly #samples = new Samples<Counts>({ kept: STEPS });
+  readonly #samples = new Samples<Counts>({ kept: STEPS, windowMs: 60_000 });
+  /** When counted paths were deleted, oldest first. Other paths stay, for the time of their last write. */
+  readonly #deletedAtMs = new Map<string, number>();
 
   /** @param zxid shows which changes belong to one multi; without it, each change counts as a transaction */
   note(path: string, change: ZnodeChange, atMs: number, zxid: number | null = null): void {
@@ -47,6 +49,9 @@ export class WriteRates {
       counts.zxid = zxid;
       counts.writtenAtMs = atMs;
     }
+    this.#deletedAtMs.delete(path);
+    if (change === 'deleted' && this.#samples.series.has(path)) this.#deletedAtMs.set(path, atMs);
+    this.#forgetDeleted(atMs - 60_000);
   }
 
   /** Returns the last minute's write counts for a path and the time of its last write; null if it is not tracked. */
@@ -103,6 +108,15 @@ export class WriteRates {
     const value = { ...NONE, zxid: last?.value.zxid ?? null };
     this.#samples.add({ atMs: startOf(atMs), value }, path);
     return value;
+  }
+
+  #forgetDeleted(untilMs: number): void {
+    for (const [path, atMs] of this.#deletedAtMs) {
+      if (atMs > untilMs) return;
+      this.#deletedAtMs.delete(path);
+      // A later write shows that the path exists again, even if its creation was missed.
+      if ((this.#samples.of(path).at(-1)?.value.writtenAtMs ?? 0) <= atMs) this.#samples.forget(path);
+    }
   }
 
   #makeRoom(nowMs: number): boolean {

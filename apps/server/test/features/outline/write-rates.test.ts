@@ -45,3 +45,14 @@ it('counts a multi once in the rate of each subtree that it changes', () => {
   ]);
   expect(rates.of('/app', 30_000)?.created).toBe(3_000);
 });
+
+it('forgets a deleted subtree after a minute, but not one that is idle or exists again', () => {
+  const rates = new WriteRates();
+  for (const name of ['idle', 'gone', 'back', 'missed']) rates.note(`/a/b/${name}/x`, 'deleted', 0);
+  for (const name of ['gone', 'back', 'missed']) rates.note(`/a/b/${name}`, 'deleted', 0);
+  rates.note('/a/b/back', 'created', 0);
+  rates.note('/a/b/missed/x', 'changed', 50_000);
+  expect(rates.of('/a/b/gone', 50_000)?.deleted).toBe(1);
+  rates.note('/other', 'changed', 60_000);
+  expect(rates.below('/a/b')).toEqual(['/a/b/idle', '/a/b/back', '/a/b/missed']);
+});
