@@ -27,6 +27,8 @@ export function observeMembers(
     mntrIntervalMs: MNTR_INTERVAL_MS,
     ask,
     failovers,
+    // The dashboard subscribes to the events, and never asks for earlier ones.
+    historyCapacity: 1,
     tellsFaults: ensemble === undefined,
     // Events of embedded members arrive slightly late, so send the poll's events through the same stream. Otherwise a
     // failed poll could arrive before the kill event that explains it, and the failover would get the wrong cause.

@@ -1,14 +1,12 @@
-import type { TxnBucket } from '@vivarium/contract';
+import { TXN_BUCKETS_KEPT, type TxnBucket } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { EnsembleView } from '@vivarium/timeline';
 import { txnsBetween } from './txns-between.ts';
 
-const BUCKETS_MAX = 2_400;
-
 /** Counts committed transactions per interval, for the timeline. An interval without a leader has the count null. */
 export class TxnBuckets {
   readonly #spanMs: number;
-  #layers: TxnBucket[] = [];
+  readonly #layers: TxnBucket[] = [];
   #zxid: number | null = null;
 
   /** @param spanMs duration to assume for the timeline's first bar, which has no previous bar to measure from */
@@ -34,7 +32,7 @@ export class TxnBuckets {
     };
     if (zxid !== null) this.#zxid = zxid;
     this.#layers.push(bucket);
-    if (this.#layers.length > 2 * BUCKETS_MAX) this.#layers = this.#layers.slice(-BUCKETS_MAX);
+    if (this.#layers.length > TXN_BUCKETS_KEPT) this.#layers.shift();
     return bucket;
   }
 }
