@@ -9,12 +9,14 @@ import { installApacheVersion, vivariumCommand } from '../../harness/index.ts';
 import { busyTree, keepBusy } from './busy-tree.ts';
 import { HeapProbe } from './heap-probe.ts';
 
-const GROWTH_MAX_MIB_PER_MINUTE = 0.1;
+const GROWTH_MAX_MIB_PER_MINUTE = 0.01;
 const READS_MAX_PER_MINUTE = 20;
 const WRITES_MIN_PER_SECOND = 245;
 const SCRAPE_MS = 2_000;
 /** In each such period, the connection is cut once, as an election does, and a page is opened once. */
 const PERIOD_MINUTES = 10;
+/** Work in progress only adds to a sample, so the least of several is closest to what stays. */
+const SAMPLES_PER_MINUTE = 4;
 
 type Print = (line: string) => void;
 
@@ -50,14 +52,14 @@ export async function soakMemory(version: string, minutes: number, print: Print)
     judge(rate >= WRITES_MIN_PER_SECOND, `${rate} writes a second for ${minutes} min`);
     const growth = growthOf(heaps.slice(minutes / 2));
     judge(
-      growth <= GROWTH_MAX_MIB_PER_MINUTE,
-      `the live heap changed by ${growth.toFixed(3)} MiB a minute in the second half`,
+      growth < GROWTH_MAX_MIB_PER_MINUTE,
+      `the live heap changed by ${growth.toFixed(4)} MiB a minute in the second half`,
     );
   });
   return isWell;
 }
 
-/** Returns the live heap after each minute, MiB. */
+/** Returns the least live heap of each minute, MiB. */
 async function liveHeaps(
   { dashboard, gate, tally }: Watcher,
   probe: HeapProbe,
@@ -75,11 +77,18 @@ async function liveHeaps(
       gate.open();
     }
     if (minute % PERIOD_MINUTES === 6) await Promise.all([dashboard.health(), dashboard.open()]);
-    const doubts = await doubtsUntil(dashboard, startedMs + minute * MINUTE_MS);
-    const heap = await probe.liveMiB(Number(dashboard.pid));
+    const doubts: string[][] = [];
+    let heap = Number.POSITIVE_INFINITY;
+    for (let left = SAMPLES_PER_MINUTE - 1; left >= 0; left -= 1) {
+      const endMs = startedMs + (minute - left / SAMPLES_PER_MINUTE) * MINUTE_MS;
+      // On a slow machine, skip samples rather than scrapes.
+      if (left > 0 && performance.now() > endMs) continue;
+      doubts.push(...(await doubtsUntil(dashboard, endMs)));
+      heap = Math.min(heap, await probe.liveMiB(Number(dashboard.pid)));
+    }
     heaps.push(heap);
     print(
-      `minute ${minute}${isCut ? ' (cut)' : ''}: live heap ${heap.toFixed(1)} MiB, resident ${dashboard.residentMiB} MiB, ` +
+      `minute ${minute}${isCut ? ' (cut)' : ''}: live heap ${heap.toFixed(2)} MiB, resident ${dashboard.residentMiB} MiB, ` +
         `${tally.reads} reads, ${doubts.length} scrapes not healthy ${[...new Set(doubts.flat())].join(' ')}`,
     );
   }
