@@ -169,6 +169,8 @@ export class MemberLinks {
   private lost(link: Link): void {
     this.tellSilent(link);
     link.connectedAtMs = null;
+    // An answer that arrived together with the end of the connection must not end the silence.
+    link.askedAtMs = null;
     if (!link.hasAnswered) this.refused(link);
     else link.giveUp ??= this.options.clock.after(GIVE_UP_MS, () => void this.close(link));
   }

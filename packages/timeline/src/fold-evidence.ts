@@ -1,11 +1,11 @@
 import { type EnsembleView, isEmbedded } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
-import { timesOf } from './event-times.ts';
+import { clamp, timesOf } from './event-times.ts';
 import type { Evidence, MemberEvidence } from './evidence.ts';
 import { isStray } from './verdict.ts';
 import { hasQuorum } from './verdict-facts.ts';
-import { HUNG_MS, STEADY_MS } from './waiting-times.ts';
+import { HUNG_MS, READ_MS, STEADY_MS } from './waiting-times.ts';
 
 /** Adds what an event proves about external members. `after` is the view with the event applied to the members. */
 export function foldEvidence(before: EnsembleView, after: EnsembleView, event: TimelineEvent): EnsembleView {
@@ -18,13 +18,15 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: T
   let known = after.evidence ?? firstEvidence(askedMs);
   if (after.epoch !== before.epoch) known = { ...known, epochAskedMs: askedMs, epochSeenMs: event.wallMs };
   const next = withEvent(withLeader(known, before, after, event), before, after, event);
-  const evidence = next.zxid > known.zxid ? withFlow(next, event.wallMs) : next;
+  const evidence = next.zxid > known.zxid ? withFlow(next, next.zxid - known.zxid, event.wallMs) : next;
   return evidence === after.evidence ? after : { ...after, evidence };
 }
 
-function withFlow(evidence: Evidence, untilMs: number): Evidence {
+/** A reading that is late, as on a busy machine, continues the flow if it shows a transaction for each one missed. */
+function withFlow(evidence: Evidence, txns: number, untilMs: number): Evidence {
   const { flow } = evidence;
-  const sinceMs = flow !== undefined && untilMs - flow.untilMs <= STEADY_MS ? flow.sinceMs : untilMs;
+  const allowedMs = clamp(txns * READ_MS, STEADY_MS, 2 * STEADY_MS);
+  const sinceMs = flow !== undefined && untilMs - flow.untilMs <= allowedMs ? flow.sinceMs : untilMs;
   return { ...evidence, flow: { sinceMs, untilMs } };
 }
 

@@ -49,7 +49,7 @@ export function foldFailovers(
   const gap = gapBeforeFirstLeader(before, after, event);
   if (gap !== null) {
     const during = { ...before, gap };
-    const begun = { ...begin(id, before, during, event), cause: BEFORE_START, fromLeader: null };
+    const begun = { ...begin(id, before, during, event), cause: BEFORE_START, fromLeader: null, fromEpoch: null };
     return [...records, advance(withOutage(begun, before, during, event), during, after, event)].slice(
       -FAILOVERS_KEPT,
     );

@@ -120,14 +120,17 @@ function isSuddenEnd(before: EnsembleView, event: TimelineEvent): boolean {
  */
 export function closedPortMs(view: EnsembleView, noticedMs: number): number {
   const { members, round } = view;
-  const times = members.filter(isVoter).flatMap(({ id }) => {
+  const closed = members.filter(isVoter).flatMap(({ id }) => {
     const [before, change] = changesOf(view, id).slice(-2);
     const isClosed =
       round?.contacts[id]?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined;
     const lastMs = isClosed ? change.sinceMs - change.resolutionMs : 0;
-    return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [lastMs] : [];
+    return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [{ id, lastMs }] : [];
   });
-  return times.length === 0 || members.every(isSilent) ? 0 : Math.min(...times);
+  if (closed.length === 0 || members.every(isSilent)) return 0;
+  // Followers are read less often, and so date an outage less closely than the leader.
+  const leader = closed.find(({ id }) => round?.contacts[id]?.wasLeader === true);
+  return leader?.lastMs ?? Math.min(...closed.map(({ lastMs }) => lastMs));
 }
 
 /** Returns the latest time at which so many members did not serve that the others were no quorum; 0 if there is none. */

@@ -13,6 +13,7 @@ import { type DrawnState, drawnState } from './drawn-state.ts';
 import type { FailoverRecord, Lane, LaneBand } from './failover.ts';
 import { estimateOutage } from './outage-estimate.ts';
 import type { Seat } from './quorum.ts';
+import { STALL_MS } from './waiting-times.ts';
 
 /** The part of a record that lanes are drawn from, as the API returns it and as files hold it. */
 export interface LaneRecord {
@@ -128,7 +129,7 @@ function withIsolation({ marks }: LaneRecord, changes: readonly Change[]): Chang
 
 /** Returns the outage as it was measured; null if it was not. */
 function measuredWrites(record: LaneRecord): LaneChange<WriteState>[] | null {
-  const { gapSinceMs, gapMs, startedAtMs, state, cause } = record.summary;
+  const { gapSinceMs, gapMs, gapBoundsMs, startedAtMs, state, cause } = record.summary;
   const from = (tMs: number | undefined, next: WriteState): LaneChange<WriteState>[] =>
     tMs === undefined ? [] : [{ tMs, state: next }];
   if (cause.kind === 'started' || cause.kind === 'beforeStart') {
@@ -144,5 +145,9 @@ function measuredWrites(record: LaneRecord): LaneChange<WriteState>[] | null {
   const estimate = estimateOutage(record.summary);
   if (estimate?.kind === 'atMost') return [...before, ...from(endTMs - estimate.ms, 'unknown'), ...after];
   const unseen = estimate?.kind === 'atLeast' ? from(Math.min(tMs + estimate.ms, endTMs), 'unknown') : [];
-  return [...before, ...from(tMs, 'blocked'), ...unseen, ...after];
+  // A leader that is cut off answers as usual until it notices that.
+  const earliestTMs = endTMs - (gapBoundsMs?.max ?? gapMs);
+  const isUndated = cause.kind === 'leaderDeposed' && tMs - earliestTMs > STALL_MS;
+  const unnoticed = isUndated ? from(earliestTMs, 'unknown') : [];
+  return [...before, ...unnoticed, ...from(tMs, 'blocked'), ...unseen, ...after];
 }

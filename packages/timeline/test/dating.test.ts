@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { recordedLanes } from '../src/index.ts';
+import { recordedLanes, stateAt } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 function led(watched: Watched, seconds: number): Watched {
@@ -51,4 +51,32 @@ it('draws writes as stopped while no voter serves, whatever the bounds', () => {
 
 it('does not call a standalone server split before the other address has been asked', () => {
   expect(new Watched(null, [1, 2]).says(1, 'standalone').view.verdict.kind).toBe('unknown');
+});
+
+it.each([8_000, 17_000, 33_000])(
+  'does not draw writes as working in the %i ms in which a leader may have been cut off',
+  (max) => {
+    const { writes } = recordedLanes({
+      summary: {
+        ...{ cause: { kind: 'leaderDeposed', member: 3, text: '' }, state: 'ended' },
+        ...{ fromLeader: 3, toLeader: 2, startedAtMs: 0, gapSinceMs: 0, gapMs: 2_000 },
+        gapBoundsMs: { min: 800, max },
+      },
+      lanes: [1, 2, 3].map((member) => ({ member, bands: [{ phase: 'broadcast', fromTMs: 0, toTMs: null }] })),
+      marks: [],
+    });
+    const drawn = [1_999 - max, 2_001 - max, -1, 1].map((tMs) => stateAt(writes, tMs));
+    expect(drawn).toEqual(['writable', 'unknown', 'unknown', 'blocked']);
+  },
+);
+
+it.each([
+  { lateMs: 4_000, txns: 20, isSteady: true },
+  { lateMs: 4_000, txns: 1, isSteady: false },
+  { lateMs: 20_000, txns: 100, isSteady: false },
+])('judges $txns writes before a reading after $lateMs ms as steady: $isSteady', ({ lateMs, txns, isSteady }) => {
+  const watched = led(new Watched(THREE, [1, 2, 3]), 1);
+  const sinceMs = watched.view.evidence?.flow?.sinceMs;
+  watched.wait(lateMs).says(3, 'leader', zxidIn(1, 1 + txns));
+  expect(watched.view.evidence?.flow?.sinceMs === sinceMs).toBe(isSteady);
 });

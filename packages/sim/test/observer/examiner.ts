@@ -74,7 +74,7 @@ export class Examiner {
     const { truth, world, setUp } = this.#stage;
     const { view } = this.#observer;
     for (const record of view.failovers) if (record.state === 'ended') this.#checkRecord(record);
-    if (setUp.faults === 'sight' && view.failovers.length > 0) this.#report('O17', 'a failover is recorded');
+    if (setUp.faults === 'sight' && view.failovers.some(claimsFault)) this.#report('O17', 'a failover is recorded');
     // A follower shows a new epoch only after a write.
     const canSeeEpoch = view.verdict.kind === 'led' || world.actors.length > 0;
     const lastEpoch = canSeeEpoch ? Math.max(...truth.epochs.keys()) : (view.epoch ?? 0);
@@ -147,6 +147,11 @@ export class Examiner {
     );
     checkStatus(once, round, setUp, this.#report);
   }
+}
+
+/** Without writes, a cut from the leader looks like its pause. A record may then state the silence, and no more. */
+function claimsFault({ cause, gapMs }: FailoverRecord): boolean {
+  return cause.kind !== 'silent' || gapMs !== null;
 }
 
 /** An address that is no member has no truth to be compared with. The verdict stays, which it must not change. */

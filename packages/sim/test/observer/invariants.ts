@@ -16,7 +16,7 @@ export const OBSERVER_INVARIANTS = {
   O14: 'an outage that is printed as one figure is close to the true one',
   O15: 'the exit code of status fits the answers',
   O16: 'the observer knows all that srvr to each address shows',
-  O17: 'a fault on the way to the ensemble leaves no record',
+  O17: 'a fault on the way to the ensemble is recorded as neither an election nor an outage',
   O18: 'every outage in sight has a record, in which writes are not shown as working',
   O19: 'the cause of an outage names every voter that was not serving, and no other',
   O20: 'no member is drawn as electing while it serves',
