@@ -31,6 +31,9 @@ const serving = {
 /** Set if it is unknown whether the ensemble serves, because that depends on members that are not observed. */
 const isUncertain = Type.Optional(Type.Literal(true));
 
+/** Set if voters have fallen silent without which nothing can be committed. The others notice that later. */
+const doubt = Type.Optional(Type.Union([Type.Literal('leaderSilent'), Type.Literal('followersSilent')]));
+
 const leaderless = {
   answering: Type.Integer(),
   isUncertain,
@@ -45,7 +48,7 @@ export const verdictView = Type.Union([
   Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, closed),
   /** The ensemble has a serving leader. `inStep` is the number of voters in sync, including the leader. */
   Type.Object(
-    { kind: Type.Literal('led'), leader: Type.Integer(), leaderName: Type.String(), ...serving },
+    { kind: Type.Literal('led'), leader: Type.Integer(), leaderName: Type.String(), doubt, ...serving },
     closed,
   ),
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */

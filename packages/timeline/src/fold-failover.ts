@@ -49,7 +49,12 @@ export function foldFailovers(
   const gap = gapBeforeFirstLeader(before, after, event);
   if (gap !== null) {
     const during = { ...before, gap };
-    const begun = { ...begin(id, before, during, event), cause: BEFORE_START, fromLeader: null, fromEpoch: null };
+    const begun = {
+      ...begin(id, before, during, event),
+      cause: BEFORE_START,
+      fromLeader: null,
+      fromEpoch: null,
+    };
     return [...records, advance(withOutage(begun, before, during, event), during, after, event)].slice(
       -FAILOVERS_KEPT,
     );

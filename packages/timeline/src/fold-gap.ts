@@ -80,7 +80,8 @@ export function gapBeforeFirstLeader(
 ): Gap | null {
   const { verdict, members } = after;
   // The leader can show its epoch before its followers have been asked again.
-  if ((before.epoch !== null && !isFirstSight(before)) || before.gap !== null || isEmbedded(after)) return null;
+  if ((before.epoch !== null && !isFirstSight(before)) || before.gap !== null || isEmbedded(after))
+    return null;
   if (verdict.kind !== 'led' || before.verdict.kind === 'led') return null;
   const hasServed = members.some(({ id }) =>
     changesOf(after, id).some(

@@ -59,8 +59,9 @@ function outageNoticedAt(latestMs: number, view: EnsembleView, evidence: Evidenc
   const stalledMs = isHung ? Math.max(leaderSilentMs, flow.untilMs) : flow.untilMs;
   const stillMs = latestMs - stalledMs;
   if (!(isHung || hasFlowed) || stillMs < STALL_MS || stillMs > HUNG_MS) return outage;
-  // Each quorum must include a member whose zxid was read all the time.
-  const unwatched = view.members.filter(({ id }) => {
+  // Each quorum must include a member whose zxid was read all the time, or that had been stopped before.
+  const unwatched = view.members.filter(({ id, condition }) => {
+    if (condition.reason === 'refused' && (condition.sinceMs ?? latestMs) < stalledMs) return false;
     const readMs = view.round?.contacts[id]?.broken?.afterMs ?? 0;
     return (
       !hasAnsweredSince(view, id, stalledMs) ||

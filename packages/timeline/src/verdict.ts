@@ -51,6 +51,8 @@ export type Verdict =
       readonly kind: 'led';
       readonly leader: number;
       readonly leaderName: string;
+      /** Set if voters have fallen silent without which nothing can be committed. The others notice that later. */
+      readonly doubt?: 'leaderSilent' | 'followersSilent';
     } & Serving &
       Count)
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
@@ -137,13 +139,14 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const [leader] = able;
   if (leader !== undefined) {
     const inStep = supportersOf(leader, present, cuts).filter(
-      ({ mode }) => mode === 'leader' || mode === 'follower',
+      (each) => (each === leader || each.mode === 'follower') && !hasFallenSilent(each),
     ).length;
+    const doubt = doubtOf(leader, [...followersOf(leader, present), ...open], quorum);
     const known = knownMarginOf({ members: stoppable, cuts, leader: leader.id });
     const isPlain =
       !quorum.isWeighted && unknown.length === 0 && known === Math.max(0, inStep - quorum.needed);
     const margin = isPlain ? {} : { margin: known };
-    return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...margin, ...count };
+    return { kind: 'led', leader: leader.id, leaderName: leader.name, inStep, ...margin, ...doubt, ...count };
   }
   const following = leaders.length === 0 ? serving.filter(isFollowing) : [];
   const isProven = following.some(({ condition }) => !['leaderLost', 'late'].includes(condition.reason));
@@ -164,6 +167,21 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   );
   if (mayServe && isPending) return { ...leaderless, isUncertain: true };
   return quorum.holds(unknown) || isOneOfUnknown(members) ? { ...leaderless, isPartial: true } : leaderless;
+}
+
+function hasFallenSilent({ condition, mode }: MemberView): boolean {
+  return condition.state === 'silent' && mode !== null;
+}
+
+function doubtOf(
+  leader: MemberView,
+  supporters: readonly MemberView[],
+  quorum: Quorum,
+): Pick<Verdict & { kind: 'led' }, 'doubt'> {
+  if (hasFallenSilent(leader)) return { doubt: 'leaderSilent' };
+  if (!supporters.some(hasFallenSilent)) return {};
+  const others = supporters.filter((each) => !hasFallenSilent(each) && each.condition.state !== 'down');
+  return quorum.holds(others) ? {} : { doubt: 'followersSilent' };
 }
 
 /** Whether a member may serve without our seeing it. One that only its witnesses showed to be down may be back. */

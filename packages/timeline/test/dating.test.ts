@@ -62,7 +62,10 @@ it.each([8_000, 17_000, 33_000])(
         ...{ fromLeader: 3, toLeader: 2, startedAtMs: 0, gapSinceMs: 0, gapMs: 2_000 },
         gapBoundsMs: { min: 800, max },
       },
-      lanes: [1, 2, 3].map((member) => ({ member, bands: [{ phase: 'broadcast', fromTMs: 0, toTMs: null }] })),
+      lanes: [1, 2, 3].map((member) => ({
+        member,
+        bands: [{ phase: 'broadcast', fromTMs: 0, toTMs: null }],
+      })),
       marks: [],
     });
     const drawn = [1_999 - max, 2_001 - max, -1, 1].map((tMs) => stateAt(writes, tMs));
@@ -74,9 +77,12 @@ it.each([
   { lateMs: 4_000, txns: 20, isSteady: true },
   { lateMs: 4_000, txns: 1, isSteady: false },
   { lateMs: 20_000, txns: 100, isSteady: false },
-])('judges $txns writes before a reading after $lateMs ms as steady: $isSteady', ({ lateMs, txns, isSteady }) => {
-  const watched = led(new Watched(THREE, [1, 2, 3]), 1);
-  const sinceMs = watched.view.evidence?.flow?.sinceMs;
-  watched.wait(lateMs).says(3, 'leader', zxidIn(1, 1 + txns));
-  expect(watched.view.evidence?.flow?.sinceMs === sinceMs).toBe(isSteady);
-});
+])(
+  'judges $txns writes before a reading after $lateMs ms as steady: $isSteady',
+  ({ lateMs, txns, isSteady }) => {
+    const watched = led(new Watched(THREE, [1, 2, 3]), 1);
+    const sinceMs = watched.view.evidence?.flow?.sinceMs;
+    watched.wait(lateMs).says(3, 'leader', zxidIn(1, 1 + txns));
+    expect(watched.view.evidence?.flow?.sinceMs === sinceMs).toBe(isSteady);
+  },
+);

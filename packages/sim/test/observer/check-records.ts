@@ -65,8 +65,8 @@ function checkOutage(
       report('O3', `writes stopped for ${trueMs} ms, not at least ${record.gapMs}`);
     return;
   }
-  const withinMs =
-    record.isUnobserved === true ? (truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? 0) : noticedMs;
+  // The next outage may have begun by the time that an election is noticed.
+  const withinMs = Math.min(noticedMs, truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? noticedMs);
   const outage = outageAt(withinMs, record, truth, setUp);
   const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
   const trueMs = isRelated ? outage.toMs - outage.fromMs : 0;

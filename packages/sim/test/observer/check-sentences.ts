@@ -4,6 +4,8 @@ import type { Period, Truth } from './truth.ts';
 
 /** A record begins at most this long after its fault, if the members report it, ms. */
 const EARLIER_MS = 50;
+/** A slow disk delays a commit by up to this time, ms. */
+const IN_FLIGHT_MS = 500;
 
 /** The conditions under which the ensemble was watched. */
 export interface Sight {
@@ -33,7 +35,9 @@ export function checkSentences(
     if (seen.toMs <= seen.fromMs) continue;
     const records = failovers.filter((each) => lengthIn(stoppedIn(each), seen) > 0);
     const toldMs = records.reduce((sum, each) => sum + lengthIn(stoppedIn(each), seen), 0);
-    if (toldMs < seen.toMs - seen.fromMs - 1)
+    // A leader still commits what a follower acknowledged before it failed.
+    const stoppedMs = Math.max(seen.fromMs, truth.lastCommitMs(fromMs + IN_FLIGHT_MS));
+    if (toldMs < seen.toMs - stoppedMs - 1)
       report(
         'O18',
         `writes stopped from ${fromMs} to ${toMs}, and records show ${Math.round(toldMs)} ms of it`,

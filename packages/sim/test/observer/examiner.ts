@@ -74,7 +74,8 @@ export class Examiner {
     const { truth, world, setUp } = this.#stage;
     const { view } = this.#observer;
     for (const record of view.failovers) if (record.state === 'ended') this.#checkRecord(record);
-    if (setUp.faults === 'sight' && view.failovers.some(claimsFault)) this.#report('O17', 'a failover is recorded');
+    if (setUp.faults === 'sight' && view.failovers.some(claimsFault))
+      this.#report('O17', 'a failover is recorded');
     // A follower shows a new epoch only after a write.
     const canSeeEpoch = view.verdict.kind === 'led' || world.actors.length > 0;
     const lastEpoch = canSeeEpoch ? Math.max(...truth.epochs.keys()) : (view.epoch ?? 0);

@@ -29,6 +29,8 @@ export class MemberNotices {
   #running: FailoverSummary | null = null;
   /** Whether the ensemble has had a leader yet. Until it has, a missing leader is not reported as a lost quorum. */
   #wasLed: boolean;
+  /** Start of the present write outage. That the quorum is lost may show much later. */
+  #gapSinceMs: number | null = null;
   /** The latest suspension that was reported. */
   #suspension: Suspension | undefined;
   /** Since when the servers have held the other tree that was last reported. */
@@ -106,10 +108,15 @@ export class MemberNotices {
     this.#notify({ what: 'treeLost', ...zxids }, sinceMs);
   }
 
-  #quorum({ verdict }: StandingView, nowMs: number): void {
+  #quorum({ verdict, gapSinceMs }: StandingView, nowMs: number): void {
     if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen') this.#wasLed = true;
-    if (verdict.kind !== 'noQuorum' || verdict.isUncertain) this.#note(QUORUM, null, nowMs);
+    const isLost =
+      verdict.kind === 'noQuorum' ||
+      (verdict.kind === 'unreachable' && verdict.silent.length > 1) ||
+      (verdict.kind === 'electing' && this.#outages.courses.get(QUORUM)?.phase === 'firing');
+    if (!isLost || hasQuorum(verdict) !== false) this.#note(QUORUM, null, nowMs);
     else if (this.#wasLed) this.#note(QUORUM, { what: 'quorumLost' }, nowMs);
+    this.#gapSinceMs = gapSinceMs;
   }
 
   #member({ what, member, detail, reason, atMs, sinceMs = atMs }: EventView): void {
@@ -144,7 +151,8 @@ export class MemberNotices {
     for (const [key, failure] of this.#failures) {
       const before = this.#outages.courses.get(key)?.phase;
       const { phase, sinceMs } = this.#outages.broken(key, failure, nowMs);
-      if (phase === 'firing' && before !== phase) this.#notify(failure, sinceMs);
+      if (phase === 'firing' && before !== phase)
+        this.#notify(failure, (key === QUORUM ? this.#gapSinceMs : null) ?? sinceMs);
     }
     for (const outage of this.#outages.settle(nowMs)) this.#ended(outage);
   }
@@ -160,7 +168,10 @@ export class MemberNotices {
   #election(failover: FailoverSummary, nowMs: number): void {
     const isRunning = failover.state === 'running';
     this.#running = isRunning ? failover : null;
-    if (!isRunning) this.#elected(failover, nowMs);
+    if (isRunning) return;
+    // A record waits for stragglers, and so ends later than its outage.
+    const { gapSinceMs, gapMs } = failover;
+    this.#elected(failover, gapSinceMs && gapMs ? Math.min(nowMs, Math.round(gapSinceMs + gapMs)) : nowMs);
   }
 
   #elected(failover: FailoverSummary, nowMs: number): void {

@@ -1,4 +1,4 @@
-import type { Change, EventView, FailoverSummary } from '@vivarium/contract';
+import type { Change, EventView, FailoverSummary, VerdictView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
@@ -18,8 +18,11 @@ function watchMembers() {
   members.listen((facts, atMs) =>
     told.push([facts.what, atMs - START_MS, ...(facts.what === 'memberBack' ? [facts.awayMs] : [])]),
   );
-  const standing = (kind: string): void =>
-    hub.publish({ kind: 'standing', standing: { verdict: { kind } } } as Change);
+  const standing = (kind: string, gapSinceMs: number | null): void =>
+    hub.publish({
+      kind: 'standing',
+      standing: { verdict: { kind, silent: [{}, {}] }, gapSinceMs },
+    } as Change);
   return {
     members,
     viewModel,
@@ -33,8 +36,8 @@ function watchMembers() {
       hub.publish({ kind: 'failover', failover: { state: 'ended', gapMs: 178, ...failover } } as Change);
       await vi.advanceTimersByTimeAsync(1_000);
     },
-    async quorum(kind: 'led' | 'noQuorum', forMs: number): Promise<void> {
-      standing(kind);
+    async quorum(kind: VerdictView['kind'], forMs: number, gapSinceMs: number | null = null): Promise<void> {
+      standing(kind, gapSinceMs);
       await vi.advanceTimersByTimeAsync(forMs);
     },
   };
@@ -98,6 +101,18 @@ it('reports a lost quorum once, also of an ensemble whose first election it did 
   await quorum('led', 500);
   await quorum('noQuorum', 2_000);
   expect(told.map(([what]) => what)).toEqual(['quorumLost']);
+});
+
+it.each<VerdictView['kind'][]>([
+  ['electing', 'noQuorum'],
+  ['unreachable'],
+  ['unreachable', 'noQuorum'],
+  ['noQuorum', 'electing', 'noQuorum'],
+])('reports a lost quorum once, at the start of the outage (%#)', async (...kinds) => {
+  const { told, quorum } = watchMembers();
+  await quorum('led', 20_000);
+  for (const kind of kinds) await quorum(kind, 10_000, START_MS + 8_000);
+  expect(told).toEqual([['quorumLost', 8_000]]);
 });
 
 it('reports the return of a member also if Vivarium stops right after it', async () => {

@@ -1,6 +1,6 @@
 import type { FailoverView } from '@vivarium/contract';
 import { MINUTE_MS } from '@vivarium/timeline';
-import { causeSentence } from '../../shared/failover/cause-sentence.ts';
+import { causeSentence, isSuperseded } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -39,10 +39,12 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
   const endedAtMs = view?.summary.endedAtMs ?? Number.POSITIVE_INFINITY;
   const hasLaterFault = useLive(({ ensemble }) => hasFaultSince(ensemble?.members ?? [], endedAtMs));
+  const hasLaterElection = useLive(
+    ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
+  );
+  const isOutdated = isOld || hasLaterFault || hasLaterElection;
   const told =
-    outage !== null || (isLive && (isOld || hasLaterFault || view?.summary.cause.kind === 'started'))
-      ? undefined
-      : view;
+    outage !== null || (isLive && (isOutdated || view?.summary.cause.kind === 'started')) ? undefined : view;
   const what = told
     ? t('failover.heading', { what: causeSentence(told.summary, namesOf(told), t) })
     : (outage ?? serving);

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isPartlySeen, marginOf } from '@vivarium/timeline';
-import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
+import { causeSentence, isSuperseded, recordedNames } from '../../shared/failover/cause-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -107,10 +107,11 @@ function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
   )
     return null;
   const outage = outageText(last, t);
+  const hasLater = isSuperseded(last, ensemble.standing.epoch);
   return (
     <div className={css.election} data-testid="latest-election">
       <Link to="/c/$conn/failover/$id" params={{ conn: here, id: String(last.id) }}>
-        {t('failover.last')}
+        {t(hasLater ? 'failover.lastRecorded' : 'failover.last')}
       </Link>
       <time className="label">{formatStamp(last.startedAtMs)}</time>
       <p>{causeSentence(last, recordedNames(last, ensemble), t)}</p>
@@ -119,6 +120,7 @@ function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
           {t('failover.gap')} {outage}
         </p>
       )}
+      {hasLater ? <p className="label">{t('failover.superseded')}</p> : null}
     </div>
   );
 }

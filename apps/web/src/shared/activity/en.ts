@@ -107,7 +107,7 @@ export const en = {
   'event.memberBack': '\0 answered again',
   'event.memberNotServing': '\0 answered again, but did not serve at that time',
   'event.backAfter': ({ took }) => `reachable again after ${took}`,
-  'event.away': ({ took }) => `was unreachable for ${took}`,
+  'event.away': ({ took }) => `gave no answer for ${took}`,
   'event.writes': ({ n }) => many(n, 'write', 'writes'),
   'none.important': ({ time }) => `No important event since ${time}.`,
   'none.any': ({ time }) => `No change was seen here since ${time}.`,

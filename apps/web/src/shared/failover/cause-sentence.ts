@@ -105,6 +105,12 @@ export function hasLeaderStayed(summary: FailoverSummary): boolean {
   return summary.state === 'ended' && summary.fromEpoch !== null && !isElection(summary);
 }
 
+/** Whether the ensemble has elected again since a record ended, as it may while Vivarium does not run. */
+export function isSuperseded(summary: FailoverSummary, epoch: number | null): boolean {
+  const reached = isElection(summary) ? summary.toEpoch : summary.fromEpoch;
+  return summary.state === 'ended' && reached !== null && epoch !== null && epoch > reached;
+}
+
 /** Describes what started the election and who won it. */
 export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Translate): string {
   if (summary.isUnobserved)

@@ -90,6 +90,7 @@ export const en = {
   'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
   'verdict.stale': ({ sentence }) => `Last known: ${sentence}`,
   'verdict.leads': ({ name }) => `${name} leads.`,
+  'verdict.leaderSilent': ({ name }) => `The leader ${name} does not answer.`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} reports as leader, but only ${n} of ${voters} voters confirmed in sync.`,
   'verdict.disputed': ' The member lists differ.',
@@ -253,6 +254,8 @@ export const en = {
 
   'failover.title': 'Failover',
   'failover.last': 'Last failover',
+  'failover.lastRecorded': 'Last recorded failover',
+  'failover.superseded': 'A later election was not observed.',
   'failover.none': 'No election seen since Vivarium connected.',
   'failover.open': 'Open details',
   'failover.records': 'Elections',

@@ -88,6 +88,7 @@ export const zh = {
   'verdict.heldBy': ({ n, voters }) => `：${n}/${voters}\u00a0已同步，`,
   'verdict.stale': ({ sentence }) => `最后已知状态：${sentence}`,
   'verdict.leads': ({ name }) => `${name} 为 leader。`,
+  'verdict.leaderSilent': ({ name }) => `leader ${name} 无应答。`,
   'verdict.fewInSync': ({ name, n, voters }) =>
     `${name} 自称 leader，但 ${voters} 个投票成员中只有 ${n} 个确认已同步。`,
   'verdict.disputed': '各成员的成员列表不一致。',
@@ -243,6 +244,8 @@ export const zh = {
 
   'failover.title': '故障切换',
   'failover.last': '最近一次切换',
+  'failover.lastRecorded': '最近记录的切换',
+  'failover.superseded': '此后还发生过选举，但未被观测到。',
   'failover.none': 'Vivarium 连接以来没有观测到选举。',
   'failover.open': '打开详情',
   'failover.records': '选举记录',

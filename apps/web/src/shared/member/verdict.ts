@@ -10,7 +10,8 @@ export function verdictSentence(verdict: VerdictView, t: Translate, isDisputed =
     case 'standalone':
       return t('verdict.standalone');
     case 'led':
-      if (isMinority(verdict))
+      if (verdict.doubt === 'leaderSilent') return t('verdict.leaderSilent', { name: verdict.leaderName });
+      if (verdict.doubt === 'followersSilent' || isMinority(verdict))
         return t('verdict.fewInSync', {
           name: verdict.leaderName,
           n: verdict.inStep,
