@@ -56,7 +56,21 @@ beforeAll(() => {
 });
 
 describe.each([2, 3])('the last of %i failovers', (id) => {
-  const shown = ensemble({ failovers: FAILOVERS.slice(0, id) });
+  const inEpoch = (epoch: number): EnsembleView => ({
+    ...ensemble({ failovers: FAILOVERS.slice(0, id) }),
+    standing: { ...ensemble().standing, epoch },
+  });
+  const shown = inEpoch(id + 1);
+
+  it('is not called the last one in a later epoch', async () => {
+    await new PageBench().show(<EnsemblePane ensemble={inEpoch(id + 2)} />);
+    expect(textOf('latest-election')).toMatch(/^Last recorded failover.*A later election was not observed/);
+  });
+
+  it('is not the heading in a later epoch', async () => {
+    await openPage(inEpoch(id + 2));
+    expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+  });
 
   it('is described and linked on the Overview', async () => {
     await new PageBench().show(<EnsemblePane ensemble={shown} />);
