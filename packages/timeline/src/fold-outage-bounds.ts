@@ -129,9 +129,11 @@ export function closedPortMs(view: EnsembleView, noticedMs: number): number {
     return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [{ id, lastMs }] : [];
   });
   if (closed.length === 0 || members.every(isSilent)) return 0;
-  // Followers are read less often, and so date an outage less closely than the leader.
+  // Followers are read less often, and so date an outage less closely than a leader that still had its quorum.
   const leader = closed.find(({ id }) => round?.contacts[id]?.wasLeader === true);
-  return leader?.lastMs ?? Math.min(...closed.map(({ lastMs }) => lastMs));
+  const open = members.filter(({ failure }) => failure === null || failure.sinceMs >= (leader?.lastMs ?? 0));
+  if (leader !== undefined && new Quorum(members).holds(open)) return leader.lastMs;
+  return Math.min(...closed.map(({ lastMs }) => lastMs));
 }
 
 /** Returns the latest time at which so many members did not serve that the others were no quorum; 0 if there is none. */

@@ -17,7 +17,9 @@ export function foldSilence(before: EnsembleView, after: EnsembleView, event: Ti
   const silent = isUndisturbed ? neededAndSilent(after, known) : [];
   if (silent.length === 0) return known === undefined ? after : { ...after, evidence };
   const silence = known ?? begun(silent, after);
-  const hasRisen = silence.roseMs === null && evidence.writableMs > silence.sinceMs + IN_FLIGHT_MS;
+  // A silence gets a record only within one epoch, so no next leader can have caused the rise.
+  const committedMs = Math.max(evidence.writableMs, evidence.roseAfterMs ?? 0);
+  const hasRisen = silence.roseMs === null && committedMs > silence.sinceMs + IN_FLIGHT_MS;
   const next = hasRisen ? { ...silence, roseMs: event.wallMs } : silence;
   return next === known ? after : { ...after, evidence: { ...evidence, silence: next } };
 }

@@ -1,7 +1,7 @@
 import type { EnsembleView, MemberView } from './ensemble-view.ts';
 import { answersOf } from './judge-round.ts';
 import { nextState } from './transitions.ts';
-import { verdictOf } from './verdict.ts';
+import { hasUnnoticedSilence, verdictOf } from './verdict.ts';
 
 /**
  * Gives each member its next state, and the ensemble the verdict that follows from these. `after` has the facts of the
@@ -20,7 +20,8 @@ export function judge(before: EnsembleView, after: EnsembleView): EnsembleView {
   const isSame =
     before.cuts === after.cuts &&
     members.length === before.members.length &&
-    members.every((each, at) => isSameStanding(each, before.members[at]));
+    members.every((each, at) => isSameStanding(each, before.members[at])) &&
+    hasUnnoticedSilence(members) === hasUnnoticedSilence(before.members);
   if (isSame) return members === after.members ? after : { ...after, members };
   const verdict = verdictOf(members, after.cuts);
   // Forget the mode of a leader that has not answered since it lost its quorum: members that return may follow another.

@@ -4,6 +4,7 @@ import type { CutLink } from './event.ts';
 import { isVoter, Quorum } from './quorum.ts';
 import { marginOfNext, supportersOf } from './reach.ts';
 import { isOneOfUnknown, knownMarginOf, type StoppableMember } from './stop-safety.ts';
+import { NOTICED_MS } from './waiting-times.ts';
 
 export interface SilentMember {
   readonly id: number;
@@ -173,13 +174,21 @@ function hasFallenSilent({ condition, mode }: MemberView): boolean {
   return condition.state === 'silent' && mode !== null;
 }
 
+/** Whether a member fell silent so recently that the leader would not have resigned yet for lack of it. */
+export function hasUnnoticedSilence(members: readonly MemberView[]): boolean {
+  const ledMs = Math.max(0, ...members.map(({ mode, asOfMs }) => (mode === 'leader' ? (asOfMs ?? 0) : 0)));
+  return members.some(
+    (each) => hasFallenSilent(each) && ledMs - (each.failure?.sinceMs ?? ledMs) < NOTICED_MS,
+  );
+}
+
 function doubtOf(
   leader: MemberView,
   supporters: readonly MemberView[],
   quorum: Quorum,
 ): Pick<Verdict & { kind: 'led' }, 'doubt'> {
   if (hasFallenSilent(leader)) return { doubt: 'leaderSilent' };
-  if (!supporters.some(hasFallenSilent)) return {};
+  if (!hasUnnoticedSilence(supporters)) return {};
   const others = supporters.filter((each) => !hasFallenSilent(each) && each.condition.state !== 'down');
   return quorum.holds(others) ? {} : { doubt: 'followersSilent' };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { recordedLanes, stateAt } from '../src/index.ts';
+import { because, recordedLanes, stateAt } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 function led(watched: Watched, seconds: number): Watched {
@@ -18,6 +18,22 @@ describe('the start of an incident', () => {
     for (let n = 0; n < 5; n++)
       watched.fails(3, 'not-serving').fails(1, 'timeout').fails(2, 'timeout').wait(850);
     expect(Math.abs((watched.view.gap?.sinceMs ?? 0) - silentMs)).toBeLessThan(1_500);
+  });
+
+  it('is the end of the followers if the leader is stopped after them, behind forwarded ports', () => {
+    const watched = led(new Watched(THREE, [1, 2, 3]), 5);
+    const why = because({ code: 'nothingListens', address: 'localhost' });
+    const closed = (...ids: number[]): Watched =>
+      ids.reduce(
+        (all, id) => all.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...why }),
+        watched,
+      );
+    const lostMs = closed(1, 2).view.members[1]?.failure?.sinceMs;
+    for (let n = 0; n < 10; n++) closed(1, 2).says(3, 'leader');
+    closed(3).wait(500).fails(1, 'not-serving');
+    for (let n = 0; n < 20; n++) closed(2, 3).fails(1, 'not-serving');
+    watched.says(1, 'follower', zxidIn(2)).says(2, 'follower', zxidIn(2)).says(3, 'leader', zxidIn(2));
+    expect(watched.view.failovers).toMatchObject([{ gapSinceMs: lostMs }]);
   });
 
   it('is the loss of sight for an election that was not observed', () => {

@@ -26,6 +26,13 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('the verdict on $seats.length
     },
   );
 
+  it('ends the doubt once the leader has gone on for longer than it could without its followers', () => {
+    const watched = withLate(ids.slice(1));
+    for (const id of ids.slice(1)) watched.fails(id, 'timeout');
+    expect(watched.wait(6_000).says(1, 'leader').view.verdict).toHaveProperty('doubt');
+    expect(watched.wait(18_000).says(1, 'leader').view.verdict).not.toHaveProperty('doubt');
+  });
+
   it('doubts a leader that is silent', () => {
     expect(withLate([1]).view.verdict).toMatchObject({ kind: 'led', doubt: 'leaderSilent' });
   });

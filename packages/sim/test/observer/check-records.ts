@@ -69,7 +69,7 @@ function checkOutage(
   const withinMs = Math.min(noticedMs, truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? noticedMs);
   const outage = outageAt(withinMs, record, truth, setUp);
   const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
-  const trueMs = isRelated ? outage.toMs - outage.fromMs : 0;
+  const trueMs = isRelated ? (abortedMs(record, truth) ?? outage.toMs) - outage.fromMs : 0;
   // An outage that was noticed late may count from the last write before it.
   const idleMs =
     isRelated && (record.gapSinceMs ?? noticedMs) < noticedMs - 2_000
@@ -82,6 +82,18 @@ function checkOutage(
   const errorMs = printedMs === null ? 0 : Math.max(trueMs - printedMs, printedMs - longestMs);
   if (errorMs > Math.max(1_500, trueMs / 3))
     report('O14', `writes stopped for ${trueMs} ms, not about ${printedMs}`);
+}
+
+/**
+ * Returns when the winner began to serve, if its followers were killed between their acknowledgement and their first
+ * request. The rest of that outage belongs to the next record.
+ */
+function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefined {
+  const atMs = truth.epochs.get(toEpoch ?? 0)?.atMs ?? 0;
+  const around = truth.between(atMs - UNSEEN_MS, atMs + UNSEEN_MS);
+  const lastMs = truth.outages.findLast(({ fromMs }) => fromMs <= atMs)?.toMs ?? 0;
+  const running = around.map(({ members }) => members.filter(({ answers }) => answers).length);
+  return lastMs > atMs + 1_000 && (running.at(-1) ?? 0) < (running[0] ?? 0) ? atMs : undefined;
 }
 
 /** Returns the outage at a time, together with the next if the record goes on and no poll fitted between both. */

@@ -8,11 +8,14 @@ import type { Faults, Stage } from './faults.ts';
 import type { ObserverInvariant, Report } from './invariants.ts';
 import { checkKnowsAsMuch, checkStatus, pollNaively, serves } from './naive-poller.ts';
 import { observeOnce } from './start-observer.ts';
+import type { Truth } from './truth.ts';
 
 /** With a session at each member, a failure shows after a read's interval and its patience, ms. */
 const FRESH_MS = 3_500;
 /** Without sessions, a server of 3.4 may go this much longer without `srvr`, because each adds three lines to its log, ms. */
 const SPARED_MS = 24_000;
+/** A commit shows in the members' zxids within this time, ms. */
+const UNREAD_MS = 2_000;
 
 /** Decides when each check applies, and collects the first violation of each invariant. */
 export class Examiner {
@@ -74,7 +77,7 @@ export class Examiner {
     const { truth, world, setUp } = this.#stage;
     const { view } = this.#observer;
     for (const record of view.failovers) if (record.state === 'ended') this.#checkRecord(record);
-    if (setUp.faults === 'sight' && view.failovers.some(claimsFault))
+    if (setUp.faults === 'sight' && view.failovers.some((each) => !isIdleSilence(each, truth)))
       this.#report('O17', 'a failover is recorded');
     // A follower shows a new epoch only after a write.
     const canSeeEpoch = view.verdict.kind === 'led' || world.actors.length > 0;
@@ -151,8 +154,9 @@ export class Examiner {
 }
 
 /** Without writes, a cut from the leader looks like its pause. A record may then state the silence, and no more. */
-function claimsFault({ cause, gapMs }: FailoverRecord): boolean {
-  return cause.kind !== 'silent' || gapMs !== null;
+function isIdleSilence({ cause, gapMs, startedMs, endedMs }: FailoverRecord, truth: Truth): boolean {
+  const isIdle = truth.lastCommitMs((endedMs ?? 0) - UNREAD_MS) < startedMs + UNREAD_MS;
+  return cause.kind === 'silent' && gapMs === null && isIdle;
 }
 
 /** An address that is no member has no truth to be compared with. The verdict stays, which it must not change. */

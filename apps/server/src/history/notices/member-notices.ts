@@ -110,10 +110,8 @@ export class MemberNotices {
 
   #quorum({ verdict, gapSinceMs }: StandingView, nowMs: number): void {
     if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen') this.#wasLed = true;
-    const isLost =
-      verdict.kind === 'noQuorum' ||
-      (verdict.kind === 'unreachable' && verdict.silent.length > 1) ||
-      (verdict.kind === 'electing' && this.#outages.courses.get(QUORUM)?.phase === 'firing');
+    // Ports that are all closed may be those of a tunnel, so they only continue a loss that members have shown.
+    const isLost = verdict.kind === 'noQuorum' || this.#outages.courses.get(QUORUM)?.phase === 'firing';
     if (!isLost || hasQuorum(verdict) !== false) this.#note(QUORUM, null, nowMs);
     else if (this.#wasLed) this.#note(QUORUM, { what: 'quorumLost' }, nowMs);
     this.#gapSinceMs = gapSinceMs;

@@ -21,7 +21,7 @@ function watchMembers() {
   const standing = (kind: string, gapSinceMs: number | null): void =>
     hub.publish({
       kind: 'standing',
-      standing: { verdict: { kind, silent: [{}, {}] }, gapSinceMs },
+      standing: { verdict: { kind }, gapSinceMs },
     } as Change);
   return {
     members,
@@ -105,7 +105,7 @@ it('reports a lost quorum once, also of an ensemble whose first election it did 
 
 it.each<VerdictView['kind'][]>([
   ['electing', 'noQuorum'],
-  ['unreachable'],
+  ['noQuorum', 'unreachable', 'noQuorum'],
   ['unreachable', 'noQuorum'],
   ['noQuorum', 'electing', 'noQuorum'],
 ])('reports a lost quorum once, at the start of the outage (%#)', async (...kinds) => {

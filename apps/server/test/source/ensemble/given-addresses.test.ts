@@ -200,3 +200,16 @@ it('takes an address that has never answered for no member only beside a standal
   expect(after(2181, 'standalone')).toEqual([2182]);
   expect(after(2182, 'standalone')).toEqual([]);
 });
+
+it('keeps an address that has never answered while another server waits for its peers', () => {
+  const members = ['a:1', 'b:1', 'c:1'].map((name, at) => ({ id: at + 1, name, ...whereOf(name) }));
+  const addresses = new GivenAddresses(members, { onNews: () => {} } as GivenPorts);
+  const events = {
+    a: { type: 'statusPolled', status: { mode: 'standalone', version: '3.4.14' } },
+    b: { type: 'statusUnavailable', kind: 'not-serving' },
+    c: { type: 'statusUnavailable', kind: 'refused' },
+  };
+  for (const [host, event] of Object.entries(events))
+    addresses.notice({ host, port: 1 }, event as TimelineEvent);
+  expect(addresses.unheardBesideStandalone()).toEqual([]);
+});

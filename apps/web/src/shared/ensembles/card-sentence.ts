@@ -108,7 +108,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Local
       at === 0 && silent.length === 0 ? local(consequence) : et('why.sentence', { text: local(text) }),
     );
   if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
-    if (verdict.kind === 'led' && verdict.unobserved === undefined)
+    if (verdict.kind === 'led' && verdict.unobserved === undefined && verdict.doubt === undefined)
       parts.push(et('why.quorum', { n: verdict.inStep, all: verdict.voters }));
     if (marginOf(verdict) === 0) parts.push(et('why.fragile'));
   }

@@ -83,10 +83,10 @@ export class GivenAddresses {
     return this.#at(where)?.hasAnswered ?? false;
   }
 
-  /** Returns the addresses that have only ever failed, if the servers that serve run standalone and so have no peers. */
+  /** Returns the addresses that have only ever failed, if the servers that answer run standalone and so have no peers. */
   unheardBesideStandalone(): PolledMember[] {
-    const served = this.#contacts.filter(({ wasStandalone }) => wasStandalone !== undefined);
-    if (served.length === 0 || !served.every(({ wasStandalone }) => wasStandalone)) return [];
+    const heard = this.#contacts.filter(({ hasAnswered }) => hasAnswered);
+    if (heard.length === 0 || !heard.every(({ wasStandalone }) => wasStandalone)) return [];
     return this.#contacts
       .filter(({ hasAnswered, state }) => !hasAnswered && state === 'silent')
       .map(({ member }) => member);
