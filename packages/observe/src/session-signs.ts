@@ -3,6 +3,8 @@ import type { Since } from './since.ts';
 
 /** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
+/** A process that is told to stop closes its sessions first, and its port within this time. */
+const STOPPING_MS = 2_000;
 
 /** Tracks what the monitoring session at one member (see MemberLinks) says about the time since its last status. */
 export class SessionSigns {
@@ -28,6 +30,11 @@ export class SessionSigns {
     if (this.silence !== null) this.#heardAtMs = Number.NEGATIVE_INFINITY;
     this.silence = null;
     this.#brokenAtMs = null;
+  }
+
+  /** Notes that the member does not serve. Once its stop is over, the silence must not date a later failure. */
+  absent(nowMs: number): void {
+    if (nowMs - (this.#brokenAtMs ?? nowMs) > STOPPING_MS) this.silence = null;
   }
 
   signAt(nowMs: number): SessionSign {

@@ -48,6 +48,7 @@ export class StatusEvents {
     this.tellFaults(each, answer);
     if (answer.outcome !== 'text') {
       const since = isDatedBySession ? { ...seen, ...each.session.silence } : seen;
+      if (isAbsent(answer.outcome)) each.session.absent(nowMs);
       if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
       if (this.tellFullDisk(each, answer.rest ?? '', since)) return;
       const { outcome: kind, cause, reason } = answer;

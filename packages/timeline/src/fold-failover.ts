@@ -173,14 +173,14 @@ function advance(
   let next = withMarks(record, before, event, tMs);
   if (before.changes !== after.changes || record.lanes.length === 0) next = withLanes(next, after);
   next = withFacts(next, after, event, tMs);
-  next = withOutage(next, before, after, event);
+  next = withWinnersProof(withOutage(next, before, after, event), after);
   if (next !== record || !isEmbedded(after)) next = withCause(next, after);
   return isOver(next, after, tMs) ? ended(next, after, event) : next;
 }
 
 function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: TimelineEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
-  const narrowed = withLateRefusal(withWinnersProof(reached, view), view, wallMs);
+  const narrowed = withLateRefusal(reached, view, wallMs);
   return { ...narrowed, state: 'ended', endedMs: wallMs };
 }
 

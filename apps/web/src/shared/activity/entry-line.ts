@@ -217,7 +217,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatTook(awayMs, t) })];
       const key = facts.isUnobserved ? 'event.memberUnreachable' : 'event.memberDown';
-      return memberLine(at(key), name, [explain(facts), ...back].join(' · '));
+      return memberLine(at(key), name, [explain(facts), ...back].filter(Boolean).join(' · '));
     }
     case 'memberBack':
       return memberLine(

@@ -1,0 +1,25 @@
+import { because, type TimelineEvent } from '@vivarium/timeline';
+import { expect, it } from 'vitest';
+import { systemClock } from '../src/clock.ts';
+import { between } from '../src/since.ts';
+import { StatusEvents } from '../src/status-events.ts';
+import { watch } from '../src/watched-member.ts';
+
+it.each([
+  ['refused', 'not-serving', 'refused'],
+  ['not-serving', 'not-serving', 'refused'],
+  ['refused', 'timeout', 'not-serving'],
+] as const)('dates only the first of %s, %s and %s by the end of the session', (...outcomes) => {
+  let nowMs = 0;
+  const told: TimelineEvent[] = [];
+  const clock = { ...systemClock, nowMs: () => nowMs };
+  const events = new StatusEvents({ clock, onEvent: (event) => told.push(event) });
+  const member = watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 });
+  member.session.silent(between(0, 0), nowMs);
+  for (const outcome of outcomes) {
+    nowMs += 10_000;
+    events.tell(member, { outcome, ...because({ code: 'quoted', text: outcome }) }, 1, between(nowMs, nowMs));
+  }
+  const failures = told.filter(({ type }) => type === 'statusUnavailable');
+  expect(failures.map(({ sinceAtMs }) => sinceAtMs)).toEqual([0, 20_000, 30_000]);
+});
