@@ -1,7 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { LAPTOP } from '../browser/page-checks.ts';
 import { animate, type Frame } from './animation.ts';
 
 const BYTES_MAX = 1_500_000;
@@ -17,15 +16,17 @@ export async function filmFailover(page: Page, origin: string): Promise<void> {
     frames.push({ webp: Buffer.from(data, 'base64'), ms });
   };
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
-  const size = page.viewportSize()!;
-  await page.setViewportSize(LAPTOP);
   await page.goto(`${origin}/c/local/failover`);
   await page.getByTestId('election-ms').waitFor();
   await shoot(1_800, 3_000);
   await press('Kill the leader');
   await shoot(1_500, 700);
   await page.getByRole('dialog').getByRole('button').last().click();
-  await page.locator('[data-state=ended] [data-testid=gap-ms]').waitFor();
+  // Until then, the page shows the previous record.
+  await page.getByRole('heading', { level: 1, name: /was killed.* became leader/ }).waitFor();
+  const gapMs = await page
+    .locator('[data-state=ended] [data-testid=gap-ms][data-ms]')
+    .getAttribute('data-ms');
   // Set the position for each frame, so that the film does not depend on the speed of the machine.
   const slider = page.getByRole('slider', { name: 'Position in the replay' });
   for (let frame = 1; frame < REPLAY_FRAMES; frame += 1) {
@@ -39,11 +40,11 @@ export async function filmFailover(page: Page, origin: string): Promise<void> {
   await press(/^Start zk-/);
   await page.getByText('3 of 3 voters').first().waitFor();
   await shoot(3_000, 8_000);
-  await page.setViewportSize(size);
 
   const film = animate(frames);
   if (film.length > BYTES_MAX)
     throw new Error(`failover.webp would have ${film.length} bytes: use fewer frames`);
   writeFileSync(new URL('../../docs/images/failover.webp', import.meta.url), film);
-  process.stdout.write('docs/images/failover.webp\n');
+  // A busy machine lengthens the outage, which the pictures of the Overview show too.
+  process.stdout.write(`docs/images/failover.webp: writes stopped for ${Math.round(Number(gapMs))} ms\n`);
 }

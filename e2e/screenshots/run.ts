@@ -1,4 +1,5 @@
-// Starts the large demo, stages a failover and a storm of reads, and writes the pictures in docs/images.
+// Starts the large demo, stages an edit, a failover, a storm of reads and an outage of Solr, and writes the pictures
+// in docs/images.
 
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,20 +7,23 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { branchAt } from '../browser/overlaps.ts';
+import { LAPTOP } from '../browser/page-checks.ts';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import { filmFailover } from './failover.ts';
 
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = 180_000;
 /** Time for lazy parts, fonts and the first live figures of a page. */
 const SETTLE_MS = 4_000;
 /** Running time after which the charts of Metrics are filled. */
 const RECORDED_MS = 270_000;
+const DESKTOP = { width: 1440, height: 900 };
 const STORM_READS = 150;
 const STORM_PAUSE_MS = 100;
 
 async function newPage(browser: Browser, vivarium: Vivarium, locale: string): Promise<Page> {
-  const page = await browser.newPage({ locale, viewport: { width: 1440, height: 900 }, timezoneId: 'UTC' });
+  const page = await browser.newPage({ locale, viewport: DESKTOP, timezoneId: 'UTC' });
   page.setDefaultTimeout(PATIENCE_MS);
   await vivarium.open(page);
   return page;
@@ -43,6 +47,18 @@ async function storm(client: ZooKeeper, signal: AbortSignal): Promise<void> {
   }
 }
 
+/** Edits the demo's configuration, shows the review, and saves it. */
+async function takeEdit(page: Page, origin: string): Promise<void> {
+  await page.goto(`${origin}/c/local/tree?path=/demo/config/app.json`);
+  const settings = { workers: 8, timeoutMs: 1_500, logLevel: 'debug' };
+  await page.getByLabel('Data of the node, editable').fill(`${JSON.stringify(settings, null, 2)}\n`);
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await page.getByTestId('review').waitFor();
+  await capture(page, 'tree');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Undo' }).first().waitFor();
+}
+
 async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   const page = await newPage(browser, vivarium, 'en-US');
   const show = async (name: string, address = name, heading?: RegExp): Promise<void> => {
@@ -52,15 +68,18 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   await page.getByText('ClickHouse').filter({ visible: true }).first().waitFor();
   // The demo registers its brokers only after it has created the topics.
   await page.getByText('12 brokers are online').first().waitFor();
-  await page.goto(`${vivarium.origin}/c/local/tree?path=/kafka/brokers/ids/1`);
-  await page.locator('.cm-content').waitFor();
-  await capture(page, 'tree');
-  await show('applications', 'applications?app=solr:/solr', /overseer/);
   await show('ensemble');
 
+  // The README shows these two side by side, so they have one size.
+  await page.setViewportSize(LAPTOP);
+  await takeEdit(page, vivarium.origin);
   await filmFailover(page, vivarium.origin);
-  await show('overview', '', /members serve/);
+  await page.setViewportSize(DESKTOP);
+  await page.goto(`${vivarium.origin}/c/local`);
+  await branchAt(page, '/kafka').waitFor();
+  await capture(page, 'overview', /members serve/);
   const chinese = await newPage(browser, vivarium, 'zh-CN');
+  await branchAt(chinese, '/kafka').waitFor();
   await capture(chinese, 'overview.zh');
   await chinese.close();
 
@@ -70,7 +89,14 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   const reading = storm(client, stop.signal);
   try {
     await show('load', 'load', /^127.* sends /);
-    await show('health', 'health', /^1 problem/);
+    await page.goto(`${vivarium.origin}/c/local/applications?app=solr:/demo/solr`);
+    await page.getByRole('button', { name: 'Stop solr-1' }).click();
+    await page.locator('[data-testid=application-verdict][data-state=now]').waitFor();
+    await page.goto(`${vivarium.origin}/c/local/health`);
+    await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
+    for (const fold of await page.getByText(/^Could not be checked/).all()) await fold.click();
+    await capture(page, 'health', /^\d+ problem/);
+    await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
     await show('activity');
     await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
