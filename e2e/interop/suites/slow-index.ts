@@ -30,7 +30,7 @@ export const slowIndexSuite: Suite = {
     try {
       await fill(client);
       const link = await Relay.before(server.port, { bytesPerSecond: BYTES_PER_SECOND });
-      stops.push(link.close);
+      stops.push(() => link.close());
       const vivarium = await Vivarium.connectedTo(link.address);
       stops.push(() => vivarium.discard());
       const api = await DashboardClient.enter(vivarium);

@@ -98,7 +98,7 @@ async function expectSmallHeap(
 
 async function linkTo({ server, stops }: Scene, kBs: number): Promise<string> {
   const link = await Relay.before(server.port, { bytesPerSecond: kBs * 1_000 });
-  stops.push(link.close);
+  stops.push(() => link.close());
   return link.address;
 }
 

@@ -10,10 +10,10 @@ const LOGS = join(root, '.cache', 'release-check');
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8', stdio: 'pipe' }).trim();
 
-/** Returns the hash of HEAD, followed by " with changes" if tracked files are modified. */
+/** Returns the hash of HEAD, followed by " with changes" if files are modified or not tracked. */
 export function currentCommit() {
   const commit = git('rev-parse', 'HEAD');
-  return git('status', '--porcelain', '--untracked-files=no') === '' ? commit : `${commit} with changes`;
+  return git('status', '--porcelain') === '' ? commit : `${commit} with changes`;
 }
 
 /** Returns the hashes of `first` and of its descendants up to HEAD; null if HEAD does not contain `first`. */
