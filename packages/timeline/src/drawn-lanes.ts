@@ -26,28 +26,15 @@ export function stateAt<State>(changes: readonly LaneChange<State>[], tMs: numbe
   return changes.findLast((change) => change.tMs <= tMs)?.state ?? 'unknown';
 }
 
-type DatedState = StateFacts & { readonly sinceMs: number };
-
 /** Returns the lanes of the members' latest changes, by the wall clock. */
 export function liveLanes(
-  seats: readonly (Seat & { readonly changes?: readonly DatedState[] })[],
+  seats: readonly (Seat & { readonly changes?: readonly (StateFacts & { readonly sinceMs: number })[] })[],
 ): DrawnLanes {
-  // For the writes, a member keeps its role while the others prove that it serves.
-  const roles = seats.map(({ id, changes = [] }) =>
-    laneOf(
-      id,
-      changes.filter(({ reason }, at) => reason !== 'neededByOthers' || changes[at - 1]?.state !== 'serving'),
-    ),
-  );
-  return {
-    members: seats.map(({ id, changes = [] }) => laneOf(id, changes)),
-    writes: possibleWrites(roles, seats),
-  };
-}
-
-function laneOf(id: number, changes: readonly DatedState[]): MemberLane {
-  const drawn = changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) }));
-  return { id, changes: [{ tMs: BEFORE, state: 'unknown' }, ...drawn] };
+  const members = seats.map(({ id, changes = [] }): MemberLane => {
+    const drawn = changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) }));
+    return { id, changes: [{ tMs: BEFORE, state: 'unknown' }, ...drawn] };
+  });
+  return { members, writes: possibleWrites(members, seats) };
 }
 
 /** Returns what the members' states say about writes. They work only while a quorum can be serving under a leader. */

@@ -2,7 +2,6 @@ import type { Judgement, MemberState, StateReason } from './condition.ts';
 import type { MemberView } from './ensemble-view.ts';
 import {
   type Answers,
-  hasCommittedUnseen,
   hasWitness,
   isCountedByLeader,
   isDispensable,
@@ -62,7 +61,6 @@ const TRANSITIONS: readonly Transition[] = [
   { when: isCountedByLeader, to: { state: 'unreachable', reason: 'countedByLeader' } },
   { from: 'neededByOthers', when: mayBeNeeded, to: NEEDED },
   { from: 'down', when: all(mayBeNeeded, isNeeded), to: NEEDED },
-  { from: 'silent', when: all(mayBeNeeded, hasCommittedUnseen), to: NEEDED },
   { when: all(mayBeNeeded, looksDown, isNeeded), to: NEEDED },
   { when: failed('refused'), to: down('refused') },
   { when: isShownOut, to: down('leftOut') },

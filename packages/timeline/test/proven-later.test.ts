@@ -1,18 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { changesOf, estimateOutage, liveLanes } from '../src/index.ts';
+import { estimateOutage } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
-/** Lets the members `ids` answer once a second, while a client writes under the leader 3. */
-function write(watched: Watched, seconds: number, ids = [1, 2, 3]): Watched {
-  for (let n = 0; n < seconds; n++) {
-    const zxid = (watched.view.evidence?.zxid ?? zxidIn(1)) + 5;
-    watched.wait(850);
-    for (const id of ids) watched.says(id, id === 3 ? 'leader' : 'follower', zxid);
+/** Returns an ensemble in which a client has written steadily under the leader 3. */
+function busy(): Watched {
+  const watched = new Watched(THREE, [1, 2, 3]);
+  for (let n = 1; n <= 6; n++) {
+    const zxid = zxidIn(1, 5 * n);
+    watched.wait(850).says(1, 'follower', zxid).says(2, 'follower', zxid).says(3, 'leader', zxid);
   }
   return watched;
 }
-
-const busy = (): Watched => write(new Watched(THREE, [1, 2, 3]), 6);
 
 describe.each([20, 40, 90])('an outage in which two voters are silent for %i s', (seconds) => {
   function estimateAfter(epoch: number) {
@@ -40,13 +38,4 @@ it('dates an outage that still lasts by the end of steady writes', () => {
   for (const id of [1, 2, 3]) watched.fold(id, { type: 'sessionSilent' });
   for (const id of [1, 2, 3]) watched.fails(id, 'not-serving');
   expect(watched.view.failovers).toMatchObject([{ state: 'running', gapSinceMs: writtenMs }]);
-});
-
-it('draws writes as working under a leader that commits but does not answer', () => {
-  const watched = busy();
-  for (let n = 0; n < 3; n++) write(watched.fails(3, 'timeout'), 5, [1, 2]);
-  const { view } = watched;
-  expect(view.members[2]?.condition.state).toBe('unreachable');
-  const { writes } = liveLanes(view.members.map((each) => ({ ...each, changes: changesOf(view, each.id) })));
-  expect(writes.map(({ state }) => state)).toEqual(['unknown', 'writable']);
 });

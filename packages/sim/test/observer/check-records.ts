@@ -66,7 +66,9 @@ function checkOutage(
     return;
   }
   // The next outage may have begun by the time that an election is noticed.
-  const withinMs = Math.min(noticedMs, truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? noticedMs);
+  const electedMs = truth.epochs.get(record.toEpoch ?? 0)?.atMs ?? noticedMs;
+  const isOwn = record.isUnobserved === true || electedMs >= record.startedMs;
+  const withinMs = isOwn ? Math.min(noticedMs, electedMs) : noticedMs;
   const outage = outageAt(withinMs, record, truth, setUp);
   const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
   const trueMs = isRelated ? (abortedMs(record, truth) ?? outage.toMs) - outage.fromMs : 0;

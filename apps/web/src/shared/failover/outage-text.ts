@@ -35,8 +35,9 @@ export function lastedText(ms: number, t: Translate): string {
   return ms < MINUTE_MS ? t('took.s', { s: Math.floor(ms / 1_000) }) : formatTook(ms, t);
 }
 
-/** Rounds to tenths of a second, and from ten seconds on to whole ones. */
+/** Rounds to tenths of a second, from ten seconds on to whole ones, and from ten minutes on to minutes. */
 function roundedText(ms: number, round: (n: number) => number, t: Translate): string {
-  if (ms >= MINUTE_MS) return formatTook(ms, t);
+  const unitMs = ms < 10 * MINUTE_MS ? 1_000 : MINUTE_MS;
+  if (ms >= MINUTE_MS) return formatTook(round(ms / unitMs) * unitMs, t);
   return t('took.s', { s: ms < 10_000 ? (round(ms / 100) / 10).toFixed(1) : round(ms / 1_000) });
 }

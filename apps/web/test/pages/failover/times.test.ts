@@ -43,5 +43,7 @@ it('a replay shows the last vote that a member has sent until then', () => {
 
 it('rounds the bounds of an outage outwards, and its length so far down', () => {
   expect(boundsText({ min: 1_290, max: 2_310 }, english)).toContain('1.2 s and 2.4 s');
+  expect(boundsText({ min: 61_900, max: 62_100 }, english)).toContain('1 min 1 s and 1 min 3 s');
+  expect(boundsText({ min: 631_000, max: 633_000 }, english)).toContain('10 min and 11 min');
   expect(lastedText(7_900, english)).toBe('7 s');
 });

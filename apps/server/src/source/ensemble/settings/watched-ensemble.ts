@@ -32,7 +32,7 @@ export interface WatchedEnsemble {
   readonly serverLogs?: readonly string[];
   /** See `Source.readsInBackground`. */
   readonly readsInBackground?: boolean;
-  /** Whether the canary, a periodic test write that measures latency, is enabled at startup. */
+  /** Whether the canary, a periodic test write that measures write outages, is enabled at startup. */
   readonly canary: boolean;
   /** Detects that another ensemble has taken over the servers' addresses. Runs for each new ZooKeeper session. */
   readonly check?: TreeCheck | null;
