@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { isAvailable, removeWorkDirectories } from '../harness/index.ts';
+import { measureBulk } from './bulk/run.ts';
 import { loadCells } from './cells.ts';
 import { measureClients } from './client-cell.ts';
 import { measureDashboard } from './dashboard/run.ts';
@@ -15,6 +16,8 @@ import { type Subjects, startSubject } from './subject.ts';
 import { measureWatching } from './watching/run.ts';
 
 const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
+  bulk           instead: the dashboard's bulk writes on Apache 3.9.6, and another client's latency meanwhile
+                 (cells: import, delete, shell; only if named: copy, undo)
   client         instead: our client and those of the registry, which are installed in a temporary folder
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, import, children, search,
                  activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, sessions, tap, overview, far,
@@ -25,12 +28,13 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
                  (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo)
   --against DIR  with watching or overview: a built checkout of release cb1d5ac6, to compare the CPU time at rest with;
-                 with far: any built checkout
+                 with far: any built checkout; with bulk: one of release b4e69059
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over
   --quick        smaller and shorter: for a look, not for a claim
   --reps N       repetitions of each cell (default 5, quick 3)
+  --znodes N     with bulk: znodes that each job writes (default 50000, quick 5000)
   --seconds N    length of each repetition of a load (default 3, quick 1)
   --generators N processes that make the load (default 1); they compete with the servers for the cores
 `;
@@ -47,6 +51,7 @@ async function main(): Promise<number> {
       quick: { type: 'boolean', default: false },
       against: { type: 'string' },
       reps: { type: 'string' },
+      znodes: { type: 'string' },
       seconds: { type: 'string' },
       generators: { type: 'string', default: '1' },
       help: { type: 'boolean', default: false },
@@ -58,6 +63,13 @@ async function main(): Promise<number> {
   }
   const names = values.cells;
   const wanted = (name: string) => names.length === 0 || names.some((each) => name.includes(each));
+  const repetitions = Number(values.reps ?? (values.quick ? 3 : 5));
+  if (positionals.includes('bulk')) {
+    const znodes = Number(values.znodes ?? (values.quick ? 5_000 : 50_000));
+    const isReached = await measureBulk({ znodes, repetitions, cells: names, against: values.against });
+    removeWorkDirectories();
+    return isReached ? 0 : 1;
+  }
   if (positionals.includes('watching')) {
     const isReached = await measureWatching(values.quick, wanted, values.against);
     removeWorkDirectories();
@@ -80,7 +92,6 @@ async function main(): Promise<number> {
     removeWorkDirectories();
     return isReached ? 0 : 1;
   }
-  const repetitions = Number(values.reps ?? (values.quick ? 3 : 5));
   const durationMs = Number(values.seconds ?? (values.quick ? 1 : 3)) * 1_000;
   if (!(durationMs > 0)) throw new Error(`--seconds ${values.seconds}: must be a number above 0`);
   const timing: Timing = { repetitions, warmUpMs: durationMs / 3, durationMs };
