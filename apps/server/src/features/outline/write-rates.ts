@@ -34,6 +34,8 @@ export class WriteRates {
   readonly #samples = new Samples<Counts>({ kept: STEPS, windowMs: 60_000 });
   /** When counted paths were deleted, oldest first. Other paths stay, for the time of their last write. */
   readonly #deletedAtMs = new Map<string, number>();
+  /** Start of the interval in which idle paths were last forgotten. */
+  #sweptMs: number | null = null;
 
   /** @param zxid shows which changes belong to one multi; without it, each change counts as a transaction */
   note(path: string, change: ZnodeChange, atMs: number, zxid: number | null = null): void {
@@ -122,6 +124,9 @@ export class WriteRates {
   #makeRoom(nowMs: number): boolean {
     const { series } = this.#samples;
     if (series.size < PATHS_MAX) return true;
+    // A bulk write asks for room with each of its znodes.
+    if (this.#sweptMs === startOf(nowMs)) return false;
+    this.#sweptMs = startOf(nowMs);
     for (const [path, samples] of series)
       if (nowMs - (samples.at(-1)?.atMs ?? 0) > STEPS * OUTLINE_STEP_MS) this.#samples.forget(path);
     return series.size < PATHS_MAX;

@@ -56,3 +56,11 @@ it('forgets a deleted subtree after a minute, but not one that is idle or exists
   rates.note('/other', 'changed', 60_000);
   expect(rates.below('/a/b')).toEqual(['/a/b/idle', '/a/b/back', '/a/b/missed']);
 });
+
+it('counts further paths once those of a bulk write have been idle for a minute', () => {
+  const rates = new WriteRates();
+  for (let n = 0; n < 5_100; n += 1) rates.note(`/bulk/${n}`, 'created', 1_000);
+  expect([rates.of('/bulk', 1_000)?.created, rates.of('/bulk/5099', 1_000)]).toEqual([5_100, null]);
+  rates.note('/later', 'created', 70_000);
+  expect(rates.of('/later', 70_000)?.created).toBe(1);
+});
