@@ -1,6 +1,7 @@
 import ajvCompiler from '@fastify/ajv-compiler';
 import serializerSelector from '@fastify/fast-json-stringify-compiler';
 import type { FastifyServerOptions } from 'fastify';
+import { withPlainUnions } from './plain-unions.ts';
 
 type Factory = NonNullable<NonNullable<FastifyServerOptions['schemaController']>['compilersFactory']>;
 
@@ -23,6 +24,11 @@ interface Validate {
 
 type Serialize = (data: unknown) => string;
 
+const buildSerializer: Build<Serialize> = (schemas, options) => {
+  const compile = (serializerSelector() as unknown as Build<Serialize>)(schemas, options);
+  return (route) => compile({ ...route, schema: withPlainUnions(route.schema) });
+};
+
 /**
  * Compiles a route's schemas when the route is first requested. Compiling all schemas up front would take longer than
  * the rest of startup, and most routes are never used.
@@ -40,7 +46,7 @@ export const lazyCompilers: Factory = {
     return validate;
   }) as unknown as NonNullable<Factory['buildValidator']>,
   buildSerializer: lazily(
-    serializerSelector() as unknown as Build<Serialize>,
+    buildSerializer,
     (compiled) => (data) => compiled()(data),
   ) as unknown as NonNullable<Factory['buildSerializer']>,
 };
