@@ -52,7 +52,7 @@ beforeEach(() => {
 
 it('npm start builds the bundle and the page once, names each step, and checks no types', () => {
   const first = run('start');
-  expect(first.ran).toEqual(['pack', 'vite', 'vivarium']);
+  expect(first.ran.join()).toMatch(/^(pack,vite|vite,pack),vivarium$/);
   expect(first.stdout).toMatch(/^\[1\/2\] Building the server…$.*^\[2\/2\] Building the page…$/ms);
   expect(run('start').stdout).toBe('ran vivarium\n');
 });

@@ -85,19 +85,21 @@ function isStale(step) {
   return !existsSync(step.output) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted;
 }
 
-async function runSteps(steps) {
+async function runSteps(steps, { inParallel = false } = {}) {
   for (const step of steps) rmSync(stampOf(step), { force: true });
-  for (const [at, step] of steps.entries()) {
+  const runStep = async (step, at) => {
     console.log(`[${at + 1}/${steps.length}] ${step.title}…`);
     await step.run();
     mkdirSync(stamps, { recursive: true });
     writeFileSync(stampOf(step), fingerprintOf(step));
-  }
+  };
+  if (inParallel) await Promise.all(steps.map(runStep));
+  else for (const [at, step] of steps.entries()) await runStep(step, at);
 }
 
 /** Builds the bundle and the page, which is all that the command `vivarium` needs. Checks no types. */
 export function ensureRunnable() {
-  return runSteps([PROGRAM, PAGE].filter(isStale));
+  return runSteps([PROGRAM, PAGE].filter(isStale), { inParallel: true });
 }
 
 /** Also checks and compiles each package into its `dist`, which the tests import, and gives the bundle its types. */
