@@ -6,7 +6,7 @@ export { isText } from './detect.ts';
 export { FORMATS, type Format, type Language, languageOf } from './formats.ts';
 export { asciiOf, bytesOfHex, HEX_LINE_BYTES, hexOf, integersOf } from './hex.ts';
 export { javaOutline } from './java-outline.ts';
-export { isJson, layOutJson } from './json/json-layout.ts';
+export { isJson, layOutJson, layOutValidJson } from './json/json-layout.ts';
 export { patchJson } from './json/json-patch.ts';
 export { JsonTokens } from './json/json-tokens.ts';
 export type { Bytes } from './layer.ts';

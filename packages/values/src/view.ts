@@ -15,6 +15,8 @@ export interface Opened extends Decoded {
   readonly format: Format;
   /** The steps and the format, none of them left to detection. */
   readonly view: View;
+  /** Whether the format was detected. JSON is then known to be valid. */
+  readonly isDetected: boolean;
 }
 
 export const viewOf = (steps: readonly Step[], format?: Format): View =>
@@ -32,7 +34,7 @@ export function openValue(stored: Bytes, view: View = ''): Opened {
   const decoded = decode(stored, steps, chosen === undefined);
   const isMessage = decoded.steps.at(-1) === 'hbase' && decoded.content.length === 0;
   const format = chosen ?? (isMessage ? 'protobuf' : guessFormat(decoded.content));
-  return { ...decoded, format, view: viewOf(decoded.steps, format) };
+  return { ...decoded, format, view: viewOf(decoded.steps, format), isDetected: chosen === undefined };
 }
 
 /** Returns the text in which a value is edited, which is hex digits for bytes; null if the view has no such text. */

@@ -1,4 +1,4 @@
-import { JsonTokens } from './json-tokens.ts';
+import { endOfString, isBlank } from './json-tokens.ts';
 
 /** Maximum indentation depth. Deeper levels are not indented further, so that the formatted text stays small. */
 const INDENTED_MAX = 32;
@@ -11,27 +11,36 @@ const NEW_LINES = Array.from({ length: INDENTED_MAX + 1 }, (_, depth) => `\n${' 
  * Returns null for invalid text, or if the result would be too long.
  */
 export function layOutJson(text: string): string | null {
-  if (!isJson(text)) return null;
-  const tokens = new JsonTokens(text);
-  const pieces: string[] = [];
-  let from = tokens.starts[0] ?? 0;
-  let length = 0;
-  for (let at = 1; at < tokens.count; at += 1) {
-    const gap = gapBefore(tokens, at);
-    if (gap === '' && tokens.ends[at - 1] === tokens.starts[at]) continue;
-    pieces.push(text.slice(from, tokens.ends[at - 1]), gap);
-    from = tokens.starts[at] as number;
-    length += gap.length;
-    if (length > LAID_OUT_MAX) return null;
-  }
-  return pieces.join('') + text.slice(from, tokens.ends.at(-1));
+  return isJson(text) ? layOutValidJson(text) : null;
 }
 
-function gapBefore(tokens: JsonTokens, at: number): string {
-  const place = tokens.place(at);
-  if (place === 'colon') return ' ';
-  if (place !== 'open' && place !== 'comma' && place !== 'close') return '';
-  return NEW_LINES[Math.min(tokens.depths[place === 'close' ? at : at - 1] ?? 0, INDENTED_MAX)] as string;
+/** Like `layOutJson`, for a text that is known to be valid. */
+export function layOutValidJson(text: string): string | null {
+  // One pass without a list of tokens, of which 1 MB has 300,000.
+  let laidOut = '';
+  let from = 0;
+  let depth = 0;
+  let last = '';
+  for (let at = 0; at < text.length; ) {
+    const char = text[at] as string;
+    if (isBlank(char)) {
+      laidOut += text.slice(from, at);
+      at += 1;
+      from = at;
+      continue;
+    }
+    const isOpened = last === '{' || last === '[';
+    const isClosing = char === '}' || char === ']';
+    depth += Number(isOpened) - Number(isClosing);
+    if (last === ':' || last === ',' || isOpened !== isClosing) {
+      laidOut += text.slice(from, at) + (last === ':' ? ' ' : NEW_LINES[Math.min(depth, INDENTED_MAX)]);
+      from = at;
+      if (laidOut.length > LAID_OUT_MAX) return null;
+    }
+    last = char;
+    at = char === '"' ? endOfString(text, at) : at + 1;
+  }
+  return laidOut + text.slice(from);
 }
 
 /** Returns whether the text is JSON. A byte-order mark is allowed. */

@@ -1,5 +1,7 @@
 /** Decodes base64. The text comes from our server, so it is valid. */
 export function bytesOfBase64(text: string): Uint8Array<ArrayBuffer> {
+  // Older browsers lack this much faster function.
+  if ('fromBase64' in Uint8Array) return (Uint8Array.fromBase64 as typeof bytesOfBase64)(text);
   const binary = atob(text);
   const bytes = new Uint8Array(binary.length);
   for (let index = 0; index < binary.length; index += 1) bytes[index] = binary.charCodeAt(index);

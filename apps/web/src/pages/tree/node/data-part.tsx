@@ -1,8 +1,9 @@
 import type { NodeView } from '@vivarium/contract';
 import { type Bytes, editableText, editsAlike, type Opened, openValue } from '@vivarium/values';
 import { Maximize2, Minimize2 } from 'lucide-react';
-import { useMemo, useReducer, useState } from 'react';
+import { useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { useStore } from '../../../shared/store.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
@@ -10,6 +11,7 @@ import type { View } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
+import { isMaximised } from '../maximised.ts';
 import { isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
 import css from './node.module.css';
@@ -154,21 +156,16 @@ function useLoading(node: NodeView) {
 /** Returns the button that gives the value the whole page, which the style sheet of `Workbench` carries out. */
 function useMaximising() {
   const label = useValueTexts()('maximise');
-  const [isOn, setOn] = useState(false);
+  const isOn = useStore(isMaximised, (now) => now);
+  useLayoutEffect(() => () => isMaximised.set(false), []);
   const Icon = isOn ? Minimize2 : Maximize2;
   return {
     maximiser: (
-      <IconButton
-        icon={Icon}
-        label={label}
-        aria-pressed={isOn}
-        data-maximised={isOn}
-        onClick={() => setOn(!isOn)}
-      />
+      <IconButton icon={Icon} label={label} aria-pressed={isOn} onClick={() => isMaximised.set(!isOn)} />
     ),
     onLeave(): void {
       // A hidden tree cannot take the focus.
-      flushSync(() => setOn(false));
+      flushSync(() => isMaximised.set(false));
       document.getElementById('tree')?.focus();
     },
   };

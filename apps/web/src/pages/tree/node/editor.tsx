@@ -46,7 +46,8 @@ function useEditing(props: EditorProps) {
   const { draft, state, step, setStep, encoded, isTyping, typing } = editing;
   const guard = useGuardDraft(node.path);
   const meaning = useMeaningGuard(step === 'edit' ? null : node.path, 'save');
-  const { shown, isFormatted, type } = useFormatted(draft.text, formats, editing.type);
+  const isChecked = opened.isDetected && draft.text === props.text;
+  const { shown, isFormatted, type } = useFormatted(draft.text, formats, editing.type, isChecked);
   const bytes = encoded instanceof Uint8Array ? encoded : null;
   const isFit = state === 'dirty' && bytes !== null && bytes.length <= dataBytesMax(node.path);
   if (step === 'review' && !isFit) setStep('edit');

@@ -2,13 +2,10 @@ import type { NodeView } from '@vivarium/contract';
 import { type ComponentType, useEffect, useState } from 'react';
 import { sourceHas } from '../../../shared/source.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
-import { useTableTexts } from '../../../shared/ui/table/en.ts';
-import { Loading } from '../../../shared/ui/table/table.tsx';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { ChildrenPart } from '../children/children-part.tsx';
 import { useNodeTexts } from '../en.ts';
 import { AclPart } from './acl-part.tsx';
 import { AclTable } from './acl-table.tsx';
@@ -21,8 +18,6 @@ import { QuotaPart } from './quota-part.tsx';
 import { StatTable } from './stat-table.tsx';
 import { useUnusedTabs } from './use-unused-tabs.ts';
 import { WatchesPart } from './watches-part.tsx';
-
-const ChildrenPart = lazyPart(async () => (await import('../children/children-part.tsx')).ChildrenPart);
 
 export interface NodeTabProps {
   readonly node: NodeView;
@@ -40,7 +35,7 @@ const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
     ) : (
       <DataPart {...props} isPast={!sourceHas('writes')} />
     ),
-  children: ChildrenTab,
+  children: ChildrenPart,
   stat: ({ node }) => <StatTable stat={node.stat} />,
   acl: sourceHas('writes') ? AclPart : AclTable,
   watches: WatchesPart,
@@ -61,10 +56,7 @@ export function NodeTabs(props: NodeTabProps) {
   const tab = SHOWN.find((each) => each === asked) ?? (search.as === undefined ? first : 'data');
   const unused = useUnusedTabs(props.node.path);
   const Content = CONTENT[tab];
-  useEffect(() => {
-    ChildrenPart.preload();
-    CodeArea.preload();
-  }, []);
+  useEffect(CodeArea.preload, []);
   return (
     <Tabs
       label={nt('node.tabs')}
@@ -91,13 +83,4 @@ function useFirstTab({ path, stat }: NodeView) {
     ...(opened.path === path ? opened : now),
     onChoose: () => setOpened((known) => (known.path === path ? { ...known, isLeaf: false } : known)),
   };
-}
-
-function ChildrenTab({ node }: NodeTabProps) {
-  const t = useTableTexts();
-  return (
-    <Part fallback={<Loading>{t('loading')}</Loading>}>
-      <ChildrenPart node={node} />
-    </Part>
-  );
 }

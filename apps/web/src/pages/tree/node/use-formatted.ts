@@ -1,4 +1,4 @@
-import { JsonTokens, layOutJson, patchJson } from '@vivarium/values';
+import { JsonTokens, layOutJson, layOutValidJson, patchJson } from '@vivarium/values';
 import { useMemo, useState } from 'react';
 
 interface Typed {
@@ -11,13 +11,22 @@ interface Typed {
   readonly text: string;
 }
 
-/** Returns the formatted copy of a JSON text, and passes edits of that copy to `onChange` as edits of the text. */
-export function useFormatted(text: string, isWanted: boolean, onChange: (text: string) => void) {
+/**
+ * Returns the formatted copy of a JSON text, and passes edits of that copy to `onChange` as edits of the text.
+ * `isChecked` says that the text is known to be valid.
+ */
+export function useFormatted(
+  text: string,
+  isWanted: boolean,
+  onChange: (text: string) => void,
+  isChecked = false,
+) {
   const [typed, setTyped] = useState<Typed | null>(null);
   if (!isWanted && typed !== null) setTyped(null);
   const current = isWanted && typed?.text === text ? typed : null;
   const isFresh = isWanted && current === null;
-  const laidOut = useMemo(() => (isFresh ? layOutJson(text) : null), [isFresh, text]);
+  const layOut = isChecked ? layOutValidJson : layOutJson;
+  const laidOut = useMemo(() => (isFresh ? layOut(text) : null), [isFresh, text, layOut]);
   const formatted = current === null ? laidOut : current.original === null ? null : current.shown;
   const type = (shown: string): void => {
     const original = formatted === null ? null : (current?.original ?? new JsonTokens(text));

@@ -1,20 +1,15 @@
 import { Link } from '@tanstack/react-router';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
+import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { shortPath, visible } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { keptChoice } from '../../../shared/stores/kept-choice.ts';
-import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { Part } from '../../../shared/ui/part.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
-
-const LatestList = lazyPart(
-  async () => (await import('../../../shared/activity/latest-list.tsx')).LatestList,
-);
 
 const chosen = keptChoice('vivarium.treeEvents', ['bySize', 'open', 'closed']);
 const roomy = matchMedia('(min-height: 800px) and (min-width: 701px)');
@@ -53,9 +48,7 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
     <Pane title={t('events.title')} head={head}>
       {isOpen ? (
         <div className={css.list}>
-          <Part fallback={null}>
-            <LatestList level="routine" path={folder} label={t('events.title')} />
-          </Part>
+          <LatestList level="routine" path={folder} label={t('events.title')} />
         </div>
       ) : null}
     </Pane>

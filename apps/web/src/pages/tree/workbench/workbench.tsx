@@ -5,6 +5,7 @@ import { useStore } from '../../../shared/store.ts';
 import { BesideTabs } from '../../../shared/ui/beside-tabs.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
+import { isMaximised } from '../maximised.ts';
 import { Divider, liveShare, pastShare } from './divider.tsx';
 import { PathBar } from './path-bar.tsx';
 import css from './workbench.module.css';
@@ -24,6 +25,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   const kept = isPast ? pastShare : liveShare;
   const share = useStore(kept, (now) => now);
   usePaneKey();
+  const isValueMaximised = useStore(isMaximised, (now) => now);
   return (
     <>
       <BesideTabs>
@@ -33,6 +35,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
       <div
         className={`page ${css.panes}`}
         data-pane={pane}
+        data-maximised={isValueMaximised}
         data-past={isPast}
         style={{ '--node': `${share}vw` } as object}
       >

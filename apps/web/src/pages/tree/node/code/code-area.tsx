@@ -99,6 +99,19 @@ export function CodeArea(props: CodeAreaProps) {
   );
 }
 
+/** Adds the editor's styles to the document ahead of the first value, because that restyles the whole page. */
+export function mountStyles(): void {
+  const extensions = [jsonFolding(String), editing(), codeLook()];
+  new EditorView({ doc: '{\n}', extensions }).destroy();
+}
+
+const editing = (): Extension => [
+  drawSelection(),
+  bracketMatching(),
+  highlightSelectionMatches(),
+  search({ top: true }),
+];
+
 /** Takes Ctrl F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
 function useFindKey(view: RefObject<EditorView | null>): void {
   useEffect(() => {
@@ -149,17 +162,14 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
           highlightActiveLine(),
           history(),
           keptHistory(caret, doc),
-          drawSelection(),
-          bracketMatching(),
-          highlightSelectionMatches(),
-          search({ top: true }),
+          editing(),
           EditorView.lineWrapping,
           placeholder(hint),
           keymap.of(KEY_BINDINGS),
           passingTab(),
           indentUnit.of(indentUnitOf(known.current)),
           EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
-          grammar.of([]),
+          grammar.of(isByLine ? jsonByLine : []),
           readOnly.of(EditorState.readOnly.of(isReadOnly)),
           codeLook(),
           extension,
@@ -189,6 +199,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   });
   useEffect(() => {
     const { readOnly } = parts.current;
+    if (view.current?.state.readOnly === isReadOnly) return;
     view.current?.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) });
   }, [isReadOnly]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of line breaks needs a new editor.
@@ -198,7 +209,8 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
     const colour = async () => {
       const extension =
         language === null || language === 'hex' ? [] : isByLine ? jsonByLine : await grammarOf(language);
-      if (isCurrent) view.current?.dispatch({ effects: grammar.reconfigure(extension) });
+      if (isCurrent && view.current !== null && grammar.get(view.current.state) !== extension)
+        view.current.dispatch({ effects: grammar.reconfigure(extension) });
     };
     void colour();
     return () => {

@@ -3,7 +3,8 @@ import { lazyPart } from '../../../../shared/ui/lazy-part.tsx';
 import { untilLeft } from '../plain-area.tsx';
 
 export const CodeArea = lazyPart(async () => {
-  const { CodeArea } = await withWords(import('./code-area.tsx'));
+  const { CodeArea, mountStyles } = await withWords(import('./code-area.tsx'));
+  mountStyles();
   await untilLeft();
   return CodeArea;
 });
