@@ -1,21 +1,24 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Rolldown } from 'vite';
 import { refuseChunkCycles } from './dev/chunk-cycles.ts';
+import { compressedCopies } from './dev/compressed-copies.ts';
+import { firstRequests } from './dev/first-requests.ts';
 import { hotTexts } from './dev/hot-texts.ts';
 import { manual } from './manual/files.ts';
 
-/** True if the Overview, the first screen, imports this module statically, directly or through other modules. */
-function isOnFirstScreen(id: string, graph: Rolldown.ChunkingContext): boolean {
+/** True for a module outside `pages/` that Tree imports statically, directly or through other modules. */
+function isUsedByTree(id: string, graph: Rolldown.ChunkingContext): boolean {
+  if (id.includes('/src/pages/')) return false;
   const importers = new Set([id]);
   for (const each of importers) {
-    if (each.endsWith('/overview-page.tsx')) return true;
+    if (each.endsWith('/tree-page.tsx')) return true;
     for (const importer of graph.getModuleInfo(each)?.importers ?? []) importers.add(importer);
   }
   return false;
 }
 
 export default defineConfig({
-  plugins: [react(), manual(), hotTexts(), refuseChunkCycles()],
+  plugins: [react(), manual(), hotTexts(), refuseChunkCycles(), firstRequests(), compressedCopies()],
   // Use relative URLs. The server adds its actual base path to the page as <base>.
   base: './',
   resolve: { conditions: ['@vivarium/source', 'module', 'browser', 'development|production'] },
@@ -29,6 +32,7 @@ export default defineConfig({
     warmup: { clientFiles: ['./src/main.tsx'] },
   },
   build: {
+    reportCompressedSize: false,
     target: 'es2023',
     license: { fileName: 'THIRD-PARTY-NOTICES.md' },
     // An inlined font would be a data: URL, which the page's Content-Security-Policy forbids.
@@ -44,8 +48,8 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'frame', tags: ['$initial'] },
-            // Put the Overview's shared modules in their own chunk, so that a first visit loads no other page's code.
-            { name: (id, graph) => (isOnFirstScreen(id, graph) ? 'common' : null), minShareCount: 2 },
+            // These are most of what the pages share. They import nothing from later groups, so there is no cycle.
+            { name: (id, graph) => (isUsedByTree(id, graph) ? 'common' : null), minShareCount: 2 },
             { name: 'shared', entriesAware: true, minShareCount: 2 },
           ],
         },

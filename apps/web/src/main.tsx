@@ -1,3 +1,4 @@
+import './shared/styles/layers.css';
 import '@fontsource-variable/instrument-sans/wght.css';
 import '@fontsource-variable/spline-sans-mono/wght.css';
 import '@fontsource/newsreader/latin-400-italic.css';
@@ -6,17 +7,26 @@ import './shared/styles/tokens.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './frame/app.tsx';
+import { readOverviewAhead } from './pages/overview/read-ahead.ts';
+import { createQueryClient } from './shared/api/query-client.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
+import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';
+import { here, isHome, pageAddress } from './shared/wire/address.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
+const queries = createQueryClient();
+const tree = new TreeStore(queries);
+// Send the first requests before the first render, so that the server works while the browser does.
+if (!isHome) tree.start();
+if (location.pathname === pageAddress(`/c/${here}`) && location.search === '') readOverviewAhead(queries);
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void speak(languageAtStart(), false).then(() =>
   createRoot(root).render(
     <StrictMode>
-      <App />
+      <App queries={queries} tree={tree} />
     </StrictMode>,
   ),
 );

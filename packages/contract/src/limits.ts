@@ -119,6 +119,8 @@ export const PLAN_ROWS_PAGE = 200;
 export const LINK_COUNTS_MS = 50;
 /** Number of children of a znode in one page of a paginated listing. */
 export const PAGE_ROWS = 500;
+/** Maximum number of lists of children in one answer. */
+export const CHILD_LISTS_MAX = 60;
 /**
  * Maximum number of participants, queue items, group members or versions that are listed per recipe. The counts `total`
  * and `depth` are not capped.

@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { CHILD_LISTS_MAX } from './limits.ts';
 import { moment, nodeDifference } from './past.ts';
 import { base64Bytes, closed, hex64, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
 
@@ -180,3 +181,15 @@ export const childrenPage = Type.Object(
   closed,
 );
 export type ChildrenPage = Static<typeof childrenPage>;
+
+export const childListsBody = Type.Object(
+  {
+    paths: Type.Array(znodePath, { maxItems: CHILD_LISTS_MAX }),
+    /** Number of levels below `paths` whose znodes are listed too, if they have few children. */
+    depth: Type.Integer({ minimum: 0, maximum: 10 }),
+  },
+  closed,
+);
+
+/** The first page of several lists of children. A list is left out if it cannot be read, or if the answer is full. */
+export const childLists = Type.Object({ pages: Type.Array(childrenPage) }, closed);

@@ -5,6 +5,7 @@ import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
 import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
 import type { LogEvent } from '../base/log-event.ts';
+import type { Principal } from '../base/principal.ts';
 import { HANDLER_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../base/timeouts.ts';
 import type { SessionAliases } from '../storage/session-aliases.ts';
 import { hideIds } from '../tree/hide-ids.ts';
@@ -51,7 +52,7 @@ import { refuseVisit } from './session/refuse-visit.ts';
 import { installGuard, type RequestGuardDeps } from './session/request-guard.ts';
 import { signInRoutes } from './sign-in/sign-in-routes.ts';
 
-const SERVER_ROUTES = [pageSessionRoutes, ensemblesRoutes, meRoutes, accessRoutes];
+const SERVER_ROUTES = [ensemblesRoutes, meRoutes, accessRoutes];
 const ENSEMBLE_ROUTES = [
   pageSessionRoutes,
   streamRoutes,
@@ -110,7 +111,8 @@ interface HookDeps extends RequestGuardDeps {
   readonly logEvent: LogEvent;
 }
 
-type HomeDeps = HookDeps & DepsOf<(typeof SERVER_ROUTES)[number] | typeof pageRoutes | typeof signInRoutes>;
+type HomeDeps = HookDeps &
+  DepsOf<(typeof SERVER_ROUTES)[number] | typeof pageSessionRoutes | typeof pageRoutes | typeof signInRoutes>;
 type SourceDeps = HookDeps & { readonly name: string; readonly aliases: SessionAliases };
 type FilesDeps = SourceDeps & DepsOf<(typeof FILES_ROUTES)[number]>;
 type DashboardDeps = SourceDeps &
@@ -122,8 +124,12 @@ export const home =
   async (app) => {
     limitAnswers(app, HANDLER_TIMEOUT_MS);
     prepare(app, deps);
+    // Opened files have a first page of their own.
+    const onlyOne = (principal: Principal) =>
+      deps.firstCopy === undefined ? onlyEnsemble(deps, principal) : null;
+    await app.register(pageSessionRoutes(deps, onlyOne));
     for (const routes of SERVER_ROUTES) await app.register(routes(deps));
-    await app.register(pageRoutes(deps, (principal) => onlyEnsemble(deps, principal)));
+    await app.register(pageRoutes(deps, onlyOne));
     if (deps.login !== null) await app.register(signInRoutes(deps, deps.login));
   };
 

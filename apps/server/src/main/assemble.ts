@@ -90,7 +90,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     { ...context, ...readers, demo, backups, pageUrl, masksSecrets },
     options,
   );
-  const onOverviewOpened = await openOverview(context, readers, { health, notices, eventLog });
+  const overview = await openOverview(context, readers, { health, notices, eventLog });
   const history = await openHistory(context, options, readers, { sessions, eventLog, alerts }, backups.store);
   const jobs = await openJobs(writing, { ...guard, moves }, history, shared.comparable, readers);
   const card = { name, title, tag: rules().tag, viewModel, health, wallMs };
@@ -133,7 +133,7 @@ export async function assemble(options: AssembleOptions, shared: Shared, stack: 
     summary,
     health,
     pageState,
-    onOverviewOpened,
+    ...overview,
     shells: stack.use(
       new ShellSessions({ ...guard, jobs: jobs.jobs, clients, may, rules, audit, connection, aliases }),
     ),

@@ -130,7 +130,7 @@ export function openSessions(
 
 /**
  * Creates what only the Overview shows: the outline of the tree, and important events. Returns the function
- * to call when a page starts to show them.
+ * to call when a page starts to show them, and one for when a browser asks for that page.
  */
 export async function openOverview(
   { stack, hub, source, masks, state, audit, wallMs }: EnsembleContext,
@@ -140,7 +140,7 @@ export async function openOverview(
     notices: members,
     eventLog: log,
   }: { health: HealthEngine; notices: MemberNotices; eventLog: EventLog },
-): Promise<() => void> {
+): Promise<{ onOverviewAsked: () => void; onOverviewOpened: () => void }> {
   const outline = stack.use(openOutline(hub, source, index, applications, recipes, wallMs));
   // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
   // Solr collection is one example.
@@ -159,10 +159,11 @@ export async function openOverview(
   });
   stack.defer(audit.listen((action) => notices.add(actionNotice(action, source.status.viewModel.nameOf))));
   const attention = stack.use(new Attention(hub, health));
-  return () => {
+  const onOverviewOpened = (): void => {
     outline.refresh();
     attention.repeat();
     health.refresh();
     notices.refresh();
   };
+  return { onOverviewAsked: () => outline.prepare(), onOverviewOpened };
 }

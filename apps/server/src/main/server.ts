@@ -90,6 +90,7 @@ export class DashboardServer {
         ensembles: () => server.ensembles,
         added: () => server.added,
         browserScopeOf: (name, principal) => server.#browserScopeOf(name, principal),
+        prepareOverview: (name) => server.#running.get(name)?.deps.onOverviewAsked(),
         firstCopy: options.firstCopy,
       });
       const front = new Front(stack.use(await appOf(routes, shared)), {

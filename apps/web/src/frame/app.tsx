@@ -1,22 +1,17 @@
-import { QueryClientProvider } from '@tanstack/react-query';
+import { type QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { RouterProvider } from '@tanstack/react-router';
 import { LucideProvider } from 'lucide-react';
-import { useEffect, useState } from 'react';
-import { createQueryClient } from '../shared/api/query-client.ts';
 import { TreeContext } from '../shared/stores/tree-context.ts';
-import { TreeStore } from '../shared/stores/tree-store.ts';
-import { isHome } from '../shared/wire/address.ts';
+import type { TreeStore } from '../shared/stores/tree-store.ts';
 import { router } from './router.tsx';
 
-/** Root component. Owns the query cache, the WebSocket and the znode tree store. */
-export function App() {
-  const [queries] = useState(createQueryClient);
-  const [tree] = useState(() => new TreeStore(queries));
-  useEffect(() => {
-    if (isHome) return;
-    tree.start();
-    return () => tree.stop();
-  }, [tree]);
+interface AppProps {
+  readonly queries: QueryClient;
+  readonly tree: TreeStore;
+}
+
+/** Root component. Provides the query cache, and the znode tree store with its WebSocket. */
+export function App({ queries, tree }: AppProps) {
   return (
     <QueryClientProvider client={queries}>
       <TreeContext value={tree}>

@@ -22,10 +22,10 @@ import { NarrowedNote } from './narrowed-note.tsx';
 import { NoEnsemble } from './not-found.tsx';
 import { usePageKeys } from './page-keys.ts';
 import { PageTabs } from './page-tabs.tsx';
+import { usePagesAhead } from './pages-ahead.ts';
 import { PhoneTabs } from './phone/phone-tabs.tsx';
 import { QuorumState } from './quorum-state.tsx';
 import { Rail } from './rail.tsx';
-import { useSessionsAhead } from './sessions-ahead.ts';
 import { Shell } from './shell.tsx';
 import { GapNote, useStandingSigns } from './standing-signs.tsx';
 import { Switcher } from './switcher/switcher.tsx';
@@ -57,7 +57,7 @@ export function Frame() {
   const { isMoving } = useMotion();
   usePageKeys();
   useDemoFeed();
-  useSessionsAhead();
+  usePagesAhead();
   const page = (
     <>
       <PageTabs />

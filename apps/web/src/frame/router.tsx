@@ -7,6 +7,7 @@ import {
   redirect,
 } from '@tanstack/react-router';
 import type { FunctionComponent } from 'react';
+import { OverviewPage } from '../pages/overview/overview-page.tsx';
 import { sourceHas } from '../shared/source.ts';
 import { fetched } from '../shared/ui/fetched.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
@@ -102,7 +103,7 @@ const MEMBERS = createRoute({
 const ROUTES = [
   page('/', lazy(() => import('../pages/ensembles/ensembles-page.tsx'), 'EnsemblesPage'), validateEnsemblesSearch),
   page('/add', lazy(() => import('../pages/ensembles/add-page.tsx'), 'AddPage'), validateAddSearch),
-  page('/c/$conn', lazy(() => import('../pages/overview/overview-page.tsx'), 'OverviewPage'), validateOverviewSearch, KEEPS_MOMENT),
+  page('/c/$conn', OverviewPage, validateOverviewSearch, KEEPS_MOMENT),
   page('/c/$conn/tree', lazy(() => import('../pages/tree/tree-page.tsx'), 'TreePage'), validateTreeSearch, KEEPS_MOMENT),
   page('/c/$conn/ensemble', lazy(() => import('../pages/ensemble/ensemble-page.tsx'), 'EnsemblePage'), validateEnsembleSearch),
   MEMBERS,
@@ -136,6 +137,7 @@ export const router = createRouter({
   stringifySearch: searchText,
   // Preload the code of a page when its link is hovered or focused.
   defaultPreload: 'intent',
+  defaultPreloadDelay: 20,
   defaultErrorComponent: PageFault,
 });
 

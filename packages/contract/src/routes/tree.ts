@@ -1,6 +1,8 @@
 import { aclBody, aclResult } from '../acl.ts';
 import {
   accessView,
+  childLists,
+  childListsBody,
   childrenPage,
   childrenQuery,
   findNodesQuery,
@@ -24,6 +26,7 @@ const BODY_BYTES = 2 * 1_048_576;
  */
 export const treeRoutes = {
   'GET /api/tree/children': { right: 'view', query: childrenQuery, response: childrenPage },
+  'POST /api/tree/lists': { right: 'view', body: childListsBody, response: childLists },
   'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
   'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
   // The same search, for a text that may contain a session id and must stay out of URLs.

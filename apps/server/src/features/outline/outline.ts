@@ -80,6 +80,11 @@ export class Outline {
     this.#redrawer.refresh();
   }
 
+  /** Call when a page is about to show the outline, which is then read while the browser loads the page's code. */
+  prepare(): void {
+    this.#redrawer.prepare();
+  }
+
   /** Drops the last outline, which can contain znode data as the names of lock holders and leaders. */
   forgetValues(): void {
     this.#view = null;

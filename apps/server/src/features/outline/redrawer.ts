@@ -50,6 +50,11 @@ export class Redrawer<T> {
     this.#schedule();
   }
 
+  /** Updates the drawing once, although no page may show it yet. */
+  prepare(): void {
+    this.#timer ??= setTimeout(() => detach(this.#update()), this.#options.delayMs());
+  }
+
   close(): void {
     clearTimeout(this.#timer);
     this.#unfollow();
@@ -65,9 +70,7 @@ export class Redrawer<T> {
   }
 
   #schedule(): void {
-    const { isSeen, delayMs } = this.#options;
-    if (!this.#isDirty || this.#timer !== undefined || !isSeen()) return;
-    this.#timer = setTimeout(() => detach(this.#update()), delayMs());
+    if (this.#isDirty && this.#timer === undefined && this.#options.isSeen()) this.prepare();
   }
 
   async #update(): Promise<void> {

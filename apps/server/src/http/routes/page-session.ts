@@ -1,6 +1,7 @@
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import Type from 'typebox';
 import { refuse } from '../../base/faults.ts';
+import type { Principal } from '../../base/principal.ts';
 import { endedCookie, placeOf } from '../session/cookie.ts';
 import { type LeaveDeps, leave } from '../session/leave.ts';
 import { recordSignIn } from '../session/sign-in-log.ts';
@@ -15,7 +16,10 @@ interface PageSessionRouteDeps extends LeaveDeps {
 
 /** Signing in with a printed URL, signing out, tickets and the health probe. */
 export const pageSessionRoutes =
-  (deps: PageSessionRouteDeps): FastifyPluginAsyncTypebox =>
+  (
+    deps: PageSessionRouteDeps,
+    onlyOne: (principal: Principal) => string | null = () => null,
+  ): FastifyPluginAsyncTypebox =>
   async (app) => {
     const config = { right: 'open' } as const;
     const querystring = Type.Object({ token: Type.String({ maxLength: 128 }) });
@@ -28,11 +32,14 @@ export const pageSessionRoutes =
         if (deps.secrets.isSpent(token)) deps.printNewUrl();
         throw refuse('NO_SESSION');
       }
+      const principal = deps.secrets.session(entry.secret);
       if (deps.login !== null) {
-        const who = deps.secrets.session(entry.secret)?.who ?? '';
+        const who = principal?.who ?? '';
         await recordSignIn(deps, request, { op: 'sign-in', who, about: 'address', outcome: 'ok' });
       }
-      return enter(deps, reply, entry);
+      // Spare the browser the redirect from `/`.
+      const only = visitor === 'browser' && principal !== null ? onlyOne(principal) : null;
+      return enter(deps, reply, entry, only === null ? '/' : `/c/${encodeURIComponent(only)}`);
     });
     app.get('/entered.js', { config }, async (_request, reply) =>
       reply.header('cache-control', 'no-store').type('text/javascript; charset=utf-8').send(ENTERED_SCRIPT),

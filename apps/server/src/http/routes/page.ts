@@ -10,7 +10,7 @@ import { contentPolicy } from '../session/policy.ts';
 
 const HASHED = 'private, max-age=31536000, immutable';
 const MANUAL_FOLDER = /^manual-[\da-f]{8}$/;
-const ROOT_FILES = ['theme.js', 'early-keys.js', 'layers.css', 'favicon.svg'] as const;
+const ROOT_SCRIPTS = ['theme.js', 'early-keys.js'] as const;
 const PAGES = [
   '/',
   '/add',
@@ -30,6 +30,8 @@ interface PageRouteDeps extends Served {
   readonly firstCopy?: (() => Promise<string>) | undefined;
   /** Returns the key of the browser's storage for the ensemble at `/c/NAME`; undefined if this user sees none there. */
   readonly browserScopeOf?: (name: string, principal: Principal) => string | undefined;
+  /** Begins to read what the Overview of an ensemble shows. */
+  readonly prepareOverview?: (name: string) => void;
 }
 
 /**
@@ -47,21 +49,25 @@ export const pageRoutes =
       serve: false,
       dotfiles: 'deny',
       cacheControl: false,
+      preCompressed: true,
     });
     const config = { right: 'view', proof: 'cookie' } as const;
-    // Browsers may cache built assets, because their names contain a content hash. Other files are not cached.
+    // Browsers may cache built assets, because their names contain a content hash.
     app.get<{ Params: { '*': string } }>('/assets/*', { config }, async ({ params }, reply) => {
       const moved = await inCurrentManual(webRoot, params['*']);
       if (moved !== null) return reply.header('cache-control', 'no-store').redirect(moved);
       return reply.header('cache-control', HASHED).sendFile(`assets/${params['*']}`);
     });
-    for (const file of ROOT_FILES) {
-      app.get(
-        `/${file}`,
-        { config: file === 'favicon.svg' ? { right: 'open' } : config },
-        (_request, reply) => reply.header('cache-control', 'no-store').sendFile(file),
+    // index.html asks for these with their content hash as `v`.
+    for (const file of ROOT_SCRIPTS) {
+      app.get<{ Querystring: { v?: string } }>(`/${file}`, { config }, ({ query }, reply) =>
+        reply.header('cache-control', query.v === undefined ? 'no-store' : HASHED).sendFile(file),
       );
     }
+    // Browsers ask for the icon at each change of the address.
+    app.get('/favicon.svg', { config: { right: 'open' } }, (_request, reply) =>
+      reply.header('cache-control', 'max-age=86400').sendFile('favicon.svg'),
+    );
     for (const url of PAGES) {
       app.get<{ Params: { '*'?: string } }>(url, { config }, async ({ principal, params }, reply) => {
         if (firstCopy !== undefined && url !== '/c/*')
@@ -76,6 +82,7 @@ export const pageRoutes =
         const built = await readFile(join(webRoot, 'index.html'), 'utf8');
         const [name = ''] = (params['*'] ?? '').split('/');
         const scope = url === '/c/*' ? deps.browserScopeOf?.(name, principal) : undefined;
+        if (scope !== undefined && params['*'] === name) deps.prepareOverview?.(name);
         const ofEnsemble = scope === undefined ? '' : ` data-scope="${scope}"`;
         // The page chooses its frame, its menu and its storage by these, before its first request.
         const document = built.replace(

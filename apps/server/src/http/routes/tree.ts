@@ -1,6 +1,7 @@
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
+import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
@@ -25,6 +26,9 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { reader } = await readersAt(deps, at);
       return reader.children(path, after, { order, isDescending: descending === 'true' });
     },
+    'POST /api/tree/lists': async ({ body: { paths, depth } }) => ({
+      pages: await readChildLists((await readersAt(deps, undefined)).reader, paths, depth),
+    }),
     'GET /api/tree/node': async (request) => {
       const { path, at, reveal } = request.query;
       const masks = at === undefined ? deps : forPast(deps);

@@ -42,6 +42,8 @@ export function TimelineBar() {
   const t = useTranslate();
   // Redraw only once a second, even if new timeline bars arrive faster, because a redraw repaints the whole width.
   const buckets = useOfNow(() => live.get().txnBuckets);
+  // Redraw with the first bar of each second, in the frame that shows the rest of its message.
+  useLive(({ txnBuckets }) => Math.floor((txnBuckets.at(-1)?.atMs ?? 0) / 1_000));
   const failovers = useLive((now) => now.ensemble?.failovers ?? NO_FAILOVERS);
   const gapSinceMs = useLive((now) => now.ensemble?.standing.gapSinceMs ?? null);
   const isKeeper = useIsKeeper();

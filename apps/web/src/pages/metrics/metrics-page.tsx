@@ -1,6 +1,6 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { SeriesPage } from '@vivarium/contract';
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
 import { AlertsPane } from '../../shared/alerts/alerts-pane.tsx';
 import { useBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -24,6 +24,8 @@ import { type Go, useTimeHand, zoomOut } from './use-time-hand.ts';
 
 /** If more than this fraction of the time axis predates the recording, the page says when recording began. */
 const EMPTY_SHARE = 0.05;
+/** Number of charts that fill a laptop's screen. */
+const FIRST_CHARTS = 6;
 
 /** Charts the metrics of all members over time. */
 export function MetricsPage() {
@@ -88,6 +90,8 @@ function Charts({ page, search, go, tools }: ChartsProps) {
     () => chartsOf(page, isJoined, { 'slow-disk': fsyncLimitMs }),
     [page, isJoined, fsyncLimitMs],
   );
+  // Paint the charts at the top before the rest of the page is rendered.
+  const isWhole = useDeferredValue(true, false);
   const alerts = useRef<HTMLDivElement>(null);
   const { fromMs, stepMs, count, sinceMs } = page;
   const toMs = fromMs + count * stepMs;
@@ -114,7 +118,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <section className={css.page} tabIndex={0} aria-label={mt('title')}>
         <div className={css.charts}>
-          {charts.map((chart) => (
+          {(isWhole ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
             <ChartPane
               key={chart.kind.name}
               leader={leaderAt(page, step)}
@@ -131,7 +135,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
           {mt('keys')}
         </p>
         <div ref={alerts} className={css.alerts}>
-          <AlertsPane />
+          {isWhole ? <AlertsPane /> : null}
         </div>
       </section>
     </>

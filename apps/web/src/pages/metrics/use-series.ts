@@ -1,7 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { useRef } from 'react';
 import { seriesQuery } from '../../shared/api/metrics.ts';
-import { useLive } from '../../shared/stores/live.ts';
+import { live } from '../../shared/stores/live.ts';
 import { useMotion } from '../../shared/stores/motion.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
@@ -13,19 +12,18 @@ import { rangeOf, rangesWithData, windowOf } from './time-window.ts';
 const SAMPLE_MS = 10_000;
 const PAUSED_MS = 30_000;
 
-/** Fetches the metrics of the selected time range, and polls as often as they change. */
-export function useSeries(search: MetricsSearch) {
-  const skewMs = useLive((now) => now.skewMs);
-  const since = useRef<number | null>(0);
-  const { isPaused } = useMotion();
-  const leastMs = isPaused ? PAUSED_MS : SAMPLE_MS;
-  const query = seriesQuery(search, async (fetchSeries) => {
-    const nowMs = Date.now() + skewMs;
-    const shown = rangeOf(search, rangesWithData(since.current, nowMs));
-    const asked = windowOf(search, shown, nowMs, since.current);
+/** When recording began, according to the last answer. */
+let sinceMs: number | null = 0;
+
+/** The metrics of the selected time range, and the ranges that have data. */
+export const shownSeriesQuery = (search: MetricsSearch) =>
+  seriesQuery(search, async (fetchSeries) => {
+    const nowMs = Date.now() + live.get().skewMs;
+    const shown = rangeOf(search, rangesWithData(sinceMs, nowMs));
+    const asked = windowOf(search, shown, nowMs, sinceMs);
     const page = await fetchSeries(asked);
     const offered = rangesWithData(page.sinceMs, nowMs);
-    since.current = page.sinceMs;
+    sinceMs = page.sinceMs;
     // The right time window depends on when recording began, and only the response says when that was. Compute the
     // window again, and fetch again if it has changed.
     const better = rangeOf(search, offered);
@@ -33,8 +31,15 @@ export function useSeries(search: MetricsSearch) {
     if (wanted.fromMs === asked.fromMs) return { page, shown, offered };
     return { page: await fetchSeries(wanted), shown: better, offered };
   });
+
+/** Fetches the metrics of the selected time range, and polls as often as they change. */
+export function useSeries(search: MetricsSearch) {
+  const { isPaused } = useMotion();
+  const leastMs = isPaused ? PAUSED_MS : SAMPLE_MS;
   return useQuery({
-    ...query,
+    ...shownSeriesQuery(search),
+    // An earlier answer is shown while it is read again. Each chart names the time of its values.
+    staleTime: ({ state }) => (state.data?.page.sinceMs === null ? 0 : SAMPLE_MS / 2),
     refetchInterval: ({ state }) =>
       search.from === undefined && Math.max(leastMs, (state.data?.page.stepMs ?? 0) / 2),
   });

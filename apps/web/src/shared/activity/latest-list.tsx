@@ -1,5 +1,6 @@
 import type { LatestQuery } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
+import { memo } from 'react';
 import { formatMonthDay, formatStamp, formatTime } from '../i18n/format.ts';
 import { useLive } from '../stores/live.ts';
 import { useTableTexts } from '../ui/table/en.ts';
@@ -17,7 +18,10 @@ import { useSpeech } from './use-speech.ts';
 const SHOWN_MAX = 50;
 
 /** Lists the newest entries of the record of events, for a pane of Overview or Tree. */
-export function LatestList({ label, ...query }: LatestQuery & { readonly label: string }) {
+export const LatestList = memo(function LatestList({
+  label,
+  ...query
+}: LatestQuery & { readonly label: string }) {
   const { at } = useSpeech();
   const tt = useTableTexts();
   const { data, error } = useLatest(query);
@@ -45,13 +49,13 @@ export function LatestList({ label, ...query }: LatestQuery & { readonly label: 
       ]}
     />
   );
-}
+});
 
 const isRecent = (atMs: number): boolean => Date.now() - atMs < DAY_MS;
 const sinceText = (atMs: number): string => (isRecent(atMs) ? formatTime : formatStamp)(atMs);
 
 /** An entry's icon, sentence and detail. With `hasLink`, it leads to its znode and says if Vivarium made it. */
-export function Happening({
+export const Happening = memo(function Happening({
   entry,
   hasLink = false,
 }: {
@@ -74,4 +78,4 @@ export function Happening({
       </span>
     </div>
   );
-}
+});

@@ -11,10 +11,13 @@ const PAUSE_MS = 1_000;
 export function useLatest(query: LatestQuery, enabled = true) {
   const latest = useQuery({ ...latestQuery(query), enabled });
   const { refetch } = latest;
+  const isImportant = query.level === 'important';
   useEffect(() => {
     if (!enabled) return;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const stop = changes.on('event', () => {
+    const stop = changes.on('event', ({ event }) => {
+      // Few writes are important, so the poll is enough for them.
+      if (isImportant && event.path !== null) return;
       timer ??= setTimeout(() => {
         timer = undefined;
         void refetch({ cancelRefetch: false });
@@ -24,6 +27,6 @@ export function useLatest(query: LatestQuery, enabled = true) {
       stop();
       clearTimeout(timer);
     };
-  }, [enabled, refetch]);
+  }, [enabled, isImportant, refetch]);
   return latest;
 }

@@ -5,7 +5,13 @@ import {
   type QueryKey,
   queryOptions,
 } from '@tanstack/react-query';
-import type { AclBody, NodeView, SetBody } from '@vivarium/contract';
+import {
+  type AclBody,
+  CHILD_LISTS_MAX,
+  type ChildrenPage,
+  type NodeView,
+  type SetBody,
+} from '@vivarium/contract';
 import { parentOf } from '../path.ts';
 import type { Query } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
@@ -41,6 +47,13 @@ async function nearestAncestor(path: string): Promise<string> {
 }
 
 export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
+
+/** Fetches several lists of children in one request. Any of them may be missing; `fetchChildren` then says why. */
+export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<readonly ChildrenPage[]> =>
+  post('/api/tree/lists', { paths: paths.slice(0, CHILD_LISTS_MAX), depth }).then(
+    ({ pages }) => pages,
+    () => [],
+  );
 
 /** Fetches the data of several znodes in one request. */
 export const fetchData = (paths: string[], at: string | null) =>

@@ -1,12 +1,15 @@
 import type { Translate } from './language.ts';
 
 // English and Chinese write counts and times alike. All times are in the browser's time zone.
-const COUNTS = new Intl.NumberFormat('en');
+let counts: Intl.NumberFormat | undefined;
 
 export const twoDigits = (n: number): string => String(n).padStart(2, '0');
 
 export function formatCount(n: number): string {
-  return COUNTS.format(n);
+  // Most counts are small, and creating the first formatter takes as long as a frame.
+  if (Number.isInteger(n) && Math.abs(n) < 1_000) return String(n);
+  counts ??= new Intl.NumberFormat('en');
+  return counts.format(n);
 }
 
 type Precision = 'minutes' | 'seconds';

@@ -1,6 +1,8 @@
+import { formatCount } from './format.ts';
+
 /** Formats a number with separators: `1,234`. Chinese uses the same format. */
 export function count(n: unknown): string {
-  return Number(n ?? 0).toLocaleString('en');
+  return formatCount(Number(n ?? 0));
 }
 
 /** Formats a number with its noun: `1 znode`, `1,234 znodes`. */

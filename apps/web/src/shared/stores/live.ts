@@ -1,3 +1,4 @@
+import { replaceEqualDeep } from '@tanstack/react-query';
 import type {
   Change,
   ClientView,
@@ -165,13 +166,13 @@ function foldChange(state: Live, change: Change): Live {
     case 'stratum':
       return { ...state, txnBuckets: [...state.txnBuckets, change.stratum].slice(-TXN_BUCKETS_KEPT) };
     case 'standing':
-      return { ...state, ensemble: state.ensemble && { ...state.ensemble, standing: change.standing } };
+      return { ...state, ensemble: state.ensemble && withStanding(state.ensemble, change.standing) };
     case 'job':
       return { ...state, jobs: withJob(state.jobs, change.job) };
     case 'guard':
       return { ...state, guard: change.guard };
     case 'health':
-      return { ...state, health: change.health };
+      return { ...state, health: replaceEqualDeep(state.health, change.health) };
     case 'fileProblems':
       return { ...state, fileProblems: change.fileProblems };
     case 'failover':
@@ -184,6 +185,11 @@ function foldChange(state: Live, change: Change): Live {
 function withMember(ensemble: EnsembleView, member: MemberView): EnsembleView {
   const members = ensemble.members.map((known) => (known.id === member.id ? member : known));
   return { ...ensemble, members };
+}
+
+/** Keeps the parts that are unchanged, because a new object for the verdict would render the whole frame again. */
+function withStanding(ensemble: EnsembleView, standing: EnsembleView['standing']): EnsembleView {
+  return { ...ensemble, standing: replaceEqualDeep(ensemble.standing, standing) };
 }
 
 function withClient(ensemble: EnsembleView, client: ClientView): EnsembleView {

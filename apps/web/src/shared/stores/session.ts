@@ -47,7 +47,8 @@ export class Session {
     addEventListener('online', this.retryNow);
     document.addEventListener('visibilitychange', this.#woken);
     this.#stopMotion = onMotion(() => this.#sendLook());
-    void this.#connect();
+    // The server has just served the page, so the socket need not wait until the ticket shows that it is reachable.
+    void this.#connect(new WebSocket(streamAddress()));
   }
 
   stop(): void {
@@ -85,27 +86,31 @@ export class Session {
     if (document.visibilityState === 'visible') this.retryNow();
   };
 
-  async #connect(): Promise<void> {
+  async #connect(early?: WebSocket): Promise<void> {
     let ticket: string;
     try {
       ticket = await fetchTicket();
     } catch (error) {
+      early?.close();
       this.#unopened = 0;
       if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
       live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
       return;
     }
-    if (this.#closed) return;
+    if (this.#closed) return early?.close();
     this.#entered?.postMessage(null);
-    const socket = new WebSocket(streamAddress());
+    const socket =
+      early !== undefined && early.readyState <= WebSocket.OPEN ? early : new WebSocket(streamAddress());
     this.#socket = socket;
     this.#unopened += 1;
-    socket.onopen = () => {
+    const greet = (): void => {
       this.#unopened = 0;
       this.#send({ type: 'hello', ticket, ...(this.#since ? { since: this.#since } : {}) });
       this.#sendLook();
       this.#watch();
     };
+    if (socket.readyState === WebSocket.OPEN) greet();
+    else socket.onopen = greet;
     socket.onmessage = (message) => this.#receive(JSON.parse(String(message.data)) as ServerMessage);
     socket.onclose = () => {
       if (this.#socket !== socket) return;

@@ -1,7 +1,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import type { Change, ChildrenPage, ChildrenQuery, StatView, ZnodeChange } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
-import { cacheNode, fetchChildren, refetchNodes, settledNode } from '../api/tree.ts';
+import { cacheNode, fetchChildLists, fetchChildren, refetchNodes, settledNode } from '../api/tree.ts';
 import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
@@ -57,6 +57,8 @@ export class TreeStore {
   #generation = 0;
   /** Pending requests for children. `missed` holds the changes received meanwhile, which the response may lack. */
   readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[] }>();
+  /** First pages that were requested together. They are used in place of single requests. */
+  #lists: Promise<readonly ChildrenPage[]> | null = null;
 
   /** The past point in time that is shown; null for the live tree. */
   #at: string | null;
@@ -133,9 +135,25 @@ export class TreeStore {
   }
 
   async open(path: string): Promise<void> {
+    // The stream reports no changes in a closed znode, so the children that are known may be outdated.
+    const { open = false, names = null } = this.model.node(path) ?? {};
     this.model.open(path);
     this.#look();
-    if (this.model.needsPage(path)) await this.#load(path, undefined);
+    if (this.model.needsPage(path) || (!open && names !== null)) await this.reload(path);
+  }
+
+  /** Reads the upper levels of the live tree in one request. `open` uses that reading until `catchUp` is called. */
+  readAhead(depth: number): void {
+    this.#lists = fetchChildLists(['/'], depth);
+  }
+
+  /** Reads the children of all expanded nodes in one request, after a time in which the stream did not report them. */
+  async catchUp(): Promise<void> {
+    const paths = this.model.openPaths();
+    this.#lists = fetchChildLists(paths);
+    const reloads = paths.map((path) => this.reload(path));
+    this.#lists = null;
+    await Promise.all(reloads);
   }
 
   /** Expands a subtree level by level, up to `OPENED_MAX` folders. Returns false if some stay closed. */
@@ -200,7 +218,11 @@ export class TreeStore {
     }
   }
 
-  #fetch(path: string, after: string | undefined): Promise<ChildrenPage> {
+  async #fetch(path: string, after: string | undefined): Promise<ChildrenPage> {
+    if (this.#lists !== null && after === undefined && this.model.order === 'name') {
+      const page = (await this.#lists).find((each) => each.path === path);
+      if (page !== undefined) return page;
+    }
     return this.#at === null
       ? fetchChildren({ path, after, ...ORDERS[this.model.order] })
       : fetchPastChildren(this.#at, this.#later, path, after);
@@ -226,7 +248,8 @@ export class TreeStore {
       this.#settle();
       return page;
     } catch (error) {
-      if (generation === this.#generation) this.model.failed(path, faultOf(error));
+      // A znode that its parent no longer lists must not keep the fault for when it is created again.
+      if (generation === this.#generation && this.model.has(path)) this.model.failed(path, faultOf(error));
       return null;
     } finally {
       this.#loads.delete(load);

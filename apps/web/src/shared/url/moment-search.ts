@@ -13,8 +13,7 @@ export const moment = matching(MOMENT);
 
 /** Returns the past point in time that the URL selects; null for the live view. */
 export function useAt(): string | null {
-  const { at } = useSearch({ strict: false });
-  return at ?? null;
+  return useSearch({ strict: false, select: ({ at }) => at ?? null });
 }
 
 /** Returns a function that shows the current page and selection at another time; pass undefined for the live view. */

@@ -51,7 +51,7 @@ const laneStates = () => statesIn('[data-testid^=lane-]', 'data-state');
 
 // happy-dom has no fonts, for which the ring waits before it measures its labels.
 beforeAll(() => {
-  Object.assign(document, { fonts: { ready: new Promise(() => {}) } });
+  Object.assign(document, { fonts: new EventTarget() });
   return () => Reflect.deleteProperty(document, 'fonts');
 });
 

@@ -197,3 +197,45 @@ it('asks for all ancestors of a deep znode before the first has answered', () =>
   void store.reveal('/a/b/c');
   expect(fetched.mock.calls.map(([{ path }]) => path)).toEqual(['/', '/a', '/a/b']);
 });
+
+const listOf = (path: string, ...names: string[]): ChildrenPage => ({
+  ...{ path, stat, total: names.length, more: false, readAtMs: 0 },
+  rows: names.map((name) => ({ name, stat })),
+});
+
+it('a folder that is expanded again shows what changed while it was collapsed', async () => {
+  const single = vi.spyOn(treeApi, 'fetchChildren').mockResolvedValue(listOf('/a', 'old'));
+  await store.open('/a');
+  store.close('/a');
+  single.mockResolvedValue(listOf('/a', 'new'));
+  await store.open('/a');
+  expect(store.model.node('/a')?.names).toEqual(['new']);
+});
+
+it('lists that were read ahead spare requests, and are not used after catching up', async () => {
+  const single = vi.spyOn(treeApi, 'fetchChildren').mockResolvedValue(listOf('/a', 'new'));
+  vi.spyOn(treeApi, 'fetchChildLists')
+    .mockResolvedValueOnce([listOf('/', 'a'), listOf('/a', 'old')])
+    .mockResolvedValueOnce([listOf('/', 'a', 'b')]);
+  store.readAhead(1);
+  await store.open('/');
+  const caughtUp = store.catchUp();
+  changes.tell({ kind: 'znode', change: 'created', path: '/c', stat: null });
+  await caughtUp;
+  expect(store.model.node('/')?.names).toEqual(['a', 'b', 'c']);
+  expect(single).not.toHaveBeenCalled();
+  await store.open('/a');
+  expect(store.model.node('/a')?.names).toEqual(['new']);
+});
+
+it('catching up forgets a deleted folder, and shows why another cannot be read', async () => {
+  vi.spyOn(treeApi, 'fetchChildren').mockRejectedValue(new Error('failed'));
+  vi.spyOn(treeApi, 'fetchChildLists')
+    .mockResolvedValueOnce([listOf('/', 'a', 'gone'), listOf('/a'), listOf('/gone')])
+    .mockResolvedValueOnce([listOf('/', 'a')]);
+  store.readAhead(1);
+  for (const path of ['/', '/a', '/gone']) await store.open(path);
+  await store.catchUp();
+  expect(store.model.has('/gone')).toBe(false);
+  expect(store.model.node('/a')?.fault).toBeTruthy();
+});

@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import { ChevronRight, TriangleAlert } from 'lucide-react';
+import { memo } from 'react';
 import { count } from '../../../shared/i18n/plural.ts';
 import { shortPath } from '../../../shared/path.ts';
 import { pageOf } from '../describe.ts';
@@ -9,63 +10,66 @@ import type { Card } from './cards.ts';
 import css from './drawing.module.css';
 import { CHARS_MAX } from './layout.ts';
 
+const SHOWN = ['kind', 'label', 'count', 'isOpen', 'isEphemeral', 'rows'] as const;
+const looksAlike = (a: Branch, b: Branch): boolean => SHOWN.every((field) => a[field] === b[field]);
+
 /** Shows a branch's glyph and name, and the number of znodes that it hides. */
-export function BranchLabel({
-  branch,
-  isTroubled,
-}: {
-  readonly branch: Branch;
-  readonly isTroubled: boolean;
-}) {
-  const ct = useOverviewTexts();
-  const { kind, label, isOpen, isEphemeral } = branch;
-  if (kind === 'more') return <span className={css.aside}>{ct('others', { n: count(branch.count) })}</span>;
-  if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{ct(kind)}</span>;
-  return (
-    <>
-      {isTroubled ? (
-        <TriangleAlert size={12} role="img" aria-label={ct('key.trouble')} />
-      ) : (
-        <i className={isEphemeral ? css.leaf : css.bud} />
-      )}
-      <span className="cut">{isOpen ? shortPath(label, CHARS_MAX) : label}</span>
-      {kind === 'group' ? (
-        <span className={css.times}>×{count(branch.count)}</span>
-      ) : (
-        <Folded branch={branch} />
-      )}
-    </>
-  );
-}
+export const BranchLabel = memo(
+  function BranchLabel({ branch, isTroubled }: { readonly branch: Branch; readonly isTroubled: boolean }) {
+    const ct = useOverviewTexts();
+    const { kind, label, isOpen, isEphemeral } = branch;
+    if (kind === 'more') return <span className={css.aside}>{ct('others', { n: count(branch.count) })}</span>;
+    if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{ct(kind)}</span>;
+    return (
+      <>
+        {isTroubled ? (
+          <TriangleAlert size={12} role="img" aria-label={ct('key.trouble')} />
+        ) : (
+          <i className={isEphemeral ? css.leaf : css.bud} />
+        )}
+        <span className="cut">{isOpen ? shortPath(label, CHARS_MAX) : label}</span>
+        {kind === 'group' ? (
+          <span className={css.times}>×{count(branch.count)}</span>
+        ) : (
+          <Folded branch={branch} />
+        )}
+      </>
+    );
+  },
+  (a, b) => a.isTroubled === b.isTroubled && looksAlike(a.branch, b.branch),
+);
 
 /** Shows the root of an application with its kind and its state, or its worst finding. */
-export function CardLabel({ branch, card }: { readonly branch: Branch; readonly card: Card }) {
-  const { kind, sentence, trouble } = card;
-  const page = pageOf(card, trouble);
-  const Icon = trouble === null ? kind?.icon : TriangleAlert;
-  const state = trouble?.text ?? sentence;
-  return (
-    <>
-      <span className={css.title}>
-        {Icon === undefined ? null : <Icon size={14} />}
-        <b className="cut">{branch.label}</b>
-        <span className={`cut ${css.kind}`} title={kind?.name}>
-          {page === null || kind === null ? (
-            kind?.name
-          ) : (
-            <Link {...page} tabIndex={-1} onClick={(event) => event.stopPropagation()}>
-              {kind.name}
-            </Link>
-          )}
+export const CardLabel = memo(
+  function CardLabel({ branch, card }: { readonly branch: Branch; readonly card: Card }) {
+    const { kind, sentence, trouble } = card;
+    const page = pageOf(card, trouble);
+    const Icon = trouble === null ? kind?.icon : TriangleAlert;
+    const state = trouble?.text ?? sentence;
+    return (
+      <>
+        <span className={css.title}>
+          {Icon === undefined ? null : <Icon size={14} />}
+          <b className="cut">{branch.label}</b>
+          <span className={`cut ${css.kind}`} title={kind?.name}>
+            {page === null || kind === null ? (
+              kind?.name
+            ) : (
+              <Link {...page} tabIndex={-1} onClick={(event) => event.stopPropagation()}>
+                {kind.name}
+              </Link>
+            )}
+          </span>
+          <Folded branch={branch} />
         </span>
-        <Folded branch={branch} />
-      </span>
-      <span className={css.state} style={{ WebkitLineClamp: branch.rows - 1 }} title={state}>
-        {state}
-      </span>
-    </>
-  );
-}
+        <span className={css.state} style={{ WebkitLineClamp: branch.rows - 1 }} title={state}>
+          {state}
+        </span>
+      </>
+    );
+  },
+  (a, b) => looksAlike(a.branch, b.branch) && JSON.stringify(a.card) === JSON.stringify(b.card),
+);
 
 function Folded({ branch }: { readonly branch: Branch }) {
   if (branch.isOpen || !canOpen(branch)) return null;

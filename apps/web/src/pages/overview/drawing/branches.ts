@@ -9,6 +9,7 @@ import {
   shortPath,
 } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
+import { remembered } from '../../../shared/remembered.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import type { Known } from '../../../shared/stores/known.ts';
 import { CHARS_MAX } from './layout.ts';
@@ -119,9 +120,7 @@ function limited(
 }
 
 /** Returns the id of the group that a znode forms with its similar siblings. */
-export function groupIdOf(path: string): string {
-  return `${parentOf(path)}//group/${patternOf(path)}`;
-}
+export const groupIdOf = remembered((path) => `${parentOf(path)}//group/${patternOf(path)}`);
 
 /** Returns a znode's name with `*` for its numbers and UUIDs, or for all but the scheme of a URL. */
 function patternOf(path: string): string {
@@ -131,16 +130,18 @@ function patternOf(path: string): string {
 }
 
 /** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
-function labelOf(name: string): string {
+const labelOf = remembered((name) => {
   if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
   return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : readable(name);
-}
+});
+
+const shortLabelOf = remembered((name) => shortPath(labelOf(name), CHARS_MAX));
 
 /** Returns other labels for the siblings that `labelOf` does not tell apart, such as two providers at one address. */
 function distinctLabels(names: readonly string[]): Map<string, string | undefined> {
   const byLabel = new Map<string, string[]>();
   for (const name of names) {
-    const label = shortPath(labelOf(name), CHARS_MAX);
+    const label = shortLabelOf(name);
     byLabel.set(label, [...(byLabel.get(label) ?? []), name]);
   }
   const alike = [...byLabel.values()].filter(({ length }) => length > 1).flat();

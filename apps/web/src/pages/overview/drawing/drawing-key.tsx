@@ -1,3 +1,4 @@
+import { formatTime } from '../../../shared/i18n/format.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useOverviewTexts } from '../en.ts';
@@ -6,10 +7,12 @@ import css from './drawing.module.css';
 interface DrawingKeyProps {
   readonly selected: string | null;
   readonly waiting: number;
+  /** Time of the drawing, while it is being brought up to date. */
+  readonly asOfMs: number | null;
 }
 
 /** The line below the drawing: the selected path, and the legend. */
-export function DrawingKey({ selected, waiting }: DrawingKeyProps) {
+export function DrawingKey({ selected, waiting, asOfMs }: DrawingKeyProps) {
   const ct = useOverviewTexts();
   return (
     <p className={css.key}>
@@ -22,6 +25,7 @@ export function DrawingKey({ selected, waiting }: DrawingKeyProps) {
         </>
       )}
       <span className={css.legend}>
+        {asOfMs === null ? null : <b>{ct('frozen', { time: formatTime(asOfMs) })}</b>}
         {waiting > 0 ? <b>{ct('waiting', { n: waiting })}</b> : null}
         <i className={css.leaf} />
         {ct('key.ephemeral')}

@@ -36,6 +36,7 @@ function fits(tree: Branch, { width, height }: Size): boolean {
 /** Decides which branches of the Overview's tree are open, has them read, and lays them out. */
 export class DrawnTree {
   readonly drawing = createStore<Drawing | null>(null);
+  readonly firstDrawn = new Promise<void>((resolve) => this.drawing.subscribe(resolve));
   readonly #store: Pick<TreeStore, 'model' | 'open' | 'reload'>;
   /** Whether a branch is open, by id: as the user chose, and as the room allowed. */
   readonly #chosen = new Map<string, boolean>();
@@ -52,6 +53,11 @@ export class DrawnTree {
 
   constructor(store: Pick<TreeStore, 'model' | 'open' | 'reload'>) {
     this.#store = store;
+  }
+
+  /** The size of the pane for which it was last laid out. */
+  get size(): Size | undefined {
+    return this.#plan?.size;
   }
 
   /** Whether a plan waits for the next `refresh`. */
@@ -179,12 +185,14 @@ export class DrawnTree {
       ].find(({ length }) => length > 0);
       if (level === undefined) return;
       await Promise.all(level.map((branch) => this.#readIfCheap(branch)));
+      let height = heightOf(this.#tree());
       for (const { id } of level) {
-        const room = Math.max(heightOf(this.#tree()), size.height / ROW_MIN);
         this.#fitted.set(id, this.#store.model.isOpen(id));
         // A tree of one or two applications shows their first level even if the pane must scroll.
         const isEssential = this.#plan?.cards.has(id) === true && this.#plan.cards.size <= 2;
-        if (!isEssential && heightOf(this.#tree()) > room) this.#fitted.set(id, false);
+        const opened = heightOf(this.#tree());
+        if (isEssential || opened <= Math.max(height, size.height / ROW_MIN)) height = opened;
+        else this.#fitted.set(id, false);
       }
     }
   }

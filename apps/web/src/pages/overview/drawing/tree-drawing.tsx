@@ -1,6 +1,6 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
-import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import { type KeyboardEvent, memo, type ReactNode, useEffect, useState } from 'react';
 import { readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
@@ -37,7 +37,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
   const { outline, cards, troubles, clients, selected, isFrozen, fallback } = props;
   const ct = useOverviewTexts();
   const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 });
-  const [tree, lit] = useDrawnTree(box, outline);
+  const [tree, lit, asOfMs] = useDrawnTree(box, outline);
   const drawing = useStore(tree.drawing, (now) => now);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other texts, clients or findings must not move branches.
@@ -50,6 +50,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
     if (selected !== null) void tree.reveal(selected);
   }, [tree, selected]);
   const hasZnodes = drawing?.placed.some(({ depth, branch }) => depth > 0 && branch.kind !== 'failed');
+  const shownSize = size.width > 0 ? size : (tree.size ?? size);
   const isUnread = isFrozen && !hasZnodes;
   return (
     <>
@@ -59,10 +60,16 @@ export function TreeDrawing(props: TreeDrawingProps) {
         ) : drawing === null ? (
           <p className="faint">{ct('reading')}</p>
         ) : (
-          <Branches {...props} {...size} tree={tree} drawing={drawing} lit={new Set(isFrozen ? [] : lit)} />
+          <Branches
+            {...props}
+            {...shownSize}
+            tree={tree}
+            drawing={drawing}
+            lit={new Set(isFrozen ? [] : lit)}
+          />
         )}
       </div>
-      {isUnread ? null : <DrawingKey selected={selected} waiting={drawing?.waiting ?? 0} />}
+      {isUnread ? null : <DrawingKey selected={selected} asOfMs={asOfMs} waiting={drawing?.waiting ?? 0} />}
     </>
   );
 }
@@ -178,7 +185,7 @@ function scrollTo(element: HTMLElement | null): void {
 }
 
 /** The curve from a branch to its parent. Each has its own element, so that a change repaints little. */
-function Stem({
+const Stem = memo(function Stem({
   place,
   rowPx,
   isLit,
@@ -197,4 +204,4 @@ function Stem({
       <path d={`M0 0C${0.7 * across} 0 ${0.2 * across} ${down} ${across} ${down}`} />
     </svg>
   );
-}
+});

@@ -1,7 +1,9 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { OutlineView } from '@vivarium/contract';
 import { type RefObject, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { lineageOf } from '../../../shared/path.ts';
+import { createStore, useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
@@ -9,21 +11,31 @@ import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { groupIdOf } from './branches.ts';
 import { DrawnTree } from './drawn-tree.ts';
+import { LiveDrawing } from './live-drawing.ts';
 
 /** A branch stays lit for this long after a write, so that a busy one does not flicker, ms. */
 const LIT_MS = 4_000;
 
-/** Returns the tree that is drawn in `box`, and the ids of the branches in which something was just written. */
+const CURRENT = createStore<number | null>(null);
+
+/**
+ * Returns the tree that is drawn in `box`, the ids of the branches in which something was just written, and the time
+ * of the drawing while it is that of an earlier visit.
+ */
 export function useDrawnTree(
   box: RefObject<HTMLElement | null>,
   outline: OutlineView,
-): [DrawnTree, readonly string[]] {
+): [DrawnTree, readonly string[], number | null] {
   const queries = useQueryClient();
   const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
-  // Compare a past tree with itself: a comparison with the present also lists the znodes that were created since.
-  const store = useMemo(() => new TreeStore(queries, at, at), [queries, at]);
-  const tree = useMemo(() => new DrawnTree(store), [store]);
+  const drawn = useMemo(() => {
+    if (at === null) return LiveDrawing.of(queries);
+    // Compare a past tree with itself: a comparison with the present also lists the znodes that were created since.
+    const store = new TreeStore(queries, at, at);
+    return { store, tree: new DrawnTree(store), asOfMs: CURRENT };
+  }, [queries, at]);
+  const { store, tree } = drawn;
   const [lit, setLit] = useState<readonly string[]>([]);
   const light = useEffectEvent((written: Iterable<string>) => {
     const paths = new Set([...written, ...writtenIn(outline)].flatMap(lineageOf));
@@ -31,9 +43,12 @@ export function useDrawnTree(
     const ids = (tree.drawing.get()?.placed ?? [])
       .map(({ branch }) => branch.id)
       .filter((id) => touched.has(id));
-    if (ids.join() !== lit.join()) setLit(ids);
+    if (ids.join() !== lit.join()) flushSync(() => setLit(ids));
   });
-  useEffect(() => (at === null ? store.follow(session) : undefined), [store, session, at]);
+  useEffect(
+    () => ('show' in drawn ? drawn.show(session, () => box.current?.matches(':hover') === true) : undefined),
+    [drawn, session, box],
+  );
   useEffect(() => {
     if (at !== null) return;
     const written = new Map<string, number>();
@@ -50,28 +65,28 @@ export function useDrawnTree(
       // On a slow link, refreshes would queue up ahead of the user's clicks.
       if (document.hidden || isDrawing) return;
       const isPointedAt = box.current?.matches(':hover') === true;
-      const drawn = isDue || tree.isBehind ? tree.refresh(isPointedAt) : Promise.resolve();
+      const refreshed = isDue || tree.isBehind ? tree.refresh(isPointedAt) : Promise.resolve();
       isDue = isPointedAt;
       isDrawing = true;
-      void drawn.then(() => {
+      void refreshed.then(() => {
         isDrawing = false;
         light(written.keys());
       });
     };
     // Follow the pace of the stream, so that branches and cards change in one frame.
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let frame = 0;
     const unfollow = live.subscribe(() => {
-      clearTimeout(timer);
-      timer = setTimeout(update, 0);
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(update);
     });
     return () => {
       stop();
       unsubscribe();
       unfollow();
-      clearTimeout(timer);
+      cancelAnimationFrame(frame);
     };
   }, [store, tree, box, at]);
-  return [tree, lit];
+  return [tree, lit, useStore(drawn.asOfMs, (now) => now)];
 }
 
 /** Returns the recently written paths that the outline knows, which include those in closed branches. */

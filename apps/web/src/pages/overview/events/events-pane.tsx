@@ -1,5 +1,6 @@
 import type { OutlineView } from '@vivarium/contract';
 import { useState } from 'react';
+import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { Choice } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
@@ -9,9 +10,6 @@ import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 
 const BusiestPaths = lazyPart(async () => (await import('./busiest-paths.tsx')).BusiestPaths);
-const LatestList = lazyPart(
-  async () => (await import('../../../shared/activity/latest-list.tsx')).LatestList,
-);
 
 /** Lists the important events, all of them, or the busiest paths. */
 export function EventsPane({ outline }: { readonly outline: OutlineView | null }) {

@@ -1,0 +1,71 @@
+import type { QueryClient } from '@tanstack/react-query';
+import { createStore } from '../../../shared/store.ts';
+import { live } from '../../../shared/stores/live.ts';
+import type { Session } from '../../../shared/stores/session.ts';
+import { TreeStore } from '../../../shared/stores/tree-store.ts';
+import { isReadingOff } from '../../../shared/stores/write-block.ts';
+import { DrawnTree } from './drawn-tree.ts';
+
+/** Number of levels below the root that a usual window has room to open. */
+const DEPTH = 5;
+/** A drawing that has not been shown for this long is begun anew, ms. */
+const KEPT_MS = 600_000;
+/** The same for one that was never drawn, ms. */
+const AHEAD_MS = 5_000;
+
+const kept = new WeakMap<QueryClient, LiveDrawing>();
+
+/** The drawing of the live tree. It outlasts the Overview, so that it is there at once when the user returns. */
+export class LiveDrawing {
+  readonly store: TreeStore;
+  readonly tree: DrawnTree;
+  /** While the drawing is that of an earlier visit: when it was last read, by the server's clock. */
+  readonly asOfMs = createStore<number | null>(null);
+  /** By the browser's clock; null while it is shown. */
+  #hiddenAtMs: number | null = Date.now();
+
+  private constructor(queries: QueryClient) {
+    this.store = new TreeStore(queries);
+    this.tree = new DrawnTree(this.store);
+    this.store.readAhead(DEPTH);
+  }
+
+  /** Returns the kept drawing, or begins to read another. One that cannot be brought up to date is not used. */
+  static of(queries: QueryClient): LiveDrawing {
+    const known = kept.get(queries);
+    if (known?.isUsable()) return known;
+    const begun = new LiveDrawing(queries);
+    kept.set(queries, begun);
+    return begun;
+  }
+
+  private isUsable(): boolean {
+    if (this.#hiddenAtMs === null) return true;
+    // A reading ahead is drawn without its age, so it must be recent.
+    const keptMs = this.asOfMs.get() === null ? AHEAD_MS : KEPT_MS;
+    return Date.now() - this.#hiddenAtMs < keptMs && !isReadingOff(live.get());
+  }
+
+  /** Follows the stream, and reads again what was drawn without it. Returns a function that stops following. */
+  show(session: Session, isPointedAt: () => boolean): () => void {
+    const { store, tree } = this;
+    this.#hiddenAtMs = null;
+    const unfollow = store.follow(session);
+    let isShown = true;
+    const catchUp = async (): Promise<void> => {
+      await tree.firstDrawn;
+      // The stream must be told of the open znodes first, which `Session.draw` does in a timer.
+      await new Promise((resolve) => setTimeout(resolve, 0));
+      if (isShown) await store.catchUp();
+      if (isShown) await tree.refresh(isPointedAt());
+      if (isShown) this.asOfMs.set(null);
+    };
+    void catchUp();
+    return () => {
+      isShown = false;
+      unfollow();
+      this.#hiddenAtMs = Date.now();
+      this.asOfMs.set(this.asOfMs.get() ?? store.readAtMs.get());
+    };
+  }
+}

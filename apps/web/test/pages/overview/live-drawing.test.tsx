@@ -1,0 +1,30 @@
+// @vitest-environment happy-dom
+import { QueryClient } from '@tanstack/react-query';
+import { afterEach, expect, it, vi } from 'vitest';
+import { LiveDrawing } from '../../../src/pages/overview/drawing/live-drawing.ts';
+import { Session } from '../../../src/shared/stores/session.ts';
+
+afterEach(() => void vi.unstubAllGlobals());
+
+function serve(name: string, readAtMs: number): void {
+  const root = { path: '/', stat: null, total: 1, rows: [{ name, stat: null }], more: false, readAtMs };
+  vi.stubGlobal('fetch', async () => Response.json({ pages: [root] }));
+}
+
+const drawn = ({ tree }: LiveDrawing) => tree.drawing.get()?.placed.map(({ branch }) => branch.id);
+
+it('a return to the Overview shows the last drawing with its time, until it has been read again', async () => {
+  const queries = new QueryClient();
+  serve('old', 7);
+  const first = LiveDrawing.of(queries);
+  const hide = first.show(new Session(), () => false);
+  await first.tree.fit({ size: { width: 900, height: 600 }, cards: new Map(), preferred: [] });
+  hide();
+  serve('new', 8);
+  const second = LiveDrawing.of(queries);
+  const hideAgain = second.show(new Session(), () => false);
+  expect([drawn(second), second.asOfMs.get()]).toEqual([['/', '/old'], 7]);
+  await new Promise<void>((resolve) => second.asOfMs.subscribe(resolve));
+  expect([drawn(second), second.asOfMs.get()]).toEqual([['/', '/new'], null]);
+  hideAgain();
+});
