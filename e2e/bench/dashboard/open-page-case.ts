@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { CDPSession } from 'playwright';
 import { freshDirectory } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
-import type { Outcomes } from './outcome.ts';
+import type { Comparison } from './comparison.ts';
 import { coreShare } from './rest-case.ts';
 import { launchChromium } from './stage.ts';
 
@@ -16,15 +16,13 @@ const PAGES = {
   Failover: { path: '/c/local/failover', otherPath: '/c/local/ensemble', ratioMax: 1 },
 };
 
-const percent = (share: number): string => `${(100 * share).toFixed(1)} %`;
-
-/** Measures the CPU time of a browser that shows a page of the demo. That of the checkout `against` runs at the same time. */
+/** Measures the CPU time of a browser that shows a page of the demo. That of the other checkout runs at the same time. */
 export async function measureOpenPage(
   title: keyof typeof PAGES,
   forMs: number,
-  against: string | undefined,
-  outcomes: Outcomes,
+  comparison: Comparison,
 ): Promise<void> {
+  const { against, repetitions } = comparison;
   const { path, otherPath, ratioMax } = PAGES[title];
   const cleanups: (() => Promise<void>)[] = [];
   const open = async (checkout?: string): Promise<CDPSession> => {
@@ -41,15 +39,18 @@ export async function measureOpenPage(
     const own = await open();
     const other = against === undefined ? null : await open(against);
     await delay(SETTLE_MS);
-    const [ours, theirs] = await Promise.all([coreShare(own, forMs), other && coreShare(other, forMs)]);
-    const name = `${title} left open for ${forMs / 1_000} s, share of a core`;
-    if (theirs === null) return outcomes.add({ name, reach: '', figure: percent(ours), isReached: null });
-    outcomes.add({
-      name: `${name}, against the other checkout`,
-      reach: `<= ${ratioMax}`,
-      figure: `${(ours / theirs).toFixed(2)}: ${percent(ours)} against ${percent(theirs)}`,
-      isReached: ours / theirs <= ratioMax,
-    });
+    const sample = async (browser: CDPSession): Promise<number[]> => {
+      const samples: number[] = [];
+      for (let at = 0; at < repetitions; at += 1)
+        samples.push(60_000 * (await coreShare(browser, forMs / repetitions)));
+      return samples;
+    };
+    const [ours, theirs] = await Promise.all([sample(own), other === null ? [] : sample(other)]);
+    comparison.report(
+      { name: `${title} left open, CPU time of the browser in a minute`, ratioMax },
+      ours,
+      theirs,
+    );
   } finally {
     for (const cleanup of cleanups.reverse()) await cleanup();
   }

@@ -3,6 +3,7 @@ import { fillSeen, measureActivity } from './activity-case.ts';
 import { APPLICATION_CASES, measureApplications } from './applications-case.ts';
 import { measureBackup } from './backup-case.ts';
 import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } from './busy-cases.ts';
+import { Comparison } from './comparison.ts';
 import { measureFailover } from './failover-case.ts';
 import { measureFar } from './far-case.ts';
 import { measureImports } from './import-case.ts';
@@ -14,12 +15,13 @@ import { measureRest } from './rest-case.ts';
 import { measureSearch } from './search-case.ts';
 import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
-import { measureStart } from './start-cases.ts';
+import { measureClone, measureStart } from './start-cases.ts';
 import { measureTable } from './table-case.ts';
 import { measureTap } from './tap-case.ts';
 import { measureTeam } from './team-case.ts';
 import { measureChildren, measureJson, measurePixels, measureValue } from './tree-cases.ts';
 import { measureVerdict } from './verdict-case.ts';
+import { measureFarVisit, measureVisit } from './visit-cases.ts';
 
 const FULL = {
   children: 100_000,
@@ -67,7 +69,10 @@ const LIVE_CASES = [
   'outage',
 ];
 const ALL_CASES = [
+  'clone',
   'start',
+  'visit',
+  'latency',
   'rest',
   'overview',
   'failover-cpu',
@@ -85,7 +90,7 @@ const ALL_CASES = [
 
 /**
  * Measures the dashboard in a real Chromium and prints the table. Returns false if a case misses its limit.
- * @param named the values of `--cells`. The `memory` case takes 40 minutes, so it runs only if it is named there.
+ * @param named the values of `--cells`. The cases `memory` and `clone` take long, so they run only if they are named.
  */
 export async function measureDashboard(
   isQuick: boolean,
@@ -97,13 +102,17 @@ export async function measureDashboard(
   if (unknown !== undefined) throw new Error(`--cells ${unknown}: must be one of ${ALL_CASES.join(', ')}`);
   const sizes = isQuick ? QUICK : FULL;
   const outcomes = new Outcomes();
+  const comparison = new Comparison(sizes.repetitions, against, outcomes);
   const before = loadavg()[0] as number;
   const browser = await launchChromium();
   try {
     if (wanted('start')) await measureStart(browser, sizes.repetitions, outcomes);
+    if (named.includes('clone')) await measureClone(comparison);
+    if (wanted('visit')) await measureVisit(browser, comparison);
+    if (wanted('latency')) await measureFarVisit(browser, comparison);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
-    if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, against, outcomes);
-    if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, against, outcomes);
+    if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, comparison);
+    if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, comparison);
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);

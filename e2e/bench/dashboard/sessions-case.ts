@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Locator, Page, Request } from 'playwright';
+import type { Request } from 'playwright';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { type Outcomes, quantile, spread } from './outcome.ts';
-import { metered, type Stage } from './stage.ts';
+import { clickToPaint, metered, type Stage } from './stage.ts';
 
 const GOAL_MS = 300;
 const OPEN_AT_ONCE = 100;
@@ -23,13 +23,6 @@ export interface SessionsSizes {
 }
 
 const isList = (request: Request): boolean => request.url().endsWith('/sessions/page');
-
-/** Returns the time from a click to the first paint with an element that matches `selector`, ms. */
-async function clickToPaint(page: Page, target: Locator, selector: string): Promise<number> {
-  const painted = page.evaluate(`meter.painted(${JSON.stringify(selector)})`);
-  await target.click();
-  return ((await painted) as number) - ((await page.evaluate('meter.pressedAtMs()')) as number);
-}
 
 /** Returns the time to the first rows for a dashboard that has just started and a browser with an empty cache, ms. */
 async function firstVisit({ ensemble, browser }: Stage, pauseMs: number): Promise<number> {

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type Browser, type BrowserContext, chromium, type Page } from 'playwright';
+import { type Browser, type BrowserContext, chromium, type Locator, type Page } from 'playwright';
 import { type Ensemble, spawnGroup, startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Target } from '../figures.ts';
@@ -42,6 +42,18 @@ export async function metered(browser: Browser): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: 'dark' });
   await context.addInitScript({ path: METER });
   return context;
+}
+
+/** Returns the time from a click to the first paint with an element that matches `selector` and starts with `text`, ms. */
+export async function clickToPaint(
+  page: Page,
+  target: Locator,
+  selector: string,
+  text?: string,
+): Promise<number> {
+  const painted = page.evaluate(`meter.painted(${JSON.stringify(selector)}, ${JSON.stringify(text)})`);
+  await target.click();
+  return ((await painted) as number) - ((await page.evaluate('meter.pressedAtMs()')) as number);
 }
 
 /** Three member processes, a dashboard connected to them, and a browser. */

@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from 'playwright';
 import { spawnGroup } from '../../harness/index.ts';
+import type { Comparison } from './comparison.ts';
 import { ms, type Outcomes, quantile, spread } from './outcome.ts';
 import { metered } from './stage.ts';
 
@@ -65,6 +68,33 @@ export async function measureStart(browser: Browser, repetitions: number, outcom
     reach: '<= 219 kB',
     figure: `${(weight / 1_000).toFixed(1)} kB`,
     isReached: weight <= SCRIPT_BYTES_MAX,
+  });
+}
+
+const CLONE = { name: 'fresh clone and empty npm cache, `npm start` to the address', ratioMax: 0.4 };
+
+/** Measures the first `npm start` in a clone of the checkout's last commit, which downloads its packages. */
+export function measureClone(comparison: Comparison): Promise<void> {
+  return comparison.inTurns(async (checkout, note) => {
+    const folder = mkdtempSync(join(tmpdir(), 'vivarium-bench-clone-'));
+    const cwd = join(folder, 'clone');
+    execFileSync('git', ['-c', 'advice.detachedHead=false', 'clone', '--quiet', checkout ?? ROOT, cwd]);
+    const startedMs = performance.now();
+    // npm passes its flags on to the npm that installs the packages.
+    const start = ['start', '--silent', '--cache', join(folder, 'cache')];
+    const child = spawnGroup('npm', [...start, '--', '--port', '0', '--data', join(folder, 'data')], {
+      cwd,
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    const ended = once(child, 'close');
+    try {
+      await addressOf(child.stdout);
+      note(CLONE, performance.now() - startedMs);
+      if (child.pid !== undefined) process.kill(-child.pid, 'SIGTERM');
+    } finally {
+      await ended;
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    }
   });
 }
 

@@ -3,7 +3,7 @@ import type { Page, Request } from 'playwright';
 import { createFrame } from '../load/requests.ts';
 import { fillSeen } from './activity-case.ts';
 import { FRAME_MS_MAX, framesText, ms, type Outcomes, quantile, spread } from './outcome.ts';
-import type { Meter, Stage } from './stage.ts';
+import { clickToPaint, type Meter, type Stage } from './stage.ts';
 
 const SCROLL_MS = 4_000;
 const ELEMENTS_MAX = 3_000;
@@ -30,7 +30,7 @@ export interface TreeSizes {
   readonly pixels: number;
 }
 
-const rowOf = (path: string): string => `[role=treeitem][data-path=${JSON.stringify(path)}]`;
+export const rowOf = (path: string): string => `[role=treeitem][data-path=${JSON.stringify(path)}]`;
 
 /** Measures the time from a click on a closed folder to the paint of its first rows. */
 async function openFolder(page: Page, path: string): Promise<number> {
@@ -185,22 +185,26 @@ async function typeKeys(page: Page): Promise<number[]> {
   return times;
 }
 
-/** Measures the time from a click on 1 MB of JSON in one line to the paint of its formatted text, and typing in it. */
-export async function measureJson(stage: Stage, sizes: TreeSizes, outcomes: Outcomes): Promise<void> {
+/** Returns 1 MB of JSON in one line. */
+export function largeJson(): Buffer {
   const replica = (at: number): string =>
     `"core_node${100_000 + at}":{"state":"active","type":"NRT","range":[0,7]}`;
   const replicas = Array.from({ length: VALUE_BYTES / (replica(0).length + 1) }, (_, at) => replica(at));
-  await stage.create('/json', Buffer.from(`{${replicas.join()}}`));
+  return Buffer.from(`{${replicas.join()}}`);
+}
+
+export const FORMATTED_LINE = '    "state": "active"';
+
+/** Measures the time from a click on 1 MB of JSON in one line to the paint of its formatted text, and typing in it. */
+export async function measureJson(stage: Stage, sizes: TreeSizes, outcomes: Outcomes): Promise<void> {
+  await stage.create('/json', largeJson());
   const keys: number[] = [];
   const times: number[] = [];
   for (let at = 0; at < sizes.repetitions; at += 1) {
     const page = await stage.tree('/zookeeper');
     await page.locator(rowOf('/json')).waitFor();
     await page.waitForLoadState('networkidle');
-    const painted = page.evaluate(`meter.painted('.cm-line', '    "state": "active"')`);
-    await page.locator(rowOf('/json')).click();
-    const paintedAtMs = (await painted) as number;
-    times.push(paintedAtMs - ((await page.evaluate('meter.pressedAtMs()')) as number));
+    times.push(await clickToPaint(page, page.locator(rowOf('/json')), '.cm-line', FORMATTED_LINE));
     keys.push(...(await typeKeys(page)));
     await page.close();
   }
