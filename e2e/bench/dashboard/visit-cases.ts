@@ -10,6 +10,7 @@ import { FORMATTED_LINE, largeJson, rowOf } from './tree-cases.ts';
 
 /** How long the user takes to open the printed address, to look at the first screen, and between clicks, ms. */
 const PAUSES_MS = { address: 2_000, firstScreen: 2_000, click: 600 };
+const SAMPLE_MS = 10_000;
 const ROUND_TRIP_MS = 100;
 const DRAWN = '[data-drawing] [role=treeitem][aria-level="3"]';
 const TREE_LINK = 'nav a[href*="/tree"]';
@@ -29,6 +30,8 @@ const MENU = [
 export function measureVisit(browser: Browser, comparison: Comparison): Promise<void> {
   return comparison.inTurns((checkout, note) =>
     withDemo(browser, checkout, async (page, vivarium) => {
+      // Metrics has no charts before its first sample, which follows a multiple of `SAMPLE_MS` within a second.
+      await delay(SAMPLE_MS - ((Date.now() - 1_000) % SAMPLE_MS));
       note(NEAR, await untilDrawn(page, vivarium.url));
       await delay(PAUSES_MS.firstScreen);
       for (const entry of MENU) {
