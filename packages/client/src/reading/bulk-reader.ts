@@ -48,6 +48,8 @@ export interface BulkOptions {
    * acknowledged before the reader was created, but not always later writes of the same client.
    */
   readonly prefersFollower?: boolean;
+  /** Sends the reads at full speed even if the member is slow. Use it for a few reads that must be close in time. */
+  readonly isUrgent?: boolean;
   /** Receives the reason whenever it changes; null at full speed, and soon after the last read. */
   readonly onHoldBack?: (reason: HoldBack | null) => void;
 }
@@ -104,7 +106,7 @@ export class BulkReader {
   /** `client` is asked before each group of requests, and may throw. */
   constructor(client: () => ZooKeeper, given: BulkOptions = {}, ...stray: []) {
     const form = 'new BulkReader(client, options)';
-    const options = readOptions(form, ['signal', 'prefersFollower', 'onHoldBack'], given, stray);
+    const options = readOptions(form, ['signal', 'prefersFollower', 'isUrgent', 'onHoldBack'], given, stray);
     this.client = client;
     this.options = options;
     this.seeksFollower = options.prefersFollower === true;
@@ -187,7 +189,7 @@ export class BulkReader {
     const connection = connections.get(session.state) ?? { pace: new Pace(), hasMultiRead: true };
     connections.set(session.state, connection);
     const { pace } = connection;
-    if (!pace.isInDoubt) this.sendUpTo(WINDOW, session);
+    if (!pace.isInDoubt || this.options.isUrgent === true) this.sendUpTo(WINDOW, session);
     else if (this.hasRested) this.sendUpTo(SLOW_WINDOW, session);
     else if (this.inFlight === 0) void this.probe(session, pace);
     this.hasRested = false;

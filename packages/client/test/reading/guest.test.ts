@@ -69,6 +69,8 @@ it('holds back while the member is slower than before, and says so', async () =>
   seen.openMax = 0;
   await read(reader, 100);
   expect(seen.openMax).toBeLessThanOrEqual(64);
+  await read(new BulkReader(() => client, { isUrgent: true }), 100);
+  expect(seen.openMax).toBeGreaterThan(64);
   server.script = answer;
   while (seen.reason !== null) await read(reader, 1);
 });
