@@ -70,7 +70,7 @@ export class AppendFile {
     } catch (error) {
       throw this.#failed(error);
     }
-    this.#synced += Buffer.byteLength(this.#unsynced + text);
+    this.#synced += Buffer.byteLength(this.#unsynced) + Buffer.byteLength(text);
     this.#unsynced = '';
   }
 

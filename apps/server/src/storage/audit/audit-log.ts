@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash as digestOf } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { JsonObject } from '@vivarium/base';
@@ -91,7 +91,7 @@ export const UNKNOWN_COUNTER = '##########';
 export type AuditOutcome = readonly [of: number, outcome: string, path?: string | undefined];
 
 export function sha256(bytes: Uint8Array | string): string {
-  return createHash('sha256').update(bytes).digest('hex');
+  return digestOf('sha256', bytes);
 }
 
 /**
@@ -199,9 +199,11 @@ export class AuditLog {
     return this.#writer.close();
   }
 
+  /** Changes `actions`, because copying them is a noticeable part of a bulk write. */
   #append(actions: readonly AuditedAction[]): Promise<number> {
     const { ensemble } = this;
-    return this.#writer.append(ensemble === null ? actions : actions.map((each) => ({ ...each, ensemble })));
+    if (ensemble !== null) for (const action of actions) Object.assign(action, { ensemble });
+    return this.#writer.append(actions);
   }
 }
 
@@ -335,7 +337,7 @@ class AuditWriter {
     return this.#turns.run(async () => {
       const file = await this.#ready();
       const first = this.#seq + 1;
-      const lines = this.#chain(entries.map((entry) => ({ ...entry })));
+      const lines = this.#chain(entries);
       await file.append(lines.text);
       this.#move(lines);
       this.#end = { seq: lines.seq, hash: lines.hash };
@@ -370,7 +372,7 @@ class AuditWriter {
     return this.#file;
   }
 
-  #chain(entries: readonly Readonly<Record<string, unknown>>[]): Chained & { readonly text: string } {
+  #chain(entries: readonly { readonly kind: string }[]): Chained & { readonly text: string } {
     const at = new Date(this.#wallMs()).toISOString();
     let seq = this.#seq;
     let hash = this.#last;
@@ -378,9 +380,11 @@ class AuditWriter {
     for (const fields of entries) {
       const isFirst = this.#isFirst && seq === this.#seq && fields.kind !== 'outcome';
       seq += 1;
-      const body = { v: AUDIT_VERSION, seq, at, ...(isFirst ? { opens: true } : {}), ...fields, prev: hash };
-      hash = sha256(JSON.stringify(body));
-      text += `${JSON.stringify({ ...body, hash })}\n`;
+      // Joining text serializes each record once, for both its hash and its line.
+      const head = `"v":${AUDIT_VERSION},"seq":${seq},"at":"${at}"${isFirst ? ',"opens":true' : ''}`;
+      const body = `{${head},${JSON.stringify(fields).slice(1, -1)},"prev":"${hash}"}`;
+      hash = sha256(body);
+      text += `${body.slice(0, -1)},"hash":"${hash}"}\n`;
     }
     return { seq, hash, text };
   }

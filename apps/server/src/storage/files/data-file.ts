@@ -114,7 +114,10 @@ export abstract class DataFile {
   }
 
   /** Replaces the file atomically. Its `damaged` content is first stored in a file of its own. */
-  protected async replaceText(text: string, damaged: string | Buffer = ''): Promise<void> {
+  protected async replaceText(
+    text: string | readonly Buffer[],
+    damaged: string | Buffer = '',
+  ): Promise<void> {
     if (damaged.length > 0) await replaceFile(asidePath(this.path), damaged);
     await replaceFile(this.path, text);
   }

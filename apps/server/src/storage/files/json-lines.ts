@@ -5,6 +5,7 @@ import { makeFolder, syncDirectory } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { fits } from '../../base/fits.ts';
 import { DataFile, type ReadProblem } from './data-file.ts';
+import { EncodedLines } from './encoded-lines.ts';
 
 /** Width of a count that `commit` overwrites in place. */
 const COUNT_WIDTH = 10;
@@ -65,12 +66,12 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
    * first; otherwise every start would report them again.
    */
   append(entries: readonly Static<Schema>[]): Promise<boolean> {
-    const lines = this.#encode(entries);
+    const lines = Buffer.concat(this.#encode(entries).chunks()).toString();
     return this.enqueue(async () => {
       if (this.#header !== '' && this.problem === 'newer') this.throwProblem();
       if (this.problem === 'damaged' || this.problem === 'cut') {
         const stored = await this.#readLines();
-        await this.#rewrite(stored, new Set(entriesOf(stored)), '');
+        await this.#rewrite(stored, new Set(entriesOf(stored)));
       }
       const header = this.#bytes === 0 ? this.#header : '';
       const text = (header || (this.#isLineOpen ? '\n' : '')) + lines;
@@ -90,10 +91,10 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
    * raised last, so the torn line of a crash or a full disk lies beyond it, and is no loss.
    */
   commit(entries: readonly Static<Schema>[]): Promise<boolean> {
-    const text = this.#encode(entries);
+    const text = Buffer.concat(this.#encode(entries).chunks());
     return this.enqueue(async () => {
       const count = (this.#committed ?? (await this.#prepareCommits())) + entries.length;
-      const bytes = this.#bytes + Buffer.byteLength(text);
+      const bytes = this.#bytes + text.length;
       if (bytes > (this.#format.maxBytes ?? bytes)) return false;
       this.#committed = null;
       await extend(this.path, this.#bytes, text, headerOf(this.#format, count, COUNT_WIDTH));
@@ -103,13 +104,13 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     });
   }
 
-  /** Replaces all entries atomically. Returns false if they exceed `maxBytes`. */
-  replace(entries: readonly Static<Schema>[]): Promise<boolean> {
-    const text = this.#encode(entries);
+  /** Replaces all entries atomically. Returns false if they exceed `maxBytes`. Encoded lines get no field `v`. */
+  replace(entries: readonly Static<Schema>[] | EncodedLines<Static<Schema>>): Promise<boolean> {
+    const lines = entries instanceof EncodedLines ? entries : this.#encode(entries);
     return this.enqueue(async () => {
-      const bytes = Buffer.byteLength(text);
+      const bytes = sizeOf(lines.chunks());
       if (bytes > (this.#format.maxBytes ?? bytes)) return false;
-      await this.#rewrite(this.problem === null ? [] : await this.#readLines(), new Set(), text);
+      await this.#rewrite(this.problem === null ? [] : await this.#readLines(), new Set(), lines);
       return true;
     });
   }
@@ -130,7 +131,7 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   async #prepareCommits(): Promise<number> {
     const lines = await this.#readLines();
     const entries = entriesOf(lines);
-    await this.#rewrite(lines, new Set(entries), '', COUNT_WIDTH);
+    await this.#rewrite(lines, new Set(entries), new EncodedLines(), COUNT_WIDTH);
     await syncDirectory(dirname(this.path));
     return entries.length + this.#lost;
   }
@@ -138,18 +139,21 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
   async #rewrite(
     lines: Line<unknown>[],
     selected: ReadonlySet<unknown>,
-    added: string,
+    added = new EncodedLines<unknown>(),
     countWidth = 0,
   ): Promise<void> {
     if (this.#header !== '' && this.problem === 'newer') this.throwProblem();
     const staying = lines.filter((line) =>
       line.kind === 'valid' ? selected.has(line.entry) : line.kind === 'newer',
     );
-    const count = staying.length + added.split('\n').length - 1;
+    const count = staying.length + added.length;
     this.#committed = null;
-    const text = headerOf(this.#format, count + this.#lost, countWidth) + textOf(staying) + added;
-    await this.replaceText(text, textOf(lines.filter(({ kind }) => kind === 'damaged' || kind === 'cut')));
+    const text = headerOf(this.#format, count + this.#lost, countWidth) + textOf(staying);
+    const damaged = textOf(lines.filter(({ kind }) => kind === 'damaged' || kind === 'cut'));
+    const chunks = added.chunks();
+    await this.replaceText([Buffer.from(text), ...chunks], damaged);
     this.#track(text, staying);
+    this.#bytes += sizeOf(chunks);
   }
 
   async #readLines(): Promise<Line<Static<Schema>>[]> {
@@ -191,17 +195,18 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     this.setProblem(found ?? problems.find((problem) => lines.some(({ kind }) => kind === problem)) ?? null);
   }
 
-  #encode(entries: readonly Static<Schema>[]): string {
+  #encode(entries: readonly Static<Schema>[]): EncodedLines<unknown> {
     const v = this.#header === '' ? this.#format.version : undefined;
-    return entries.map((entry) => `${JSON.stringify({ v, ...(entry as object) })}\n`).join('');
+    return new EncodedLines<unknown>(
+      v === undefined ? entries : entries.map((entry) => ({ v, ...(entry as object) })),
+    );
   }
 }
 
-/** Writes `text` at the `end` of a file and syncs it, then overwrites the header with one of the same length. */
-async function extend(path: string, end: number, text: string, header: string): Promise<void> {
+/** Writes `bytes` at the `end` of a file and syncs it, then overwrites the header with one of the same length. */
+async function extend(path: string, end: number, bytes: Buffer, header: string): Promise<void> {
   const file = await open(path, 'r+');
   try {
-    const bytes = Buffer.from(text);
     for (let at = 0; at < bytes.length; )
       at += (await file.write(bytes, at, bytes.length - at, end + at)).bytesWritten;
     await file.datasync();
@@ -227,6 +232,10 @@ function headerOf(
 
 function entriesOf<Entry>(lines: readonly Line<Entry>[]): Entry[] {
   return lines.flatMap((line) => (line.kind === 'valid' ? [line.entry] : []));
+}
+
+function sizeOf(chunks: readonly Buffer[]): number {
+  return chunks.reduce((sum, { length }) => sum + length, 0);
 }
 
 function textOf(lines: readonly Line<unknown>[]): string {
