@@ -138,8 +138,8 @@ class Trial {
     if (job === undefined) throw new Error(`job ${id} was acknowledged and is forgotten`);
     const changed = work === 'delete' ? NODES - (await this.#count(top)) : await this.#count(top);
     const told = new Map(job.counts).get(COUNTED[work]) ?? 0;
-    // Only the last batch of 64 writes can be in doubt.
-    const least = job.isAtMost ? told - 64 : told;
+    // Only the last batch can be in doubt. The first four have 64 writes, and later ones up to 256.
+    const least = job.isAtMost ? told - (told <= 256 ? 64 : 256) : told;
     const facts = `${job.state}, ${least} to ${told} told, ${changed} changed of ${NODES}`;
     if (changed < least || changed > told) throw new Error(facts);
     if (job.state === 'done' && changed !== NODES) throw new Error(facts);

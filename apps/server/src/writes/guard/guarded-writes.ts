@@ -120,7 +120,7 @@ export class GuardedWrites {
       ...(job === undefined ? {} : { job }),
       ...(undoes === undefined ? {} : { undoes }),
     };
-    const first = await this.#audit.begin(planned.map(({ intent }) => ({ ...intent, ...about })));
+    const first = await this.#audit.begin(planned.map(({ intent }) => Object.assign({}, intent, about)));
     const sends = await Promise.all(planned.map((each, at) => prepare(each, first + at)));
     const written = await Promise.all(sends.map((send, at) => settle(send, first + at, check)));
     const outcomes = written.map(

@@ -127,9 +127,14 @@ export function traitsOf(stat: Counted, { isKnown }: NodeKind): { counter?: numb
  * Returns the undo step for a create whose outcome is not known yet. The step deletes the znode only if it matches what
  * the create would have made.
  */
-export function unheardCreate(path: string, data: Uint8Array | null, lastZxid: number): UnheardCreate {
+export function unheardCreate(
+  path: string,
+  data: Uint8Array | null,
+  lastZxid: number,
+  dataSha256 = sha256(data ?? ''),
+): UnheardCreate {
   const madeAfter = hex64(lastZxid);
-  return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256: sha256(data ?? '') };
+  return { op: 'delete', path, version: 0, czxid: null, madeAfter, dataSha256 };
 }
 
 export function sessionHash(session: bigint): string {
@@ -148,7 +153,8 @@ export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: St
 }
 
 export function withFacts<Step extends Inverse>(step: Step, facts: WriteFacts): Step {
-  return { ...step, write: { ...step.write, ...facts } };
+  // On Node.js 20, adding fields after a spread is several times slower.
+  return Object.assign({}, step, { write: Object.assign({}, step.write, facts) });
 }
 
 export function readersOf(acl: readonly AclView[] | null | undefined): Pick<WriteFacts, 'readers'> {

@@ -5,6 +5,7 @@ import { nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
+import type { EncodedLines } from '../../storage/files/encoded-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
 import type { Inverse, NodeInverse, WriteFacts } from './inverse.ts';
 import { pathHash, pathHashesIn, stepsIn, type UndoFile, undoFile } from './undo-file.ts';
@@ -142,7 +143,11 @@ export class UndoStore {
     });
   }
 
-  async #replace(id: string, file: UndoFile, steps: readonly Inverse[]): Promise<UndoOffer | null> {
+  async #replace(
+    id: string,
+    file: UndoFile,
+    steps: readonly Inverse[] | EncodedLines<Inverse>,
+  ): Promise<UndoOffer | null> {
     if (file.problem === 'newer') return null;
     if (steps.length + file.lost === 0) await this.forget(id);
     else if (await file.replace(steps)) this.#setSize(id, file.bytes);
@@ -189,9 +194,7 @@ export class UndoStore {
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
     if (steps.length === 0 && file.lost > 0) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
     if (steps.length === 0) throw refuse('NOT_UNDOABLE');
-    // A resumed job stores again the steps whose writes it had not sent, so drop duplicates.
-    const unique = new Map(steps.reverse().map((step) => [keyOf(step), step]));
-    return { steps: [...unique.values()], lost: file.lost };
+    return { steps: withoutDuplicates(steps.reverse()), lost: file.lost };
   }
 
   /** Finds the steps for these paths, applied or not, in the records that `isWanted` selects. */
@@ -228,7 +231,8 @@ export class UndoStore {
     const [file, undone] = [this.#file(id), this.#file(id + UNDONE)];
     const steps = await file.read();
     const keys = new Set(left.map(keyOf));
-    const applied = steps.filter((step) => !keys.has(keyOf(step)));
+    const isLeft = (step: Inverse): boolean => keys.size > 0 && keys.has(keyOf(step));
+    const applied = steps.filter((step) => !isLeft(step));
     if (applied.length === 0) return;
     const archive = async (): Promise<void> => {
       const isWhole = left.length + file.lost === 0 && !this.has(id + UNDONE);
@@ -239,11 +243,7 @@ export class UndoStore {
     };
     // Even on a full disk, the steps must leave the record, so that they cannot be applied twice.
     await archive().catch(nullIf(StoredFileError)).catch(nullIfSystemError);
-    await this.#replace(
-      id,
-      file,
-      steps.filter((step) => keys.has(keyOf(step))),
-    );
+    await this.#replace(id, file, steps.filter(isLeft));
   }
 
   /** Deletes the undo steps of a job or write. */
@@ -260,6 +260,12 @@ export class UndoStore {
       if (id !== newest && !this.#running.has(id)) await this.forget(id);
     }
   }
+}
+
+/** A resumed job stores again the steps whose writes it had not sent. */
+function withoutDuplicates(steps: Inverse[]): Inverse[] {
+  if (new Set(steps.map(({ path }) => path)).size === steps.length) return steps;
+  return [...new Map(steps.map((step) => [keyOf(step), step])).values()];
 }
 
 function keyOf({ write: _, ...step }: Inverse): string {

@@ -68,6 +68,8 @@ export function isResumable({ kind, body, loginOwner }: JobSpec): boolean {
 export class Job {
   readonly id: string;
   readonly spec: JobSpec;
+  /** The author of the job's writes. */
+  readonly author: Author;
   readonly items: JobItem[] = [];
   /** The session of this run, if it is not the dashboard's. */
   session: WriteSession | undefined;
@@ -95,6 +97,8 @@ export class Job {
   constructor(id: string, spec: JobSpec, wallMs: () => number, onChange: (job: Job) => void) {
     this.id = id;
     this.spec = spec;
+    const { kind, query, author } = spec;
+    this.author = { ...author, job: id, ...(kind === 'undo' && query !== null ? { undoes: query } : {}) };
     this.#wallMs = wallMs;
     this.#onChange = onChange;
     this.#startedAtMs = wallMs();
@@ -157,12 +161,6 @@ export class Job {
 
   get isOver(): boolean {
     return this.#endedAtMs !== null;
-  }
-
-  /** The author of the job's writes. */
-  get author(): Author {
-    const { kind, query, author } = this.spec;
-    return { ...author, job: this.id, ...(kind === 'undo' && query !== null ? { undoes: query } : {}) };
   }
 
   /** Declares the job's progress counters, in display order. */

@@ -1,5 +1,5 @@
 import { sequenceCounterOf } from '@vivarium/base';
-import { type Visit, type WalkOptions, walk } from '@vivarium/client';
+import { OPEN_ACL, type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath, NO_SESSION, sortByName, ZERO_ZXID } from '@vivarium/jute';
@@ -14,6 +14,7 @@ import {
   type TreeReader,
   valueBytes,
 } from '../../tree/tree-reader.ts';
+import { isOpenAcl } from '../plans/acl-rules.ts';
 import type { Job } from './job.ts';
 import type { SourceNode } from './sequence-counters.ts';
 import { withoutMark } from './unfinished-mark.ts';
@@ -54,6 +55,8 @@ export interface Walked {
   readonly acl: readonly AclView[] | undefined;
   /** Error code if part of the node, such as its data or ACL, could not be read. */
   readonly fault: string | null;
+  /** With `WalkWants.aclFirst`: the ACL as the server sent it, if it belongs to `stat`. */
+  readonly storedAcl?: readonly AclView[] | undefined;
 }
 
 export interface WalkWants {
@@ -61,6 +64,8 @@ export interface WalkWants {
   readonly acl: boolean;
   /** Chooses the znodes whose stat is needed, if neither data nor ACLs are. Names alone are read fastest. Default: all. */
   readonly stat?: (path: string) => boolean;
+  /** Asks for each ACL first. For a leaf with the open ACL, that one reply tells everything but the data. */
+  readonly aclFirst?: boolean;
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
   /** Further chooses which paths are read. Like `except`, it cannot be combined with `mayUseReplica`. */
@@ -163,6 +168,25 @@ export async function readNode(
   path: string,
   wants: WalkWants,
 ): Promise<{ node: Walked; children: string[] } | null> {
+  const first = wants.aclFirst === true ? orNull(await tree.acl(path)) : null;
+  // ClickHouse Keeper does not count the children of its own znodes, whose czxid is 0.
+  if (first !== null && first.stat.numChildren === 0 && first.stat.czxid > 0 && isOpenAcl(first.acl)) {
+    const { stat } = first;
+    const made = await kindOf(path, stat);
+    return {
+      node: {
+        path,
+        stat,
+        hasStat: true,
+        made,
+        data: undefined,
+        acl: undefined,
+        fault: null,
+        storedAcl: OPEN_ACL,
+      },
+      children: [],
+    };
+  }
   const [own, acl] = wants.acl
     ? await Promise.all([readContent(tree, path, wants), tree.acl(path)])
     : [await readContent(tree, path, wants), undefined];
@@ -182,6 +206,8 @@ export async function readNode(
       data: content?.data,
       acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,
       fault: content === null || acl === 'NOAUTH' ? 'NOAUTH' : null,
+      storedAcl:
+        first?.stat.czxid === stat.czxid && first.stat.aversion === stat.aversion ? first.acl : undefined,
     },
     children: sortByName(content?.names ?? []),
   };

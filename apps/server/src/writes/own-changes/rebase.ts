@@ -41,6 +41,7 @@ export async function rebased<Step extends Inverse>(
   const restored = await restoredBy(
     store.find(paths, (each, atMs) => paths.size > 0 && each !== id && !isOld(each, atMs)),
   );
+  if (restored.size === 0) return [...steps];
   return steps.map((step) => ({ ...step, ...expectedBy(step, restored) }));
 }
 

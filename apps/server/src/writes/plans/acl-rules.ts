@@ -1,4 +1,4 @@
-import { type AclView, comparableAcls, isSameAcl } from '@vivarium/contract';
+import { type AclView, comparableAcls, isOpenEntry, isSameAcl } from '@vivarium/contract';
 import { mayBeOurs, type Standing } from '../guard/lock-out.ts';
 
 /**
@@ -15,6 +15,11 @@ export function isWider(acl: readonly AclView[], than: readonly AclView[]): bool
     );
     return (perms & ~covering.reduce((all, old) => all | old.perms, 0)) !== 0;
   });
+}
+
+/** Whether an ACL is exactly `world:anyone:cdrwa`. */
+export function isOpenAcl(acl: readonly AclView[]): boolean {
+  return acl.length === 1 && acl.every(isOpenEntry);
 }
 
 /** Whether an ACL has the scheme `auth`, which the server replaces with the identities of the session that sets it. */

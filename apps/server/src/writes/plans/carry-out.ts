@@ -3,15 +3,17 @@ import { inParallel } from '@vivarium/base';
 import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
 import { UndoFull, type UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
-import { WRITES_AT_ONCE } from '../jobs/job-writes.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import { changed, type Obstacle } from './judge-step.ts';
 import { Outcome } from './outcome.ts';
 import { type JobSteps, overwrites, stepsOf } from './plan-of-job.ts';
 import { type CounterStep, type DeleteStep, mismatch, type WriteStep, withoutChildren } from './step.ts';
+import { StepBatch } from './step-batch.ts';
 import { StepRunner } from './step-runner.ts';
 import { TreeMaker } from './tree-maker.ts';
+
+const READS_IN_FLIGHT = 256;
 
 export interface RunOptions {
   /** Most steps per second. Default: no limit. */
@@ -60,10 +62,9 @@ class Run {
   readonly #options: RunOptions;
   readonly #outcome: Outcome;
   readonly #runner: StepRunner;
-  readonly #batchSize: number;
   /** Whether an earlier run of the job may have deleted some of the znodes itself. */
   readonly #hasDeleted: boolean;
-  readonly #batch = new Map<string, WriteStep>();
+  readonly #batch: StepBatch;
   #counters: CounterStep[] = [];
   #hasCreates = false;
   #isDeleting = false;
@@ -87,7 +88,7 @@ class Run {
     this.#outcome = new Outcome(job, job.spec.kind as WritingJob, options.onSettled ?? (() => undefined));
     this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome);
     this.#hasDeleted = steps.isResumed && ledger.mayHaveDeleted;
-    this.#batchSize = Math.min(WRITES_AT_ONCE, Math.ceil((options.perSecond ?? Infinity) / 10));
+    this.#batch = new StepBatch(options.perSecond);
   }
 
   async all(): Promise<void> {
@@ -150,9 +151,9 @@ class Run {
     await catchUp(job, this.#maker);
     const obstacles = await inParallel(
       steps,
-      WRITES_AT_ONCE,
-      async ({ path, expects }): Promise<Obstacle | null> => {
-        const stat = await job.patiently(() => this.#maker.tree.stat(path));
+      READS_IN_FLIGHT,
+      async ({ path, expects, bytes }): Promise<Obstacle | null> => {
+        const stat = await this.#maker.stat(path, bytes);
         if (typeof stat === 'string') return stat === 'NONODE' && !this.#hasDeleted ? changed(stat) : null;
         const code = mismatch(
           this.#hasDeleted && expects.numChildren !== 0 ? withoutChildren(expects) : expects,
@@ -176,13 +177,13 @@ class Run {
     if (endsDeletes || this.#batch.has(step.path)) await this.#flush();
     if (endsDeletes) this.#isDeleting = false;
     this.#hasCreates ||= step.op === 'create';
-    if (this.#batch.set(step.path, step).size >= this.#batchSize) await this.#flush();
+    this.#batch.add(step);
+    if (this.#batch.isFull) await this.#flush();
   }
 
   async #flush(): Promise<void> {
     const job = this.#job;
-    const steps = [...this.#batch.values()];
-    this.#batch.clear();
+    const steps = this.#batch.take();
     if (steps.length === 0) return;
     const { perSecond } = this.#options;
     if (perSecond !== undefined) {

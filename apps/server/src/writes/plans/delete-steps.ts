@@ -3,6 +3,7 @@ import { type AclView, isMaskedAcl } from '@vivarium/contract';
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { isOpenAcl } from './acl-rules.ts';
 import type { Planning } from './plan-draft.ts';
 import type { Expected } from './step.ts';
 import { type StepChecks, warned } from './step-checks.ts';
@@ -14,6 +15,8 @@ export interface Doomed {
   readonly path: string;
   /** Null if the server refuses it. Such a znode cannot be deleted conditionally, so the job leaves it. */
   readonly stat: Stat | null;
+  /** The ACL that belongs to `stat`, if the planner has read it already. */
+  readonly storedAcl?: readonly AclView[] | undefined;
 }
 
 /**
@@ -33,7 +36,10 @@ export async function planDeletes(
   for (let from = 0; from < all.length; from += CHUNK) {
     const chunk = all.slice(from, from + CHUNK);
     const acls = new Map<string, readonly AclView[] | null>();
-    const paths = new Set(chunk.flatMap(({ path }) => [parentOf(path), path]));
+    for (const { path, storedAcl } of chunk) if (storedAcl) acls.set(path, storedAcl);
+    const paths = new Set(
+      chunk.flatMap(({ path }) => [parentOf(path), path]).filter((path) => !acls.has(path)),
+    );
     await inParallel([...paths], IN_FLIGHT, async (path) => {
       acls.set(path, orNull(await job.patiently(() => tree.acl(path)))?.acl ?? null);
     });
@@ -52,6 +58,8 @@ export async function planDeletes(
           op: 'delete',
           path,
           expects,
+          bytes: stat?.dataLength,
+          openAversion: isOpenAcl(node.storedAcl ?? []) ? stat?.aversion : undefined,
           ...(subtree === undefined ? {} : { subtree }),
           ...warned(warnings),
         },

@@ -1,12 +1,16 @@
-import { ZooKeeperError } from '@vivarium/client';
+import { OPEN_ACL, ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica } from '../../tree/replica.ts';
-import { inBulk, orNull, orRefusal } from '../../tree/tree-reader.ts';
+import { inBulk, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
 import { hasMark, withoutMark } from '../jobs/unfinished-mark.ts';
+import type { DeleteStep } from './step.ts';
+
+/** Up to this size, a value and its stat in a shared request cost less than a request for the stat alone. */
+const SMALL_VALUE_BYTES = 512;
 
 /** A znode as it is now. */
 export interface LiveNode {
@@ -32,8 +36,8 @@ export async function readLive(
   try {
     const [read, list] = await Promise.all([withData ? tree.data(path) : 'NOAUTH', tree.acl(path)] as const);
     if (read === 'NONODE' || list === 'NONODE') return null;
-    // The first stat is the older one. A write that expects it fails if the znode changed between the two reads.
-    const stat = orNull(read)?.stat ?? orNull(list)?.stat ?? (await tree.stat(path));
+    // A write that expects the older stat fails if the znode changed between the two reads.
+    const stat = olderOf(orNull(read)?.stat, orNull(list)?.stat) ?? (await tree.stat(path));
     if (typeof stat === 'string') return stat === 'NONODE' ? null : stat;
     return nodeOf(stat, await kindOf(path, stat), orNull(read)?.data, orNull(list)?.acl ?? null);
   } catch (error) {
@@ -41,6 +45,32 @@ export async function readLive(
     if (error instanceof ZooKeeperError && error.codeName === 'BADARGUMENTS') return null;
     throw error;
   }
+}
+
+/** Like `readLive`, but saves the request for the ACL if the stat proves that it is still the open one. */
+export async function readDoomed(
+  sources: Pick<Sources, 'tree' | 'kindOf'>,
+  { path, expects, openAversion }: DeleteStep,
+): Promise<Live> {
+  const read = openAversion === undefined ? null : orNull(await sources.tree.data(path));
+  if (read === null || read.stat.czxid !== expects.czxid || read.stat.aversion !== openAversion)
+    return readLive(sources, path);
+  const { stat, data } = read;
+  return { stat, made: await sources.kindOf(path, stat), data, acl: OPEN_ACL, isUnfinished: false };
+}
+
+/** Reads a stat from a tree `inBulk`. `bytes` is the size that the znode's value is expected to have. */
+export async function cheapStat(tree: TreeReader, path: string, bytes = Infinity): Promise<Stat | Refusal> {
+  if (bytes > SMALL_VALUE_BYTES) return tree.stat(path);
+  const read = await tree.data(path);
+  if (read === 'NOAUTH') return tree.stat(path);
+  return read === 'NONODE' ? read : read.stat;
+}
+
+/** Returns the stat that came with the data, unless the ACL is from before it. Bulk reads are sent in any order. */
+function olderOf(ofData: Stat | undefined, ofAcl: Stat | undefined): Stat | undefined {
+  if (ofData === undefined || ofAcl === undefined) return ofData ?? ofAcl;
+  return (ofAcl.czxid - ofData.czxid || ofAcl.aversion - ofData.aversion) < 0 ? ofAcl : ofData;
 }
 
 /** Returns `readLive` for the many znodes of a plan: it reads in batches, and waits through a lost connection. */

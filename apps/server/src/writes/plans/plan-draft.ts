@@ -1,7 +1,11 @@
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/works/tools.ts';
+import { limitHeapGrowth } from './heap-growth.ts';
 import type { Expected, LeftOut, Step } from './step.ts';
 import { type Replaced, UndoSize } from './undo-size.ts';
+
+/** Number of znodes from which the garbage of a job is worth more frequent collections. */
+const LARGE_FROM = 2_000;
 
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface Planning {
@@ -44,6 +48,7 @@ export class PlanDraft {
     if (step.op !== 'none' && step.op !== 'counter') this.#undoSize.add(step, replaced);
     this.#unstored.push(step);
     if (isAboutZnode(step)) this.#znodes += 1;
+    if (this.#znodes === LARGE_FROM) limitHeapGrowth();
     for (const warning of step.warnings ?? []) this.report.add(warning);
   }
 

@@ -3,6 +3,7 @@ import { parentOf, type Stat } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
+import { orNull } from '../../tree/tree-reader.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobWritten } from '../jobs/job-writes.ts';
@@ -10,6 +11,7 @@ import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
 import type { Live, LiveNode } from './live-node.ts';
+import { NewParents } from './new-parents.ts';
 import type { Outcome } from './outcome.ts';
 import { overwrites, readSinceMs } from './plan-of-job.ts';
 import {
@@ -23,7 +25,6 @@ import {
 import { dataWrite, deleteWrite, isIrreversible } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
 
-const IN_FLIGHT = 32;
 /** The answers with which a server says that a znode is no longer as it was read. */
 const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 
@@ -49,6 +50,7 @@ export class StepRunner {
   readonly #ledger: UndoLedger;
   readonly #maker: TreeMaker;
   readonly #outcome: Outcome;
+  readonly #newParents = new NewParents();
   /** Znodes below which nothing may be created, and the obstacle for their children. */
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
@@ -84,8 +86,10 @@ export class StepRunner {
     await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<Live>>();
-    return inParallel(steps, IN_FLIGHT, async (step): Promise<Judged> => {
-      const now = await this.#maker.read(step);
+    const untouched = await this.#newParents.untouched(steps, (path) => this.#maker.stat(path).then(orNull));
+    return inParallel(steps, steps.length, async (step): Promise<Judged> => {
+      const isMissing = step.op === 'create' && untouched.has(parentOf(step.path));
+      const now = isMissing ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
       if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
         return { step, now, verdict };
@@ -152,8 +156,10 @@ export class StepRunner {
     const results = await this.#maker.create(steps);
     for (const [at, step] of steps.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
-      if ('value' in result) this.#conclude(step, null, 'written');
-      else if (result.code === 'NONODE')
+      if ('value' in result) {
+        this.#newParents.created(step, result.value);
+        this.#conclude(step, null, 'written');
+      } else if (result.code === 'NONODE')
         this.#conclude(step, null, this.#closed.get(parentOf(step.path)) ?? changed('PARENT_CHANGED'));
       else if (result.code !== 'NODEEXISTS') this.#conclude(step, null, failed(result.code));
       else {

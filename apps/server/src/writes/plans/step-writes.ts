@@ -7,9 +7,11 @@ import { dataOrStat, orNull } from '../../tree/tree-reader.ts';
 import { type Inverse, readersOf, traitsOf, unheardCreate, withFacts } from '../guard/inverse.ts';
 import type { Standing } from '../guard/lock-out.ts';
 import type { JobWrite } from '../jobs/job-writes.ts';
+import type { Operation } from '../jobs/joined-writes.ts';
+import { NO_STAT } from '../jobs/read-subtree.ts';
 import { hasMark, withoutMark } from '../jobs/unfinished-mark.ts';
 import { createOptions } from '../znodes/create-options.ts';
-import { isStoredAs, isWider, withoutSecrets } from './acl-rules.ts';
+import { isOpenAcl, isStoredAs, isWider, withoutSecrets } from './acl-rules.ts';
 import { isSameData, type LiveNode } from './live-node.ts';
 import { base64, bytesOf, type CreateStep, type Expected, type WriteStep } from './step.ts';
 
@@ -23,11 +25,20 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   const options = createOptions(kind, ttlMs, acl);
   // Removing the temporary entry is a change of the ACL.
   const aversion = hasMark(acl) ? 1 : 0;
+  const sent = sha256(data ?? '');
   const sentBytes = data?.length ?? 0;
+  const operation: Operation<Stat> = {
+    path,
+    bytes: sentBytes,
+    addTo: (multi) => multi.create(path, data, options),
+    result: (czxid) => ({ ...NO_STAT, czxid }),
+  };
   return {
-    intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sha256(data ?? '') },
+    intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sent },
     write: async (client) => (await client.create(path, data, options)).stat,
-    back: (lastZxid) => ({ ...unheardCreate(path, data, lastZxid), sentBytes }),
+    // The czxid may have to be read after a multi, which another ACL could forbid.
+    operation: kind === 'persistent' && isOpenAcl(acl) ? operation : undefined,
+    back: (lastZxid) => Object.assign(unheardCreate(path, data, lastZxid, sent), { sentBytes }),
     undo: ({ czxid }) => ({
       op: 'delete',
       path,
@@ -64,6 +75,7 @@ export function dataWrite(path: string, now: LiveNode, stored: string | null): J
       newSha256: sent,
     },
     expects: { czxid, aversion },
+    oldBytes: now.stat.dataLength,
     write: (client) => client.setData(path, data, { version }),
     back: () => ({ ...inverse, sentSha256: sent }),
     undo: () => withFacts(inverse, { data: stored }),
@@ -127,9 +139,18 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
   const { version, czxid, aversion, cversion } = stat;
   const oldSha256 = data === undefined ? null : sha256(data ?? '');
   const inverse = recreationOf(path, now);
+  const operation: Operation<Stat> = {
+    path,
+    bytes: 0,
+    addTo: (multi) => multi.delete(path, version),
+    result: () => stat,
+  };
   return {
     intent: { op: 'delete', path, expectsVersion: version, oldSha256, newSha256: null },
     expects: { czxid, aversion, ...(isLeaf ? { cversion } : {}) },
+    oldBytes: stat.dataLength,
+    // Only a single delete refuses to remove a chroot.
+    operation: path === '/' ? undefined : operation,
     write: (client) => client.delete(path, { version }).then(() => stat),
     back: () => inverse,
     undo: () => inverse,

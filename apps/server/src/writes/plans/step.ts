@@ -71,6 +71,10 @@ export interface ChangeStep extends Common, Parenthood {
 export interface DeleteStep extends Common {
   readonly op: 'delete';
   readonly expects: Expected;
+  /** Size of the value when the plan was made, if it is known. It only decides how the job groups its requests. */
+  readonly bytes?: number | undefined;
+  /** The `aversion` at which the plan found the open ACL; absent for any other ACL. */
+  readonly openAversion?: number | undefined;
   /** In the first step of a subtree that is deleted only if all of it is unchanged: the number of its steps. */
   readonly subtree?: number;
   /** For the undo of a create that may not have been sent. */
@@ -107,7 +111,7 @@ export function contentOf({ czxid, version, aversion }: Stat): Expected {
 /** Returns what also changes if a child is created or deleted. */
 export function everythingOf(stat: Stat): Expected {
   const { pzxid, cversion, numChildren } = stat;
-  return { ...contentOf(stat), pzxid, cversion, numChildren };
+  return { pzxid, cversion, numChildren, ...contentOf(stat) };
 }
 
 export function withoutChildren({
@@ -123,7 +127,7 @@ export function withoutChildren({
 export function mismatch(expects: Expected, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
   if (now.czxid !== (expects.czxid ?? now.czxid)) return 'RECREATED';
   if (now.numChildren > (expects.numChildren ?? now.numChildren)) return 'NOTEMPTY';
-  const isSame = Object.entries(expects).every(([field, value]) => now[field as keyof Expected] === value);
+  const isSame = (Object.keys(expects) as (keyof Expected)[]).every((field) => now[field] === expects[field]);
   return isSame ? null : 'BADVERSION';
 }
 

@@ -4,7 +4,7 @@ import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { clientTree } from '../../tree/client-tree.ts';
-import type { TreeReader } from '../../tree/tree-reader.ts';
+import { inBulk, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Standing } from '../guard/lock-out.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
@@ -12,7 +12,7 @@ import { type JobWrite, type JobWritten, WRITES_AT_ONCE, writeAll } from '../job
 import { raiseCounters } from '../jobs/raise-counters.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import { hasAuth } from './acl-rules.ts';
-import { type Live, type LiveNode, readLive } from './live-node.ts';
+import { cheapStat, type Live, type LiveNode, readDoomed, readLive } from './live-node.ts';
 import type { ChangeStep, CounterStep, CreateStep, Parenthood, WriteStep } from './step.ts';
 import { type AclTarget, aclWrite, createWrite } from './step-writes.ts';
 
@@ -30,7 +30,7 @@ interface Unfinished extends AclTarget {
  * the sequence counters of the parents.
  */
 export class TreeMaker {
-  readonly tree: TreeReader = clientTree(() => this.client());
+  readonly #tree: TreeReader;
   readonly #job: Job;
   readonly #tools: Tools;
   readonly #ledger: UndoLedger;
@@ -47,6 +47,8 @@ export class TreeMaker {
     this.#job = job;
     this.#tools = tools;
     this.#ledger = ledger;
+    // A rest would separate the checks from their writes. Waiting for each batch already limits the load.
+    this.#tree = inBulk(clientTree(this.client), { signal: job.signal, isUrgent: true });
   }
 
   /** Returns the client for the job's reads and writes. @throws CONNECTIONLOSS if the client is not connected */
@@ -89,17 +91,21 @@ export class TreeMaker {
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
   async read(step: WriteStep): Promise<Live> {
+    if (step.op === 'delete')
+      return this.#job.patiently(() => readDoomed({ tree: this.#tree, kindOf: this.#tools.kindOf }, step));
     const { path, op } = step;
-    const isMissing = async (): Promise<boolean> => (await this.tree.stat(path)) === 'NONODE';
-    if (op === 'create' && (await this.#job.patiently(isMissing))) return null;
+    if (op === 'create' && (await this.stat(path)) === 'NONODE') return null;
     const withData = op !== 'change' || step.data !== undefined;
     const wasIdentified = this.#session !== null;
     const now = await this.#read(path, withData);
     // An earlier run may have left the znode in a state in which only the temporary entry gives access.
     const mayBeOurs = now === 'NOAUTH' || now?.acl === null || now?.isUnfinished === true;
-    return op !== 'delete' && mayBeOurs && !wasIdentified && (await this.identify())
-      ? this.#read(path, withData)
-      : now;
+    return mayBeOurs && !wasIdentified && (await this.identify()) ? this.#read(path, withData) : now;
+  }
+
+  /** @param bytes the size that the znode's value is expected to have */
+  stat(path: string, bytes?: number): Promise<Stat | Refusal> {
+    return this.#job.patiently(() => cheapStat(this.#tree, path, bytes));
   }
 
   readAcl(path: string): Promise<Live> {
@@ -185,7 +191,7 @@ export class TreeMaker {
 
   #read(path: string, withData: boolean): Promise<Live> {
     return this.#job.patiently(() =>
-      readLive({ tree: this.tree, kindOf: this.#tools.kindOf }, path, withData),
+      readLive({ tree: this.#tree, kindOf: this.#tools.kindOf }, path, withData),
     );
   }
 

@@ -67,9 +67,11 @@ export async function planCopy(planning: Planning): Promise<void> {
 function copyOf(node: Walked, path: string, aliasOf: Tools['aliasOf'] | null): WantedNode {
   const { data, acl, stat, made } = node;
   const isEphemeral = made.kind === 'ephemeral';
+  const { hasChildren, counter } = sourceNodeOf(node);
   return {
-    ...sourceNodeOf(node),
     path,
+    hasChildren,
+    counter,
     from: node.path,
     data: data ?? null,
     acl: acl ?? null,

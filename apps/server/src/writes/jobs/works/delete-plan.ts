@@ -1,8 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { type DeleteTreeBody, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
-import { nameOf } from '@vivarium/jute';
+import { hex64, nameOf } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
-import { statViewOf } from '../../../tree/stat-view.ts';
 import { type Doomed, planDeletes } from '../../plans/delete-steps.ts';
 import { LikelyContainers } from '../../plans/likely-containers.ts';
 import type { Planning } from '../../plans/plan-draft.ts';
@@ -26,7 +25,7 @@ export async function planDelete(planning: Planning): Promise<void> {
   const nodes: Doomed[] = [];
   const counters = new SequenceCounters();
   const containers = new LikelyContainers();
-  for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
+  for await (const chunk of readSubtree(job, tools, job.spec.path, { ...STATS_ONLY, aclFirst: true })) {
     for (const node of chunk) {
       const { kind } = node.made;
       report.add(kind);
@@ -39,7 +38,7 @@ export async function planDelete(planning: Planning): Promise<void> {
       const detail = kind === 'ephemeral' ? tools.aliasOf(node.stat.ephemeralOwner) : node.fault;
       report.item(kind, node.path, { detail, bytes: sizeOf(node) });
       digestNode(digest, node);
-      nodes.push({ path: node.path, stat: node.hasStat ? node.stat : null });
+      nodes.push({ path: node.path, stat: node.hasStat ? node.stat : null, storedAcl: node.storedAcl });
     }
     job.advance(chunk.length);
   }
@@ -55,7 +54,7 @@ export async function planDelete(planning: Planning): Promise<void> {
   const checks = await StepChecks.open(job, tools, job.spec.path);
   const { isUnseen = false } = job.spec.body as DeletePlanning;
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>
-    isUnseen ? { czxid: stat.czxid } : { ...contentOf(stat), numChildren: stat.numChildren },
+    isUnseen ? { czxid: stat.czxid } : { numChildren: stat.numChildren, ...contentOf(stat) },
   );
 }
 
@@ -72,6 +71,6 @@ export function checkDeleteIntent(
 
 function digestNode(digest: Hash, { path, stat, fault }: Walked): void {
   // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
-  const { czxid, mzxid } = fault === null ? statViewOf(stat) : { czxid: '', mzxid: '' };
+  const [czxid, mzxid] = fault === null ? [hex64(stat.czxid), hex64(stat.mzxid)] : ['', ''];
   digest.update(`${path}\0${czxid}\0${mzxid}\0`);
 }

@@ -42,7 +42,7 @@ export async function planImport({ job, tools, draft }: Planning): Promise<void>
     for (const line of lines) if ('failure' in line) leaveOutLine(draft, placed(line.failure));
     await planner.add(
       lines.flatMap((line) =>
-        'node' in line ? { ...line.node, isFromFolder, path: movedPath(line.node.path, root, target) } : [],
+        'node' in line ? { isFromFolder, ...line.node, path: movedPath(line.node.path, root, target) } : [],
       ),
     );
     job.advance(lines.length);

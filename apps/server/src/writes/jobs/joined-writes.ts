@@ -1,0 +1,92 @@
+import { type Transaction, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { ErrorCode, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import { isPassing } from '../../base/faults.ts';
+import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { cheapStat } from '../plans/live-node.ts';
+
+/** Far below the default `jute.maxbuffer`, because a server does not report its limit. */
+const MULTI_BYTES_MAX = 16_384;
+/** Bytes of an operation besides its path and data, with the open ACL. */
+const OPERATION_BYTES = 48;
+
+/** A write as one operation of a multi. */
+export interface Operation<T> {
+  readonly path: string;
+  /** Size of the data that it sends. */
+  readonly bytes: number;
+  readonly addTo: (multi: Transaction) => void;
+  /** @param czxid that of the znodes which the multi has created */
+  readonly result: (czxid: Zxid) => T;
+}
+
+/** The multi of a write was refused, so nothing of it was applied. The write itself may be valid. */
+export class RolledBack extends ZooKeeperError {
+  constructor() {
+    super(ErrorCode.runtimeInconsistency);
+  }
+}
+
+export function fitsMulti(operation: Operation<unknown> | undefined): boolean {
+  return operation !== undefined && sizeOf(operation) <= MULTI_BYTES_MAX;
+}
+
+function sizeOf({ path, bytes }: Operation<unknown>): number {
+  return OPERATION_BYTES + Buffer.byteLength(path) + bytes;
+}
+
+interface Group {
+  readonly operations: Operation<unknown>[];
+  readonly committed: Promise<Zxid>;
+  bytes: number;
+}
+
+/** Joins the writes that are sent in one go into multis, in order. A request costs a server far more than an operation. */
+export class JoinedWrites {
+  readonly #client: ZooKeeper;
+  readonly #tree: TreeReader;
+  #open: Group | null = null;
+
+  /** @param tree reads with the same client */
+  constructor(client: ZooKeeper, tree: TreeReader) {
+    this.#client = client;
+    this.#tree = tree;
+  }
+
+  /** @throws RolledBack, and the errors of a lost connection */
+  send<T>(operation: Operation<T>): Promise<T> {
+    const bytes = sizeOf(operation);
+    if (this.#open === null || this.#open.bytes + bytes > MULTI_BYTES_MAX) {
+      const operations: Operation<unknown>[] = [];
+      this.#open = {
+        operations,
+        bytes: 0,
+        committed: Promise.resolve().then(() => this.#commit(operations)),
+      };
+    }
+    this.#open.operations.push(operation);
+    this.#open.bytes += bytes;
+    return this.#open.committed.then(operation.result);
+  }
+
+  /** Resolves to the czxid of the new znodes; 0 if the operations are no creates. */
+  async #commit(operations: readonly Operation<unknown>[]): Promise<Zxid> {
+    this.#open = null;
+    const multi = this.#client.multi();
+    for (const { addTo } of operations) addTo(multi);
+    const [first] = await multi.commit().catch((error: unknown) => {
+      throw isPassing(error) ? error : new RolledBack();
+    });
+    return first?.type === 'created' ? (first.stat?.czxid ?? this.#czxidOf(operations)) : ZERO_ZXID;
+  }
+
+  /** Older servers return no stats from a multi. A znode that another client has replaced since has a higher czxid. */
+  async #czxidOf(operations: readonly Operation<unknown>[]): Promise<Zxid> {
+    const { lastZxid } = this.#client;
+    const reads = operations.map(({ path, bytes }) => cheapStat(this.#tree, path, bytes));
+    const stats = await Promise.all(reads).catch(() => {
+      // The znodes were created, so the job must look for them instead of counting them as failed.
+      throw new ZooKeeperError(ErrorCode.connectionLoss, null, true);
+    });
+    return Math.min(lastZxid, ...stats.map((stat) => orNull(stat)?.czxid ?? lastZxid)) as Zxid;
+  }
+}
