@@ -86,6 +86,7 @@ async function measureBuild(scene: Scene, build: Build): Promise<void> {
     const { view, readings } = await measureJob(scene, build, dataDir, job);
     await target.check(cell !== 'delete');
     assert.equal(view.fault, null);
+    assert.ok((view.undo?.writes ?? 0) >= scene.znodes, 'the job can be undone');
     scene.results.note(cell, readings, build);
     console.error(
       `${cell}, ${build}: ${readings[TIME]?.toFixed(1)} s, ${view.undo?.writes ?? 'no'} undo steps`,

@@ -177,6 +177,7 @@ class Run {
     if (endsDeletes || this.#batch.has(step.path)) await this.#flush();
     if (endsDeletes) this.#isDeleting = false;
     this.#hasCreates ||= step.op === 'create';
+    if (this.#maker.isRateLimited) this.#batch.keepSmall();
     this.#batch.add(step);
     if (this.#batch.isFull) await this.#flush();
   }

@@ -11,7 +11,7 @@ const DOUBLES_AFTER = 256;
 /** Collects the steps that are read, recorded and sent together, and so share their round trips and fsyncs. */
 export class StepBatch {
   readonly #steps = new Map<string, WriteStep>();
-  readonly #most: number;
+  #most: number;
   #bytes = 0;
   #taken = 0;
 
@@ -23,6 +23,11 @@ export class StepBatch {
   get isFull(): boolean {
     const doublings = this.#bytes < BYTES_MAX ? Math.floor(this.#taken / DOUBLES_AFTER) : 0;
     return this.#steps.size >= Math.min(this.#most, WRITES_AT_ONCE * 2 ** doublings);
+  }
+
+  /** Stops the growth. Slow checks of a large batch would be outdated by the time of its writes. */
+  keepSmall(): void {
+    this.#most = Math.min(this.#most, WRITES_AT_ONCE);
   }
 
   has(path: string): boolean {

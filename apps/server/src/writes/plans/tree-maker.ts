@@ -30,6 +30,8 @@ interface Unfinished extends AclTarget {
  * the sequence counters of the parents.
  */
 export class TreeMaker {
+  /** Whether the connection's limit of reads has delayed one of this job's. */
+  isRateLimited = false;
   readonly #tree: TreeReader;
   readonly #job: Job;
   readonly #tools: Tools;
@@ -48,7 +50,13 @@ export class TreeMaker {
     this.#tools = tools;
     this.#ledger = ledger;
     // A rest would separate the checks from their writes. Waiting for each batch already limits the load.
-    this.#tree = inBulk(clientTree(this.client), { signal: job.signal, isUrgent: true });
+    this.#tree = inBulk(clientTree(this.client), {
+      signal: job.signal,
+      isUrgent: true,
+      onHoldBack: (reason) => {
+        this.isRateLimited ||= reason === 'limit';
+      },
+    });
   }
 
   /** Returns the client for the job's reads and writes. @throws CONNECTIONLOSS if the client is not connected */

@@ -99,6 +99,18 @@ describe('a copy in multis', () => {
     expect(await readTree(zk, top)).toEqual({ ...treeAt(top), [child(300)]: { data: 'rival', acl: OPEN } });
   });
 
+  it('counts all that it has written if it is cancelled while a multi is refused', async () => {
+    const started = asker.start('/api/bulk/copy', { kind: 'copy', path: SOURCE, target: top });
+    onRequest = beforeNth(OpCode.multi, 1, async () => {
+      await zk.create(child(300), 'rival');
+      void asker.post('/api/jobs/cancel', { id: (await started).id });
+      await asker.job((await started).id);
+    });
+    const job = await asker.until((await started).id);
+    const written = Object.keys(await readTree(zk, top)).length - 1;
+    expect([job.state, countOf(job, 'copied')]).toEqual(['cancelled', written]);
+  });
+
   it("continues after a lost connection, and does not take a second client's equal znode for its own", async () => {
     const cut = vi.fn(() => Promise.reject(new Error('cut')));
     onRequest = beforeNth(OpCode.create2, 100, async () => {

@@ -2,8 +2,7 @@ import { expect, it } from 'vitest';
 import type { DeleteStep } from '../../../src/writes/plans/step.ts';
 import { StepBatch } from '../../../src/writes/plans/step-batch.ts';
 
-function sizesOf(facts: Partial<DeleteStep>, perSecond?: number): number[] {
-  const batch = new StepBatch(perSecond);
+function sizesOf(facts: Partial<DeleteStep>, batch = new StepBatch()): number[] {
   const sizes = new Set<number>();
   for (let at = 0; at < 2_000; at += 1) {
     batch.add({ op: 'delete', path: `/${at}`, expects: {}, ...facts });
@@ -25,5 +24,11 @@ it.each<[string, Partial<DeleteStep>]>([
 });
 
 it('limits a batch to a tenth of the steps per second', () => {
-  expect(sizesOf({ bytes: 200 }, 50)).toEqual([5]);
+  expect(sizesOf({ bytes: 200 }, new StepBatch(50))).toEqual([5]);
+});
+
+it('keeps batches at 64 steps once the reads are rate-limited', () => {
+  const batch = new StepBatch();
+  batch.keepSmall();
+  expect(sizesOf({ bytes: 200 }, batch)).toEqual([64]);
 });
