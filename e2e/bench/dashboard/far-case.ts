@@ -3,7 +3,7 @@ import type { NodeView, SetResult } from '@vivarium/contract';
 import type { Browser } from 'playwright';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { freshDirectory, startServer } from '../../harness/index.ts';
-import { SlowNetwork } from '../../harness/slow-network.ts';
+import { Relay } from '../../harness/relay.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Outcomes } from './outcome.ts';
 
@@ -29,7 +29,7 @@ export async function measureFar(
   outcomes: Outcomes,
 ): Promise<void> {
   const server = await startServer({ kind: 'apache' });
-  const network = await SlowNetwork.before(server.port);
+  const network = await Relay.before(server.port);
   network.latencyMs = ROUND_TRIP_MS;
   try {
     await fill(server.address, repetitions);

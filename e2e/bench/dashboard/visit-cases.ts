@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright';
 import { freshDirectory } from '../../harness/index.ts';
-import { SlowNetwork } from '../../harness/slow-network.ts';
+import { Relay } from '../../harness/relay.ts';
 import { until } from '../../harness/until.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Comparison } from './comparison.ts';
@@ -52,7 +52,7 @@ export function measureFarVisit(browser: Browser, comparison: Comparison): Promi
   return comparison.inTurns((checkout, note) =>
     withDemo(browser, checkout, async (page, vivarium) => {
       const url = new URL(vivarium.url);
-      const network = await SlowNetwork.before(Number(url.port));
+      const network = await Relay.before(Number(url.port));
       network.latencyMs = ROUND_TRIP_MS;
       url.host = network.address;
       note(FAR, await untilDrawn(page, url.href).finally(() => network.close()));

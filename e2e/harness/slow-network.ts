@@ -1,1 +1,0 @@
-export { Relay as SlowNetwork } from './relay.ts';
