@@ -35,7 +35,8 @@ export function MetricsPage() {
   const navigate = useNavigate({ from: '/c/$conn/metrics' });
   const go: Go = (next, replace = false) =>
     void navigate({ search: (now: MetricsSearch) => ({ ...now, ...next }), replace });
-  const { data, error } = useSeries(search);
+  const { data, error, isFetchedAfterMount, isFetching } = useSeries(search);
+  const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
   const tools = (
     <div className={css.tools}>
       {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{mt('zoomOut')}</Button>}
@@ -54,15 +55,15 @@ export function MetricsPage() {
     </div>
   );
   if (data !== undefined && data.page.sinceMs !== null)
-    return <Charts page={data.page} search={search} go={go} tools={tools} />;
+    return <Charts page={data.page} search={search} go={go} tools={tools} error={error} />;
   return (
     <>
       <PageHeading caption={tools} />
       <div className={css.empty}>
         {error === null ? (
           <p>
-            {mt(data === undefined ? 'reading' : 'none')}
-            {data === undefined ? null : <ManualLink topic="metrics" />}
+            {mt(isReading ? 'reading' : 'none')}
+            {isReading ? null : <ManualLink topic="metrics" />}
           </p>
         ) : (
           <ErrorNote error={error} />
@@ -77,9 +78,11 @@ interface ChartsProps {
   readonly search: MetricsSearch;
   readonly go: Go;
   readonly tools: ReactNode;
+  /** Set if the charts could not be refreshed. */
+  readonly error: Error | null;
 }
 
-function Charts({ page, search, go, tools }: ChartsProps) {
+function Charts({ page, search, go, tools, error }: ChartsProps) {
   const mt = useMetricsTexts();
   const t = useTranslate();
   const failovers = useLive((now) => now.ensemble?.failovers);
@@ -117,6 +120,7 @@ function Charts({ page, search, go, tools }: ChartsProps) {
       <PageHeading caption={caption} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <section className={css.page} tabIndex={0} aria-label={mt('title')}>
+        <ErrorNote error={error} />
         <div className={css.charts}>
           {(isWhole ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
             <ChartPane

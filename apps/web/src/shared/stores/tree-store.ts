@@ -56,7 +56,7 @@ export class TreeStore {
   /** Incremented by a reset, so that answers to older requests are ignored. */
   #generation = 0;
   /** Pending requests for children. `missed` holds the changes received meanwhile, which the response may lack. */
-  readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[] }>();
+  readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[]; isOvertaken: boolean }>();
   /** First pages that were requested together. They are used in place of single requests. */
   #lists: Promise<readonly ChildrenPage[]> | null = null;
 
@@ -209,7 +209,7 @@ export class TreeStore {
     const end = this.model.lastName(path);
     const count = this.model.listed(path);
     let page = await this.#load(path, undefined);
-    while (page?.more === true && end !== undefined) {
+    while (page?.more === true && end !== undefined && this.model.isOpen(path)) {
       const last = page.rows.at(-1)?.name;
       const isByName = this.model.order === 'name';
       if (last === undefined || (isByName ? compareNames(last, end) >= 0 : this.model.listed(path) >= count))
@@ -231,12 +231,14 @@ export class TreeStore {
   /** Fetches a page of children; returns null if the request failed or its response is outdated. */
   async #load(path: string, after: string | undefined): Promise<ChildrenPage | null> {
     const generation = this.#generation;
-    const load = { path, missed: [] as Missed[] };
+    const load = { path, missed: [] as Missed[], isOvertaken: false };
+    const earlier = after === undefined ? [...this.#loads].filter((each) => each.path === path) : [];
     this.#loads.add(load);
     this.model.loading(path);
     try {
       const page = await this.#fetch(path, after);
-      if (generation !== this.#generation) return null;
+      if (generation !== this.#generation || (load.isOvertaken && after === undefined)) return null;
+      for (const each of earlier) each.isOvertaken = true;
       const isSortable = page.readFrom === 'replica' || page.rows.length === page.total;
       if (this.model.order !== 'name' && !isSortable) this.unsorted.set(true);
       this.model.page(page, after, Date.now());

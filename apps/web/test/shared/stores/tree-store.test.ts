@@ -239,3 +239,14 @@ it('catching up forgets a deleted folder, and shows why another cannot be read',
   expect(store.model.has('/gone')).toBe(false);
   expect(store.model.node('/a')?.fault).toBeTruthy();
 });
+
+it('keeps a list of children when an earlier request is answered after it', async () => {
+  const slow = pending();
+  const empty = { path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 };
+  vi.spyOn(treeApi, 'fetchChildren').mockReturnValueOnce(slow.promise).mockResolvedValue(empty);
+  const opened = store.open('/');
+  await store.reload('/');
+  slow.resolve({ ...empty, total: 1, rows: [{ name: 'gone', stat }] });
+  await opened;
+  expect(store.model.has('/gone')).toBe(false);
+});

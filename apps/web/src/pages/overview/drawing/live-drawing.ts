@@ -19,7 +19,7 @@ const kept = new WeakMap<QueryClient, LiveDrawing>();
 export class LiveDrawing {
   readonly store: TreeStore;
   readonly tree: DrawnTree;
-  /** While the drawing is that of an earlier visit: when it was last read, by the server's clock. */
+  /** While the drawing is that of an earlier visit: when it was last current, by the server's clock. */
   readonly asOfMs = createStore<number | null>(null);
   /** By the browser's clock; null while it is shown. */
   #hiddenAtMs: number | null = Date.now();
@@ -57,7 +57,9 @@ export class LiveDrawing {
       // The stream must be told of the open znodes first, which `Session.draw` does in a timer.
       await new Promise((resolve) => setTimeout(resolve, 0));
       if (isShown) await store.catchUp();
-      if (isShown) await tree.refresh(isPointedAt());
+      // A failed read must show at once, also under the pointer.
+      const hasFailed = store.model.openPaths().some((path) => store.model.node(path)?.fault);
+      if (isShown) await tree.refresh(isPointedAt() && !hasFailed);
       if (isShown) this.asOfMs.set(null);
     };
     void catchUp();
@@ -65,7 +67,9 @@ export class LiveDrawing {
       isShown = false;
       unfollow();
       this.#hiddenAtMs = Date.now();
-      this.asOfMs.set(this.asOfMs.get() ?? store.readAtMs.get());
+      const now = live.get();
+      const wasLive = now.link.state === 'live' && !isReadingOff(now) && store.readAtMs.get() !== null;
+      this.asOfMs.set(this.asOfMs.get() ?? (wasLive ? Date.now() + now.skewMs : store.readAtMs.get()));
     };
   }
 }
