@@ -22,7 +22,7 @@ describe('the start of an incident', () => {
 
   it('is the end of the followers if the leader is stopped after them, behind forwarded ports', () => {
     const watched = led(new Watched(THREE, [1, 2, 3]), 5);
-    const why = because({ code: 'nothingListens', address: 'localhost' });
+    const why = because({ code: 'nothingListens', at: 'localhost' });
     const closed = (...ids: number[]): Watched =>
       ids.reduce(
         (all, id) => all.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...why }),

@@ -229,7 +229,10 @@ export class Membership {
   async #follow(text: string, searches: boolean): Promise<void> {
     const lines = readConfiguration(text).members;
     const isFirst = this.#text === null;
-    const given = await this.#addresses.match(lines, text);
+    const wasPending = this.#addresses.isPending;
+    let given = await this.#addresses.match(lines, text);
+    // An answer during the first match starts no other round, and would leave its member listed twice.
+    if (wasPending && !this.#addresses.isPending) given = await this.#addresses.match(lines, text);
     this.#text = text;
     // The search can take seconds. Until it ends, the given addresses must not pass for the whole ensemble.
     if (isFirst && this.#given.length > 1) this.#list(lines, { found: [], given }, false);
