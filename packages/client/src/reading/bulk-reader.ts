@@ -260,7 +260,7 @@ export class BulkReader {
 
   private report({ isSlow }: Pace): void {
     const isLimited = performance.now() - this.limitedAtMs < SHOWN_MS;
-    this.show(isSlow ? 'latency' : isLimited ? 'limit' : null);
+    this.show(isSlow && this.options.isUrgent !== true ? 'latency' : isLimited ? 'limit' : null);
   }
 
   private show(reason: HoldBack | null): void {

@@ -154,14 +154,19 @@ export class StepRunner {
 
   async #create(steps: readonly CreateStep[]): Promise<void> {
     const results = await this.#maker.create(steps);
+    const refused = new Map<CreateStep, string>();
     for (const [at, step] of steps.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
       if ('value' in result) {
         this.#newParents.created(step, result.value);
         this.#conclude(step, null, 'written');
-      } else if (result.code === 'NONODE')
+      } else refused.set(step, result.code);
+    }
+    // These come last, because a cancelled job stops at its next read.
+    for (const [step, code] of refused) {
+      if (code === 'NONODE')
         this.#conclude(step, null, this.#closed.get(parentOf(step.path)) ?? changed('PARENT_CHANGED'));
-      else if (result.code !== 'NODEEXISTS') this.#conclude(step, null, failed(result.code));
+      else if (code !== 'NODEEXISTS') this.#conclude(step, null, failed(code));
       else {
         // The znode has appeared since it was read, possibly through an earlier attempt whose reply was lost.
         const now = await this.#maker.read(step);

@@ -251,7 +251,8 @@ export class TreeStore {
       return page;
     } catch (error) {
       // A znode that its parent no longer lists must not keep the fault for when it is created again.
-      if (generation === this.#generation && this.model.has(path)) this.model.failed(path, faultOf(error));
+      if (generation === this.#generation && !load.isOvertaken && this.model.has(path))
+        this.model.failed(path, faultOf(error));
       return null;
     } finally {
       this.#loads.delete(load);
