@@ -184,7 +184,7 @@ export class PageSocket implements Subscriber {
       return;
     }
     if (!may(PAGE_MESSAGE_RIGHTS[message.type])) {
-      this.#refuse('NO_RIGHT');
+      this.#refuseAccess();
       return;
     }
     if (message.type === 'hello') {
@@ -293,12 +293,8 @@ export class PageSocket implements Subscriber {
 
   #tick(): void {
     const { socket, hub, isWelcome, may } = this.#options;
-    if (this.#isAdmitted && !isWelcome()) {
-      this.#refuse(this.#options.noSession);
-      return;
-    }
-    if (this.#isAdmitted && !may('view')) {
-      this.#refuse('NO_RIGHT');
+    if (this.#isAdmitted && !(isWelcome() && may('view'))) {
+      this.#refuseAccess();
       return;
     }
     if (this.#stuckAtMs !== null && hub.nowMs - this.#stuckAtMs > STUCK_MS) {
@@ -317,6 +313,12 @@ export class PageSocket implements Subscriber {
     if (nowMs - this.#second.startMs >= 1_000) this.#second = { startMs: nowMs, messages: 0 };
     this.#second.messages += 1;
     return this.#second.messages > MESSAGES_PER_SECOND_MAX;
+  }
+
+  /** Rights end with the sign-in, which may have ended since it was last checked. */
+  #refuseAccess(): void {
+    const { isWelcome, noSession } = this.#options;
+    this.#refuse(isWelcome() ? 'NO_RIGHT' : noSession);
   }
 
   #refuse(code: FaultCode): void {
