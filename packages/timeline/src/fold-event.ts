@@ -51,11 +51,8 @@ function foldHistory(view: EnsembleView, judged: EnsembleView, event: TimelineEv
   };
 }
 
-/**
- * Kinds of poll failure that are normal while a member starts or elects a leader. Such a failure may be reported late,
- * when the member is already serving.
- */
-const PASSING_FAILURES: readonly FailureKind[] = ['not-serving', 'refused', 'unreachable'];
+/** A member refuses connections while it starts, and closes all of them when it leaves its role. */
+const PASSING_FAILURES: readonly FailureKind[] = ['refused', 'unreachable'];
 
 /**
  * Whether the event should be ignored because an embedded member (one that runs in this process) reports the same facts
@@ -66,7 +63,8 @@ function isToldBetter({ members }: EnsembleView, event: TimelineEvent): boolean 
   if (member === undefined || member.thread === null || event.type === 'meansChanged') return false;
   if (event.type === 'modeChanged' && event.reason.code === 'statusPoll') return true;
   const isServing = member.mode !== null && member.mode !== 'looking';
-  if (event.type === 'statusUnavailable' && isServing && PASSING_FAILURES.includes(event.kind)) return true;
+  const kind = event.type === 'statusUnavailable' ? event.kind : null;
+  if (kind !== null && (kind === 'not-serving' ? isServing : PASSING_FAILURES.includes(kind))) return true;
   return event.means !== undefined && event.means !== 'status-poll';
 }
 

@@ -55,7 +55,7 @@ const TRANSITIONS: readonly Transition[] = [
   { when: failed('disk'), to: down('diskFailed') },
   { when: failed('not-zookeeper'), to: down('notZooKeeper') },
   { when: ({ failure }) => failure?.reason.code === 'unheardByLeader', to: down('leftOut') },
-  { when: all(isSilent, ({ thread }) => thread !== null), to: down('refused') },
+  { when: all(isSilent, ({ thread }) => thread !== null), to: { state: 'silent', reason: 'noAnswer' } },
 
   // It does not answer, so the others are the witnesses.
   { when: isCountedByLeader, to: { state: 'unreachable', reason: 'countedByLeader' } },

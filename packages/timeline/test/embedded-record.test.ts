@@ -35,6 +35,18 @@ describe('the record of a failover of embedded members', () => {
     expect(timeline.look(20, 1, 1).establish(100, 1, 3, [1, 2]).view.round).toBeUndefined();
   });
 
+  it.each(['refused', 'unreachable', 'timeout'] as const)(
+    'never shows a running member as down because a poll ends as %s',
+    (kind) => {
+      for (const timeline of [Timeline.serving().thread(200, 3, 'killed'), electing()]) {
+        timeline.at(220, 1, { type: 'statusUnavailable', kind, ...caused }).look(230, 1, 3);
+        const { last } = timeline.establish(290, 2, 2, [1]);
+        expect(last?.lanes[0]?.bands.map(({ state }) => state)).not.toContain('down');
+        if (kind !== 'timeout') expect(last?.cause.members).toBeUndefined();
+      }
+    },
+  );
+
   it('has no outage for the first election', () => {
     const timeline = new Timeline();
     for (const id of [1, 2, 3]) timeline.thread(0, id, 'starting').thread(10, id, 'running');
