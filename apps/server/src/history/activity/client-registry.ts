@@ -46,8 +46,10 @@ export class ClientRegistry {
   note(session: bigint, address: string): void {
     const id = BigInt.asUintN(64, session);
     if (id === 0n || address === '' || [this.addressOf(id), this.hostOf(id)].includes(address)) return;
-    this.#keep(id, address);
-    this.#deps.log.add({ kind: 'client', session: hex64(id), address });
+    // A substring would keep the member's whole list of connections in memory.
+    const copy = structuredClone(address);
+    this.#keep(id, copy);
+    this.#deps.log.add({ kind: 'client', session: hex64(id), address: copy });
   }
 
   #keep(id: bigint, address: string): void {
