@@ -92,6 +92,35 @@ describe('the index of the tree', () => {
     await expect.poll(() => view.read(USER), { timeout: 30_000 }).toEqual({ is: 'current', value: 99 });
   });
 
+  it('spot-checks only znodes that a view still uses', async () => {
+    let nowMs = 0;
+    const read: string[] = [];
+    const { tree, index } = sizesIn(Array(20).fill(1), (model) => ({
+      tree: model.reader((path) => void read.push(path)),
+      isFree: () => false,
+      wallMs: () => nowMs,
+    }));
+    const view = index.view(async (indexed) => {
+      for (const name of orThrow(await indexed.children('/')).children) await indexed.data(`/${name}`);
+    });
+    const wait = async (checks: number): Promise<void> => {
+      for (let check = 0; check < checks; check += 1) {
+        nowMs += SPOT_CHECK_MS;
+        await view.read(USER);
+        await new Promise(setImmediate);
+      }
+    };
+    await wait(3);
+    for (let at = 1; at < 20; at += 1) {
+      tree.delete(`/n${at}`);
+      index.changed(`/n${at}`, true);
+    }
+    await wait(1);
+    read.length = 0;
+    await wait(6);
+    expect(new Set(read)).toEqual(new Set(['/', '/n0']));
+  });
+
   it.each([
     { kBs: 30, sizeAt: (at: number) => (at % 100 === 99 ? 900_000 : at < 600 ? 80 : 20_000) },
     { kBs: 1_000, sizeAt: () => 50_000 },

@@ -21,8 +21,8 @@ export interface TreeIndexDeps extends EntryStoreDeps {
 interface Turn {
   readonly view: View<unknown>;
   readonly kind: (typeof KINDS)[number];
-  /** The znodes that have not had a spot check in this cycle. */
-  unchecked: Iterator<Entry, undefined>;
+  /** The number of spot checks in this cycle. A kept iterator would hold on to znodes that the view has released. */
+  checked: number;
 }
 
 /**
@@ -66,7 +66,7 @@ export class TreeIndex {
         for (const turn of turns) this.#turns.delete(turn);
       },
     });
-    const turns = KINDS.map((kind) => ({ view, kind, unchecked: view.entries(kind) }));
+    const turns = KINDS.map((kind) => ({ view, kind, checked: 0 }));
     for (const turn of turns) this.#turns.add(turn);
     this.#views.set(view, keptMs);
     return view;
@@ -116,15 +116,21 @@ export class TreeIndex {
 
   #nextToCheck(): { view: View<unknown>; entry: Entry } | null {
     for (const turn of [...this.#turns]) {
-      const { view, kind, unchecked } = turn;
+      const { view, kind, checked } = turn;
       this.#turns.delete(turn);
       this.#turns.add(turn);
-      const entry = unchecked.next().value;
-      if (entry === undefined) turn.unchecked = view.entries(kind);
-      else if (entry.revision > 0) return { view, entry };
+      const entry = itemAt(view.entries(kind), checked);
+      turn.checked = entry === undefined ? 0 : checked + 1;
+      if (entry !== undefined && entry.revision > 0) return { view, entry };
     }
     return null;
   }
+}
+
+function itemAt<T>(items: Iterable<T>, index: number): T | undefined {
+  let at = 0;
+  for (const item of items) if (at++ === index) return item;
+  return undefined;
 }
 
 function aclVersionOf(stat: Entry['stat']): number {
