@@ -33,7 +33,8 @@ export default defineConfig({
   resolve: { conditions },
   ssr: { resolve: { conditions } },
   test: {
-    maxWorkers: cores,
+    // Many tests wait for a timeout, so one more worker keeps the cores busy.
+    maxWorkers: cores + 1,
     execArgv: process.env.VIVARIUM_NODE_FLAGS?.match(/\S+/g) ?? [],
     // Long enough for a very busy machine; no test normally needs this time.
     testTimeout: 300_000,

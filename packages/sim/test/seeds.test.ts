@@ -3,8 +3,8 @@ import { derivedRun, FIXED_ORIGIN, REGRESSIONS } from '../bin/swarm-seeds.mjs';
 import { simulate } from '../src/index.ts';
 
 const SAMPLE = Array.from({ length: 6 }, (_, index) => derivedRun(FIXED_ORIGIN, index));
-/** Long runs with changing members take most of the time, and `npm run sim -- --swarm` repeats them. */
-const QUICK_REGRESSIONS = REGRESSIONS.filter((run) => !('reconfig' in run) || run.minutes < 10);
+/** Long runs take most of the time, and `npm run sim -- --swarm` repeats them. */
+const QUICK_REGRESSIONS = REGRESSIONS.filter((run) => run.minutes < 10);
 
 describe('the server in the simulator', () => {
   it.each([...QUICK_REGRESSIONS, ...SAMPLE])('keeps its invariants in the run %j', (run) => {

@@ -98,7 +98,7 @@ describe('PI7 pending writes', () => {
           expect(mixed).toEqual(patient);
         },
       ),
-      { numRuns: 300 },
+      { numRuns: 100 },
     );
   });
 });

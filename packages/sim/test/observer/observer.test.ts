@@ -11,12 +11,16 @@ const PINNED = [
 ];
 const PINNED_INCIDENTS = [91, 112, 120, 194, 259, 271];
 
+async function expectNothingFalse(seed: number): Promise<void> {
+  const { violations, faults } = await simulateObserver(seed);
+  expect([...violations]).toEqual([]);
+  expect(faults).toBeGreaterThan(0);
+}
+
 describe('the observer in the simulator', { timeout: 300_000 }, () => {
-  it.each([...SAMPLE, ...PINNED])('says nothing false in the run of seed %i', async (seed) => {
-    const { violations, faults } = await simulateObserver(seed);
-    expect([...violations]).toEqual([]);
-    expect(faults).toBeGreaterThan(0);
-  });
+  it.each(SAMPLE)('says nothing false in the run of seed %i', expectNothingFalse);
+
+  it.each(PINNED)('says nothing false in the pinned run %i', { tags: ['release'] }, expectNothingFalse);
 
   it.each([...Array.from({ length: INCIDENT_CASES }, (_, index) => 1 + index), ...PINNED_INCIDENTS])(
     'tells the incident of seed %i truly',
