@@ -104,9 +104,7 @@ function gapSinceFirstSight(view: EnsembleView, { wallMs, atMs }: TimelineEvent)
     return changes[mayHaveServed + 1]?.sinceMs ?? wallMs;
   };
   const voters = view.members.filter(isVoter);
-  const quorum = new Quorum(view.members);
-  const isOutage = (ms: number): boolean => !quorum.holds(voters.filter((each) => outSinceMs(each) > ms));
-  const sinceMs = Math.min(wallMs, ...voters.map(outSinceMs).filter(isOutage));
+  const sinceMs = Math.min(wallMs, new Quorum(voters).lostAtMs(voters, outSinceMs));
   return { sinceMs, sinceAtMs: atMs - (wallMs - sinceMs) };
 }
 
@@ -140,10 +138,7 @@ function followersSilentMs({ members, evidence }: EnsembleView): number {
   if (leader?.condition.state !== 'notServing') return Number.POSITIVE_INFINITY;
   const outMs = ({ condition: { state, sinceMs } }: MemberView): number =>
     (isMute(state) && state !== 'unreachable' ? sinceMs : null) ?? Number.POSITIVE_INFINITY;
-  const quorum = new Quorum(members);
-  return Math.min(
-    ...members.map(outMs).filter((ms) => !quorum.holds(members.filter((each) => outMs(each) > ms))),
-  );
+  return new Quorum(members).lostAtMs(members, outMs);
 }
 
 /**

@@ -73,6 +73,12 @@ export class Quorum {
     return this.margin(some) >= 0;
   }
 
+  /** Returns when the members that were not yet out stopped being a quorum; infinity if they still are one. */
+  lostAtMs<S extends Seat>(members: readonly S[], outMs: (member: S) => number): number {
+    const isLost = (ms: number): boolean => !this.holds(members.filter((each) => outMs(each) > ms));
+    return Math.min(...members.map(outMs).filter(isLost));
+  }
+
   /**
    * Returns how many of `some` may fail, whichever they are, while the rest is a quorum. If `some` is no quorum, the
    * result is minus the fewest voters that must join it.
