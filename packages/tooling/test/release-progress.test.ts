@@ -97,6 +97,14 @@ describe('the gate', () => {
     expect(isComplete(longKills, [run(kills, 1)])).toBe(false);
   });
 
+  it('names the stages that passed only when repeated, in each verdict', () => {
+    const repeated = [run(kills, 1, 1), run(kills, 1)];
+    for (const others of [[], [run(pods, 1)], [run(pods, 1, 1), run(pods, 1, 0, SECOND)]])
+      expect(describeGate(gate, [...repeated, ...others], FIRST)).toMatch(
+        /\. Passed only when repeated: "kills"\.$/,
+      );
+  });
+
   it('passes only if every stage has passed at one unmodified commit', () => {
     const verdict = (...more: Result[]): string => describeGate(gate, [run(kills, 1), ...more], FIRST);
     expect(verdict(run(pods, 1))).toBe('The gate has passed at aaaaaaaa.');

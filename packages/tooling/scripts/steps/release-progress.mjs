@@ -16,6 +16,13 @@ function unitsOf(stage, results) {
 
 const hasFailed = (runs) => runs.at(-1).code !== 0;
 
+/** Whether a unit has failed and then passed at one commit. A modified tree does not count, as it may hold the mend. */
+function isFlaky(runs) {
+  const { commit } = runs.at(-1);
+  if (hasFailed(runs) || commit.endsWith(' with changes')) return false;
+  return runs.some((run) => run.code !== 0 && run.commit === commit);
+}
+
 export function failuresOf(stage, results) {
   return unitsOf(stage, results)
     .filter(hasFailed)
@@ -51,8 +58,7 @@ function* describeFailures(stage, runs) {
     const variables = Object.entries(stage.environment?.(last.seed) ?? {}).map((pair) => pair.join('='));
     const words = stage.arguments(last.seed).map((word) => (word.includes(' ') ? `'${word}'` : word));
     yield `exit code ${last.code}: ${[...variables, 'node', ...words].join(' ')}`;
-  } else if (failedAt.includes(last.commit) && !last.commit.endsWith(' with changes'))
-    yield `FLAKY: passed only when repeated at ${shortName(last.commit)}`;
+  } else if (isFlaky(runs)) yield `FLAKY: passed only when repeated at ${shortName(last.commit)}`;
   else if (failedAt.length > 0)
     yield `failed at ${shortName(failedAt.at(-1))}, passed at ${shortName(last.commit)}`;
 }
@@ -72,8 +78,17 @@ export function describeStage(stage, results) {
   ];
 }
 
-/** Returns the verdict on all stages of the gate. Only the results of one unmodified commit let it pass. */
+/** Returns the verdict on all stages of the gate, and names those that passed only when repeated. */
 export function describeGate(stages, results, commit) {
+  const verdict = verdictOf(stages, results, commit);
+  const flaky = stages
+    .filter((stage) => unitsOf(stage, results).some(isFlaky))
+    .map(({ name }) => `"${name}"`);
+  return flaky.length === 0 ? verdict : `${verdict} Passed only when repeated: ${flaky.join(', ')}.`;
+}
+
+/** Only the results of one unmodified commit let the gate pass. */
+function verdictOf(stages, results, commit) {
   const countOpen = (counted) => stages.filter((stage) => !isComplete(stage, counted)).length;
   const open = countOpen(results);
   if (open > 0) return `The gate has not passed: it lacks ${open} of its ${stages.length} stages.`;
