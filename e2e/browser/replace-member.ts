@@ -73,7 +73,8 @@ export async function replaceMember(
     await expect(stateOf(4)).toContainText('observer');
     await next('vote');
     await expect(stateOf(1)).toHaveCount(0);
-    await expect(stateOf(4)).toContainText('server.4 · voter');
+    // Only an observer has its role after its id.
+    await expect(stateOf(4).getByRole('rowheader')).toHaveText(/server\.4$/);
     await expect(stateOf(4)).toHaveAttribute('data-kind', 'follower');
     await ensemble.member(1).server.stop();
 

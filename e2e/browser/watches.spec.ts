@@ -20,7 +20,7 @@ test('watches are listed by path and session, very many only on request, and a t
 
     const lists: string[] = [];
     page.on('request', (request) => {
-      if (/\/api\/watches\?/.test(request.url())) lists.push(request.url());
+      if (/\/api\/c\/local\/watches\?.*rows=/.test(request.url())) lists.push(request.url());
     });
     await vivarium.open(page, '/c/local/watches');
     const totals = page.getByTestId('watch-totals');
@@ -37,6 +37,7 @@ test('watches are listed by path and session, very many only on request, and a t
       const list = await response.json();
       await route.fulfill({ response, json: { ...list, totals: { ...list.totals, watches: 5_000 } } });
     });
+    expect(lists).not.toEqual([]);
     lists.length = 0;
     await page.reload();
     await expect(page.getByText(/only on request/)).toBeVisible();

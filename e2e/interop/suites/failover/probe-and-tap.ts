@@ -99,7 +99,14 @@ async function checkRecord(
   // between two polls of the probe.
   if (leader.kind === 'apache') wanted.push('looking election-probe');
   const missing = wanted.filter((kind) => !kinds.has(kind));
-  if (missing.length > 0 || record.gapMs === null)
+  // A regular poll may time the outage only if it happened to come before the probe saw the new epoch.
+  const closedAt = record.marks.find(({ kind }) => kind === 'gapClosed')?.n ?? 0;
+  const wasProbeFirst = record.marks.some(
+    (mark) => mark.kind === 'voteSeen' && mark.vote.peerEpoch > epoch && mark.n < closedAt,
+  );
+  const timers = wasProbeFirst ? ['tap', 'probe'] : ['tap', 'probe', 'poll'];
+  const isMeasured = leader.kind !== 'apache' || timers.includes(record.gapBy ?? '');
+  if (missing.length > 0 || !isMeasured || record.gapMs === null)
     throw new Error(
       `missing ${missing.join(', ')}; gap ${record.gapMs} by ${record.gapBy}; ${[...kinds].join(', ')}`,
     );
