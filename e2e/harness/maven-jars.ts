@@ -5,7 +5,8 @@ import { run } from './children.ts';
 
 /** Directory that caches downloaded jars between runs. */
 const cache = fileURLToPath(new URL('../../.cache/jars', import.meta.url));
-const MAVEN_MS = 300_000;
+/** Includes the wait for the downloads of other suites. */
+const MAVEN_MS = 900_000;
 /**
  * Loggers that are excluded from the fetched dependencies, because two loggers on one class path conflict. Each test
  * names the logger that it needs.
@@ -34,7 +35,8 @@ async function download(name: string, artifacts: readonly string[]): Promise<str
     writeFileSync(join(work, 'pom.xml'), project(artifacts));
     const jars = join(work, 'jars');
     const args = ['-q', '-B', 'dependency:copy-dependencies', '-DincludeScope=runtime'];
-    const fetched = await run('mvn', [...args, `-DoutputDirectory=${jars}`], {
+    // Maven 3.8 does not lock its local repository, so two downloads of one artifact can damage it.
+    const fetched = await run('flock', ['--close', cache, 'mvn', ...args, `-DoutputDirectory=${jars}`], {
       cwd: work,
       timeoutMs: MAVEN_MS,
     });

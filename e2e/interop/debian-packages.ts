@@ -50,9 +50,12 @@ function aptGet(...args: string[]): Promise<Finished> {
 }
 
 /** Installs missing packages if this process is root; returns those that are still missing. */
-export async function installMissingPackages(wanted: Packages): Promise<string[]> {
+async function installMissingPackages(wanted: Packages): Promise<string[]> {
+  if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return missingPackages(wanted);
+  // Wait for the installation of another suite, because a package's files exist before it is configured.
+  await aptGet('--version');
   const missing = missingPackages(wanted);
-  if (missing.length === 0 || process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return missing;
+  if (missing.length === 0) return missing;
   process.stdout.write(`installing ${missing.join(' ')}\n`);
   if (missing.includes('openssh-server')) {
     // The tests start their own sshd. This file keeps Debian from starting the system's.

@@ -1,6 +1,6 @@
-import { existsSync } from 'node:fs';
 import { freePort } from '../../harness/index.ts';
 import { until } from '../../harness/until.ts';
+import { requirePackages } from '../../interop/debian-packages.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { clickhouseExercises, tableAt } from '../exercises/clickhouse.ts';
 import { ask, demand, type Site } from '../site.ts';
@@ -16,7 +16,7 @@ export const clickhouse: Driver = {
   name: 'ClickHouse 18.16',
   outage: 'all servers are killed',
   async start(site) {
-    if (!existsSync(PROGRAM)) throw new Error("ClickHouse needs Debian's package clickhouse-server");
+    await requirePackages({ 'clickhouse-server': PROGRAM });
     const ports = new Map<string, Ports>();
     for (const name of SERVERS)
       ports.set(name, { http: await freePort(), tcp: await freePort(), interserver: await freePort() });

@@ -1,16 +1,9 @@
-import {
-  chownSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { chownSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
 import { until } from '../../harness/until.ts';
+import { requirePackages } from '../../interop/debian-packages.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { patroniExercises } from '../exercises/patroni.ts';
 import { ask, type Site } from '../site.ts';
@@ -34,8 +27,7 @@ export const patroni: Driver = {
   name: `Patroni ${VERSION}`,
   outage: 'both members are stopped, and the former leader has missed rows',
   async start(site) {
-    if (!existsSync(POSTGRESQL))
-      throw new Error("Patroni needs Debian's packages postgresql and python3-pip");
+    await requirePackages({ postgresql: '/usr/bin/pg_ctlcluster', 'python3-pip': '/usr/bin/pip3' });
     // The site's folder is private, and PostgreSQL refuses to run as root.
     const home = mkdtempSync(join(tmpdir(), 'vivarium-patroni-'));
     const cleanUp = () => removeHome(home);

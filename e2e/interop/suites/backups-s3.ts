@@ -7,6 +7,7 @@ import { AwsClient } from 'aws4fetch';
 import { condaProgram } from '../../harness/conda.ts';
 import { freePort, freshDirectory, spawnGroup, startServer } from '../../harness/index.ts';
 import { backup, killedWhen, verified } from '../backup-command.ts';
+import { requirePackages } from '../debian-packages.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { loseTheSite } from './backups-lost-site.ts';
 
@@ -21,7 +22,7 @@ const LOCK = `<ObjectLockConfiguration xmlns="http://s3.amazonaws.com/doc/2006-0
   <Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule>
 </ObjectLockConfiguration>`;
 
-/** Backs up to SeaweedFS on loopback. It needs `age`, and `micromamba` or the program's path in `VIVARIUM_WEED`. */
+/** Backs up to SeaweedFS on loopback. It needs `micromamba` or the program's path in `VIVARIUM_WEED`. */
 export const backupsS3Suite: Suite = { name: 'backups to S3', run: backUpToSeaweed };
 
 async function startSeaweed(dir: string) {
@@ -46,6 +47,7 @@ async function startSeaweed(dir: string) {
 }
 
 async function backUpToSeaweed(report: SuiteReport): Promise<void> {
+  await requirePackages({ age: '/usr/bin/age' });
   const dir = freshDirectory('s3');
   const server = await startServer({ kind: 'vivarium', readyTimeoutMs: 300_000 });
   const { child, endpoint } = await startSeaweed(dir);

@@ -1,12 +1,11 @@
-import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { expect } from '@playwright/test';
 import type { WebDriver } from 'selenium-webdriver';
 import { condaProgram } from '../../../harness/conda.ts';
 import { freePort } from '../../../harness/free-port.ts';
-import { run, spawnGroup } from '../../../harness/index.ts';
+import { spawnGroup } from '../../../harness/index.ts';
+import { installOnce } from '../../../harness/install-once.ts';
 import { terminate } from '../../../harness/vivarium-up.ts';
 import { requirePackages } from '../../debian-packages.ts';
 
@@ -33,11 +32,8 @@ export const withWebKit: WithBrowser = async (use) => {
 
 /** Loads Selenium. Only these two suites need it, so it is installed at its first use. */
 async function loadSelenium(): Promise<typeof import('selenium-webdriver')> {
-  const prefix = fileURLToPath(new URL(`../../../../.cache/${SELENIUM}`, import.meta.url));
-  if (!existsSync(join(prefix, 'node_modules/.package-lock.json'))) {
-    const { code, stderr } = await run('npm', ['install', '--prefix', prefix, '--ignore-scripts', SELENIUM]);
-    if (code !== 0) throw new Error(`npm could not install ${SELENIUM}: ${stderr}`);
-  }
+  const install = ['npm', 'install', '--ignore-scripts', SELENIUM];
+  const prefix = await installOnce(SELENIUM, (folder) => [...install, '--prefix', folder]);
   return createRequire(join(prefix, 'package.json'))('selenium-webdriver');
 }
 
