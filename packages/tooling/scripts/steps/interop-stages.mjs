@@ -8,12 +8,14 @@ function seeded(suite, variable) {
   return { gate: form, long: form };
 }
 
-function forApplications(name, suite, kinds) {
+function forApplications(name, suite, kinds, form = 'gate') {
   return kinds.map((kind) => ({
     name: `${name}: ${kind}`,
-    gate: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
+    [form]: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
   }));
 }
+
+const OUTAGE = 'outage of a real application';
 
 /** Suites that have only one form. */
 const PLAIN_SUITES = [
@@ -74,7 +76,6 @@ export const INTEROP_STAGES = [
     gate: longForm('first read over a narrow link'),
   },
   { name: 'interop: cut follower', runsAlone: true, gate: longForm('cut follower') },
-  // These are far from the outages of the same applications, so that no two stages install one application at once.
   ...forApplications("verdicts beside an application's own", 'verdicts', [
     'patroni',
     'kafka',
@@ -91,8 +92,8 @@ export const INTEROP_STAGES = [
   { name: 'our client over restarts of its server', ...bothForms('client restarts') },
   { name: 'clean-up among locks in use', ...bothForms('clean-up') },
   { name: 'Kafka on the embedded ensemble', gate: longForm('kafka') },
-  { name: 'tests of the Go client', gate: longForm('go-zk') },
-  ...['Firefox', 'WebKit', 'wine', 'workflow'].map((suite) => ({
+  { name: 'tests of the Go client', runsAlone: true, gate: longForm('go-zk') },
+  ...['WebKit', 'wine', 'workflow'].map((suite) => ({
     name: `other platforms: ${suite}`,
     gate: longForm(suite),
   })),
@@ -100,16 +101,12 @@ export const INTEROP_STAGES = [
   { name: 'backups to S3', gate: longForm('backups to S3') },
   { name: 'verdict on damaged folders', ...seeded('damaged folders', 'VIVARIUM_DAMAGE_SEED') },
   { name: 'outages ended by the procedures of the manual', gate: longForm('recovery drills') },
-  ...forApplications('outage of a real application', 'applications', [
-    'dubbo',
-    'patroni',
-    'kafka',
-    'hdfs',
-    'flink',
-    'solr',
-    'hbase',
-  ]),
+  ...forApplications(OUTAGE, 'applications', ['dubbo', 'hdfs', 'flink', 'hbase']),
   ...PLAIN_SUITES.map((suite) => ({ name: `interop: ${suite}`, gate: shortForm(suite) })),
+  // In the gate, the verdicts on these three end with the same outage and its fix, on Apache's server.
+  ...forApplications(OUTAGE, 'applications', ['patroni', 'kafka', 'solr'], 'long'),
+  // In the gate, "Node 26" runs this suite.
+  { name: 'other platforms: Firefox', long: longForm('Firefox') },
   // CI runs the short forms of these two.
   { name: "one random script on Apache's server and ours", long: longForm('differential') },
   { name: 'interop: kazoo', runsAlone: true, long: longForm('kazoo') },

@@ -1,5 +1,5 @@
 // Runs a new user's first steps, the main uses and the unit tests on another release of Node.js:
-// node other-node.mjs MAJOR [PATHS OF UNIT TESTS]
+// node other-node.mjs MAJOR [PATHS AND FLAGS OF UNIT TESTS]
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { root, run } from './run.mjs';

@@ -12,7 +12,7 @@ const HUNT_SEEDS = '600';
 const command = (...args) => ({ arguments: () => args });
 const vitest = (...paths) => command(bin('vitest/vitest.mjs'), 'run', ...paths);
 const slowTests = (stage) => command('packages/tooling/scripts/test-slow.mjs', stage);
-const otherNode = (major) => command(`${HERE}/other-node.mjs`, major);
+const otherNode = (...args) => command(`${HERE}/other-node.mjs`, ...args);
 const range = (first, count) => `${first}..${first + count - 1}`;
 
 /** Runs a command once in the gate, and `units` times in the long check. */
@@ -26,10 +26,11 @@ function sim(members, observers, seedsPerUnit, ...more) {
 }
 
 function storm(file) {
-  return repeated(5, {
+  return {
+    units: 5,
     ...vitest(`packages/engine/test/fuzz/${file}`),
     environment: (seed) => ({ VIVARIUM_STORM_SEED: `${seed}`, VIVARIUM_STORM_FRAMES: STORM_FRAMES }),
-  });
+  };
 }
 
 function secondWriter(runs) {
@@ -101,9 +102,10 @@ const RANDOM_STAGES = [
       environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
     }),
   },
-  { name: 'hostile clients of a member', ...storm('storm-of-frames') },
-  { name: 'hostile strangers on the ports between members', ...storm('quorum-strangers') },
-  { name: 'impostors around a member', ...storm('quorum-impostors') },
+  // CI runs these three with fewer frames.
+  { name: 'hostile clients of a member', long: storm('storm-of-frames') },
+  { name: 'hostile strangers on the ports between members', long: storm('quorum-strangers') },
+  { name: 'impostors around a member', long: storm('quorum-impostors') },
   // In the gate, "interop: fuzz" runs the same fuzzer.
   {
     name: 'hostile frames on a server of its own',
@@ -119,7 +121,12 @@ const STAGES = [
   { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
   { name: 'browser tests beyond those of CI', runsAlone: true, gate: slowTests('release-browser') },
   // The workflow of CI has the oldest Node.js and that of the image, so the gate adds only the newest.
-  { name: 'Node 26', runsAlone: true, gate: otherNode('26') },
+  {
+    name: 'Node 26',
+    runsAlone: true,
+    gate: otherNode('26', '.test.', '--tagsFilter=!release'),
+    long: otherNode('26'),
+  },
   ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
   {
     name: 'outages as clients measure them',
