@@ -4,11 +4,13 @@ import type { ZooKeeper } from '@vivarium/client';
 import { keepMessages } from '../browser/vivarium.ts';
 import { startChromium } from '../harness/chromium.ts';
 import { freePort } from '../harness/index.ts';
+import { expect, newPage } from '../harness/page.ts';
 import { startServer } from '../harness/server.ts';
 import { until } from '../harness/until.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
+import { User } from '../interop/browser/everyday/user.ts';
+import { requirePackages } from '../interop/debian-packages.ts';
 import type { Suite, SuiteReport } from '../interop/report.ts';
-import { expect, PATIENCE_MS, User } from '../interop/suites/everyday/user.ts';
 import { dubbo } from './drivers/dubbo.ts';
 import { CONFIGSET, installSolr, startNode } from './drivers/solr.ts';
 import { ask, demand, Site } from './site.ts';
@@ -42,8 +44,7 @@ function onThePage(name: string, kind: string, prove: Proof): Suite {
       const site = new Site(kind, server.address, await vivarium.client());
       const browser = await startChromium();
       try {
-        const page = await browser.newPage({ locale: 'en-US', viewport: { width: 1366, height: 650 } });
-        page.setDefaultTimeout(PATIENCE_MS);
+        const page = await newPage(browser, { viewport: { width: 1366, height: 650 } });
         await keepMessages(page);
         await vivarium.open(page, '/c/local/tree');
         await prove(report, site, new User(page, site.zookeeper));
@@ -59,6 +60,7 @@ function onThePage(name: string, kind: string, prove: Proof): Suite {
 }
 
 export const solrConfigsetSuite = onThePage('solr configset', 'solr', async (report, site, user) => {
+  await requirePackages({ zip: '/usr/bin/zip', unzip: '/usr/bin/unzip' });
   await installSolr(site);
   await user.given({ [CONFIGS]: '' });
   for (const [name, text] of Object.entries(FILES)) site.write(`books/conf/${name}`, text);

@@ -131,6 +131,11 @@ export function row(page: Page, path: string) {
   return page.locator(`[role=treeitem][data-path=${JSON.stringify(path)}]`);
 }
 
+/** Clicks the button with exactly this name. */
+export function press(within: Page | Locator, name: string | RegExp): Promise<void> {
+  return within.getByRole('button', { name, exact: true }).click();
+}
+
 /** Confirms a member action such as Kill. If the action stops all writes, ticks the dialog's checkbox first. */
 export async function confirm(page: Page, stopsWrites = false): Promise<void> {
   const dialog = page.getByRole('dialog');

@@ -11,15 +11,12 @@ import { backupsSuite } from './suites/backups.ts';
 import { backupsS3Suite } from './suites/backups-s3.ts';
 import { behindProxySuite } from './suites/behind-proxy.ts';
 import { chartSuite } from './suites/chart/suite.ts';
-import { cleanupSuite } from './suites/cleanup.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
-import { connectionsSuite } from './suites/connections.ts';
 import { containersSuite } from './suites/containers.ts';
 import { curatorSuite } from './suites/curator.ts';
 import { cutFollowerSuite } from './suites/cut-follower.ts';
 import { damagedFoldersSuite } from './suites/damaged-folders.ts';
-import { dashboardApacheSuite } from './suites/dashboard-apache.ts';
 import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
 import { commonSetUpsSuite, podsSuite } from './suites/deployments/suites.ts';
 import { devServerSuite } from './suites/dev-server.ts';
@@ -30,9 +27,7 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
-import { everydaySuite } from './suites/everyday/suite.ts';
 import { failoverSuite } from './suites/failover/suite.ts';
-import { firstStepsSuite } from './suites/first-steps.ts';
 import { fullDiskSuite } from './suites/full-disk.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
@@ -45,7 +40,6 @@ import { killsSuite } from './suites/kills.ts';
 import { memberChangesSuite } from './suites/member-changes.ts';
 import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
-import { oneAddressSuite } from './suites/one-address.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
 import { platformSuites } from './suites/platforms/suites.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
@@ -92,15 +86,12 @@ export const RELEASE_SUITES: readonly Suite[] = [
   backupsSuite,
   behindProxySuite,
   chartSuite,
-  cleanupSuite,
   cliMtSuite,
   clientRestartsSuite,
-  connectionsSuite,
   containersSuite,
   curatorSuite,
   cutFollowerSuite,
   damagedFoldersSuite,
-  dashboardApacheSuite,
   deploymentSuite,
   devServerSuite,
   directoriesSuite,
@@ -109,8 +100,6 @@ export const RELEASE_SUITES: readonly Suite[] = [
   dubboOverrideSuite,
   ensembleFaultsSuite,
   ensembleKazooSuite,
-  everydaySuite,
-  firstStepsSuite,
   fullDiskSuite,
   fuzzSuite,
   goZkSuite,
@@ -123,7 +112,6 @@ export const RELEASE_SUITES: readonly Suite[] = [
   membersWithTlsSuite,
   npmStartSuite,
   oldMembersSuite,
-  oneAddressSuite,
   openedFoldersSuite,
   recipesCuratorSuite,
   recipesScenariosSuite,

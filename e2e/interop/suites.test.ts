@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { GATE_STAGES, LONG_STAGES } from '../../packages/tooling/scripts/steps/release-stages.mjs';
 import { removeWorkDirectories, workDirectory } from '../harness/index.ts';
@@ -6,6 +7,7 @@ import { register } from './adapter.ts';
 import { CI_SUITES, RELEASE_SUITES } from './catalog.ts';
 import { requirePackages, USUAL_PACKAGES } from './debian-packages.ts';
 import { isRelease } from './form.ts';
+import playwright from './playwright.config.ts';
 
 const INSTALL_MS = 900_000;
 
@@ -29,9 +31,13 @@ it('the release check runs each suite that CI leaves out', { tags: ['ci'] }, () 
   const staged = [...GATE_STAGES, ...LONG_STAGES]
     .map((stage) => stage.arguments(1))
     .flatMap(([script, suite]) => (script?.endsWith('/interop.mjs') ? [suite] : []));
+  const specs = readdirSync(new URL(playwright.testDir!, import.meta.url)).filter((file) =>
+    file.endsWith('.spec.ts'),
+  );
   const known = [...CI_SUITES, ...RELEASE_SUITES].map(({ name }) => name);
+  const others = staged.filter((name = '') => !known.includes(name));
   expect(RELEASE_SUITES.filter(({ name }) => !staged.includes(name))).toEqual([]);
-  expect(known).toEqual(expect.arrayContaining(staged));
+  expect(new Set(others.map((name) => `${name?.replaceAll(' ', '-')}.spec.ts`))).toEqual(new Set(specs));
 });
 
 for (const suite of CI_SUITES) register(suite, ['ci']);

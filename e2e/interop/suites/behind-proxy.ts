@@ -2,10 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
+import { row } from '../../browser/vivarium.ts';
 import { startChromium } from '../../harness/chromium.ts';
 import { freePort, freshDirectory, run, spawnGroup, startServer } from '../../harness/index.ts';
+import { expect, newPage } from '../../harness/page.ts';
 import { makeCertificates } from '../certificates.ts';
 import { startNginx } from '../nginx.ts';
 import type { Suite, SuiteReport } from '../report.ts';
@@ -13,8 +15,6 @@ import { submitSignIn } from '../sign-in.ts';
 import { checkProxyFaults } from './proxy-faults.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
-const PATIENCE_MS = 60_000;
-const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 const PASSWORD = 'correct horse battery';
 /** The proxy connects from this address, and everybody else from 127.0.0.1. */
 const PROXY = '127.0.0.2';
@@ -52,9 +52,7 @@ export const behindProxySuite: Suite = {
     try {
       await other.connect();
       await expect.poll(() => events.some(({ event }) => event === 'ensemble-started')).toBe(true);
-      const context = await browser.newContext({ locale: 'en-US', ignoreHTTPSErrors: true });
-      const page = await context.newPage();
-      page.setDefaultTimeout(PATIENCE_MS);
+      const page = await newPage(browser, { ignoreHTTPSErrors: true });
       await visit(report, page, other, ports, events);
       await checkProxyFaults(report, page, member.address);
     } finally {
@@ -90,14 +88,13 @@ async function visit(
     await page.waitForURL(`${base}c/one/tree?**`);
   });
   await report.check('changes arrive through the proxy by the socket', async () => {
-    const row = (path: string) => page.locator(`[role=treeitem][data-path="${path}"]`);
     await other.create('/seen', 'new');
-    await expect(row('/seen')).toBeVisible();
+    await expect(row(page, '/seen')).toBeVisible();
     await other.delete('/seen');
-    await expect(row('/seen')).toHaveCount(0);
+    await expect(row(page, '/seen')).toHaveCount(0);
   });
   await report.check('links and a reload stay below the path', async () => {
-    for (const area of ['ensemble', 'audit', 'activity', 'sessions']) {
+    for (const area of ['ensemble', 'audit', 'metrics', 'sessions']) {
       await page.locator(`nav a[href^="/zk/c/one/${area}"]`).first().click();
       await page.waitForURL(`${base}c/one/${area}**`);
       await expect(page.getByRole('main')).toBeVisible();

@@ -1,18 +1,17 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
-import { expect as expectSoon, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { prefer } from '../../browser/page-checks.ts';
 import { editor, row, treeUrl } from '../../browser/vivarium.ts';
 import { CheckoutCopy } from '../../harness/checkout-copy.ts';
 import { startChromium } from '../../harness/chromium.ts';
 import { freePort, run, spawnGroup } from '../../harness/index.ts';
+import { expect, newPage, PATIENCE_MS } from '../../harness/page.ts';
 import { until } from '../../harness/until.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
-const PATIENCE_MS = 90_000;
-const expect = expectSoon.configure({ timeout: PATIENCE_MS });
 const DRAFT = 'an unsaved draft';
 const POLICY = 'apps/server/src/http/session/policy.ts';
 
@@ -71,8 +70,7 @@ export const devServerSuite: Suite = {
     const browser = await startChromium();
     try {
       const dev = await timed(report, 'start', () => Vivarium.of(child, join(cwd, '.vivarium')));
-      const page = await (await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' })).newPage();
-      page.setDefaultTimeout(PATIENCE_MS);
+      const page = await newPage(browser);
       page.on('pageerror', (error) => report.fail('the page throws no error', error.stack ?? error.message));
       for (const step of [typeDraft, editLabels, editBackend, checkAccess, useOtherParts])
         await step({ report, copy, dev, page, errors: () => errors });

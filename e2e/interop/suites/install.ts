@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect } from '@playwright/test';
 import { startChromium } from '../../harness/chromium.ts';
 import { freshDirectory, spawnGroup } from '../../harness/index.ts';
+import { expect, newPage } from '../../harness/page.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
 import { checkJest, checkLibrary } from './install-library.ts';
@@ -15,7 +15,6 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 const BUILD_TOOLS = ['vite', '@vitejs/plugin-react', 'markdown-it'];
 /** Timeout for installing from git: npm downloads the build tools. */
 const GIT_MS = 600_000;
-const PATIENCE_MS = 60_000;
 /** The source imports only types from this dependency, so nothing of it is bundled. */
 const TYPES_ONLY = '@fastify/type-provider-typebox';
 
@@ -101,13 +100,11 @@ async function opensPage(file: string, words: readonly string[], cwd = freshDire
   );
   const browser = await startChromium();
   try {
-    const page = await (await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' })).newPage();
+    const page = await newPage(browser);
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     await page.goto(vivarium.url);
-    await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.', {
-      timeout: PATIENCE_MS,
-    });
+    await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
     expect(errors).toEqual([]);
   } finally {
     await browser.close();

@@ -4,6 +4,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import { startChromium } from '../../harness/chromium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { type DescribedPartition, KafkaCluster } from '../../harness/kafka-cluster.ts';
+import { expect, newPage, PATIENCE_MS } from '../../harness/page.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
@@ -12,7 +13,6 @@ const TOPIC = 'orders';
 const PARTITIONS = 6;
 const PER_SECOND = 250;
 const PHASE_MS = 12_000;
-const PATIENCE_MS = 90_000;
 
 /**
  * Runs three Kafka brokers on the embedded ensemble. No record may be lost when the controller and the ZooKeeper
@@ -49,13 +49,7 @@ interface Trial {
 async function tryKafka(report: SuiteReport, { vivarium, zookeeper, kafka, browser }: Trial): Promise<void> {
   const layout = ['--partitions', `${PARTITIONS}`, '--replication-factor', '3'];
   await kafka.tool('TopicCommand', '--create', '--topic', TOPIC, ...layout);
-  const context = await browser.newContext({
-    locale: 'en-US',
-    reducedMotion: 'reduce',
-    viewport: { width: 1440, height: 900 },
-  });
-  const page = await context.newPage();
-  page.setDefaultTimeout(PATIENCE_MS);
+  const page = await newPage(browser, { viewport: { width: 1440, height: 900 } });
   await vivarium.open(page, `/c/local/kafka?topic=${TOPIC}`);
   const same = (when: string): Promise<void> =>
     report.check(`the page shows what Kafka's tool describes ${when}`, () => samePartitions(page, kafka));
@@ -114,13 +108,11 @@ async function untilBrokers(zookeeper: ZooKeeper, count: number): Promise<void> 
  * need time to get back in sync.
  */
 async function samePartitions(page: Page, kafka: KafkaCluster): Promise<void> {
-  const deadline = performance.now() + PATIENCE_MS;
-  for (;;) {
-    const described = JSON.stringify(await kafka.describe(TOPIC));
-    const shown = JSON.stringify(await shownPartitions(page));
-    if (described === shown && described !== '[]') return;
-    if (performance.now() > deadline) throw new Error(`Kafka: ${described}\npage:  ${shown}`);
-  }
+  await expect(async () => {
+    const described = await kafka.describe(TOPIC);
+    expect(described).not.toEqual([]);
+    expect(await shownPartitions(page)).toEqual(described);
+  }).toPass({ timeout: PATIENCE_MS });
 }
 
 async function shownPartitions(page: Page): Promise<DescribedPartition[]> {

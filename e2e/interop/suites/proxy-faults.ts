@@ -3,17 +3,16 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { freePort, freshDirectory, spawnGroup } from '../../harness/index.ts';
+import { expect, PATIENCE_MS } from '../../harness/page.ts';
 import { startNginx } from '../nginx.ts';
 import type { SuiteReport } from '../report.ts';
 import { submitSignIn } from '../sign-in.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../../apps/cli/bin/vivarium.js', import.meta.url));
 const PASSWORD = 'correct horse battery';
-const PATIENT = { timeout: 60_000 };
-const expect = expectAtOnce.configure(PATIENT);
 
 /** Starts `vivarium serve` from variables behind an nginx with its defaults, and adds the lines that the page advises. */
 export async function checkProxyFaults(report: SuiteReport, page: Page, member: string): Promise<void> {
@@ -32,7 +31,7 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
     );
   let proxy = start('');
   const untilServed = () =>
-    expect(async () => expect((await fetch(origin)).status).not.toBe(502)).toPass(PATIENT);
+    expect(async () => expect((await fetch(origin)).status).not.toBe(502)).toPass({ timeout: PATIENCE_MS });
   const restart = async (ofSave = ''): Promise<void> => {
     proxy.kill('SIGTERM');
     await once(proxy, 'exit');

@@ -1,10 +1,13 @@
 // `npm run test:interop -- [SUITES] [--release] [--subject=apache]`: tests with Apache's server and its clients.
 // Without names, it runs the suites of CI.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
+import { root } from './steps/run.mjs';
 import { Tally } from './steps/tally.mjs';
-import { projects, runVitest } from './steps/test-runners.mjs';
+import { projects, runPlaywright, runVitest } from './steps/test-runners.mjs';
 
 const { values, positionals: names } = parseArgs({
   allowPositionals: true,
@@ -13,13 +16,17 @@ const { values, positionals: names } = parseArgs({
 await ensureInstalled();
 await ensureBuilt();
 
+const env = { VIVARIUM_RELEASE: values.release ? '1' : '', VIVARIUM_SUBJECT: values.subject };
+const specOf = (name) => `${name.replaceAll(' ', '-')}.spec.ts`;
+const isSpec = (name) => existsSync(join(root, 'e2e/interop/browser', specOf(name)));
+const others = names.filter((name) => !isSpec(name));
 const literally = (text) => text.replace(/[^\w -]/g, '\\$&');
 const filter =
-  names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=^(${names.map(literally).join('|')})$`;
+  names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=^(${others.map(literally).join('|')})$`;
 const tally = new Tally();
-await runVitest(tally, [...projects('interop'), filter, '--hideSkippedTests'], {
-  VIVARIUM_RELEASE: values.release ? '1' : '',
-  VIVARIUM_SUBJECT: values.subject,
-});
-for (const name of names) if (!tally.titles.has(name)) tally.addFailure(`no suite is called "${name}"`);
+if (names.length === 0 || others.length > 0)
+  await runVitest(tally, [...projects('interop'), filter, '--hideSkippedTests'], env);
+for (const name of others) if (!tally.titles.has(name)) tally.addFailure(`no suite is called "${name}"`);
+for (const spec of names.filter(isSpec).map(specOf))
+  await runPlaywright(tally, `interop/${spec}`, ['--config=e2e/interop', spec], env);
 tally.close();

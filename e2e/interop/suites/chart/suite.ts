@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { startChromium } from '../../../harness/chromium.ts';
 import {
@@ -11,6 +11,7 @@ import {
   NEWEST_KIND,
 } from '../../../harness/index.ts';
 import { forward, type NetworkHost, SUBNET, whyNoNamespaces } from '../../../harness/network.ts';
+import { expect, newPage, PATIENCE_MS } from '../../../harness/page.ts';
 import { StatefulSet } from '../../../harness/stateful-set.ts';
 import { makeCertificates } from '../../certificates.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
@@ -22,8 +23,6 @@ import { checkValues } from './values.ts';
 const HOST = 'zk.example.test';
 const PASSWORD = 'correct horse battery';
 const FILES = { '/secrets/admin/password': PASSWORD };
-const PATIENCE = { timeout: 60_000 };
-const expect = expectAtOnce.configure(PATIENCE);
 
 /** Runs the container that the Helm chart renders beside Apache's pods, behind a forwarded port and behind nginx. */
 export const chartSuite: Suite = {
@@ -45,17 +44,13 @@ export const chartSuite: Suite = {
     const browser = await startChromium(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`);
     const untilReady = async (pod: DashboardPod): Promise<void> => {
       pod.start();
-      await expect(() => pod.probe(ingress)).toPass(PATIENCE);
+      await expect(() => pod.probe(ingress)).toPass({ timeout: PATIENCE_MS });
     };
     try {
       const pod = new DashboardPod(await set.addClient(), containerOf(await render(proxied)), FILES);
       startNginx(ingress, port, certificates, pod.addressOf('http'));
       await untilReady(pod);
-      const page = await browser.newPage({
-        locale: 'en-US',
-        reducedMotion: 'reduce',
-        ignoreHTTPSErrors: true,
-      });
+      const page = await newPage(browser, { ignoreHTTPSErrors: true });
       const [trialHost, localPort] = [await set.addClient(), await freePort()];
       const trial = new DashboardPod(trialHost, containerOf(await render()), FILES);
       endForwards.push(forward({ port: localPort }, { host: trialHost, port: 8080 }));

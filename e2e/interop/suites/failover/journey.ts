@@ -1,4 +1,4 @@
-import { type Browser, expect as expectSoon } from '@playwright/test';
+import type { Browser } from '@playwright/test';
 import { expectAllInView } from '../../../browser/failover-page.ts';
 import { LAPTOP } from '../../../browser/page-checks.ts';
 import {
@@ -8,10 +8,8 @@ import {
   NEWEST_KIND,
   startEnsemble,
 } from '../../../harness/index.ts';
+import { expect, newPage } from '../../../harness/page.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
-import { PATIENCE_MS } from './truth.ts';
-
-const expect = expectSoon.configure({ timeout: PATIENCE_MS });
 
 /** Kills the leader of stock Apache members and starts it again, under a page Failover that nobody touches. */
 export async function watchJourney(browser: Browser): Promise<void> {
@@ -22,7 +20,7 @@ export async function watchJourney(browser: Browser): Promise<void> {
     label: 'journey',
   });
   const vivarium = await Vivarium.connectedTo(ensemble.address);
-  const page = await browser.newPage({ locale: 'en-US', viewport: LAPTOP });
+  const page = await newPage(browser, { reducedMotion: 'no-preference', viewport: LAPTOP });
   const expectState = ({ server }: EnsembleMember, state: string): Promise<void> =>
     expect(page.getByTestId(`lane-${server.address}`)).toHaveAttribute('data-state', state);
   try {

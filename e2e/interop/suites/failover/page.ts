@@ -1,14 +1,14 @@
-import { expect as expectSoon, type Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { FailoverSummary } from '@vivarium/contract';
 import { DashboardClient } from '../../../harness/dashboard-client.ts';
 import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
+import { expect, newPage, PATIENCE_MS } from '../../../harness/page.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
-import { PATIENCE_MS, type Truth } from './truth.ts';
+import type { Truth } from './truth.ts';
 import type { Moment, OpenWatcher, Stage, Watcher } from './watcher.ts';
 
 const EDITOR = '.cm-content[aria-label="Data of the node, editable"]';
-const expect = expectSoon.configure({ timeout: PATIENCE_MS });
 
 /** The roles at the start. */
 interface Roles {
@@ -48,9 +48,7 @@ export function pageOf(view: View): OpenWatcher {
       '--connect',
       observed.map(({ server }) => server.address).join(','),
     );
-    const context = await browser.newContext({ locale: 'en-US', reducedMotion: 'reduce' });
-    const page = await context.newPage();
-    page.setDefaultTimeout(PATIENCE_MS);
+    const page = await newPage(browser);
     await vivarium.open(page, '/c/local/ensemble');
     return new Viewer({ view, observed, path, vivarium, api: DashboardClient.beside(vivarium), page });
   };

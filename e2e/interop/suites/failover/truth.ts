@@ -1,8 +1,6 @@
 import { expect } from '@playwright/test';
 import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
-
-/** Timeout for waits. It is long because dashboards, a browser and JVMs share the CPU. */
-export const PATIENCE_MS = 90_000;
+import { PATIENCE_MS } from '../../../harness/page.ts';
 
 /** What follows from the configuration of an ensemble. */
 export interface Rules {

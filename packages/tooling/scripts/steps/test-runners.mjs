@@ -55,8 +55,12 @@ export const BROWSER_STAGES = {
   'release-browser': '--grep-invert=@ci|@journey',
 };
 
-/** Runs a stage with Playwright, and adds its results to `tally`. Without a browser, it ends the process. */
 export async function runBrowserTests(tally, stage) {
+  await runPlaywright(tally, stage, [BROWSER_STAGES[stage]], thrifty());
+}
+
+/** Runs Playwright, and adds its results to `tally`. Without a browser, it ends the process. */
+export async function runPlaywright(tally, outputFolder, args, env) {
   const chromium = await testBrowser();
   if (chromium === null) {
     tally.addFailure('browser tests: not run for lack of a browser');
@@ -70,13 +74,13 @@ export async function runBrowserTests(tally, stage) {
       'test',
       '--reporter=list,json',
       // Playwright empties its folder, which would delete the traces of an earlier stage.
-      `--output=test-results/${stage}`,
-      BROWSER_STAGES[stage],
+      `--output=test-results/${outputFolder}`,
+      ...args,
     ],
     {
       env: {
         ...process.env,
-        ...thrifty(),
+        ...env,
         VIVARIUM_CHROMIUM: chromium,
         PLAYWRIGHT_JSON_OUTPUT_NAME: report,
         PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD: '1',

@@ -1,8 +1,7 @@
-import { expect as expectAtOnce, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
-
-export const PATIENCE_MS = 60_000;
-export const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
+import { press, row } from '../../../browser/vivarium.ts';
+import { expect } from '../../../harness/page.ts';
 
 /** Tasks by their name. Each starts on the page Tree, and does not depend on another. */
 export type Tasks = Readonly<Record<string, (user: User) => Promise<void>>>;
@@ -22,11 +21,11 @@ export class User {
   }
 
   row(path: string): Locator {
-    return this.page.locator(`[role=treeitem][data-path=${JSON.stringify(path)}]`);
+    return row(this.page, path);
   }
 
   press(name: string | RegExp, within: Page | Locator = this.page): Promise<void> {
-    return within.getByRole('button', { name, exact: true }).click();
+    return press(within, name);
   }
 
   visit(name: string): Promise<void> {

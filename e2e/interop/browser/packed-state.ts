@@ -1,8 +1,8 @@
 import { deflateSync, inflateSync } from 'node:zlib';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
+import { treeUrl, type Vivarium } from '../../browser/vivarium.ts';
 
-const expect = expectAtOnce.configure({ timeout: 60_000 });
 const PATH = '/state.json';
 /** Has what a parser would lose: odd spacing, a long number, an escape and a repeated key. */
 const STATE =
@@ -18,9 +18,9 @@ function trailerOf(text: string): Buffer {
 }
 
 /** Changes one field of a state.json that is packed as Solr packs it, and reads it back with `other`. */
-export async function editPackedState(page: Page, origin: string, other: ZooKeeper): Promise<void> {
+export async function editPackedState(page: Page, vivarium: Vivarium, other: ZooKeeper): Promise<void> {
   await other.create(PATH, Buffer.concat([deflateSync(STATE, { level: 1 }), trailerOf(STATE)]));
-  await page.goto(`${origin}/c/local/tree?path=${PATH}`);
+  await vivarium.open(page, treeUrl(PATH));
   await expect(page.getByTestId('chain')).toHaveAttribute('data-view', 'zlib,json');
   const line = page.locator('.cm-line', { hasText: '"state": "active",' });
   await expect(line).toBeVisible();

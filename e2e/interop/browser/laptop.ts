@@ -1,13 +1,12 @@
 import { fileURLToPath } from 'node:url';
-import { expect as expectAtOnce, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { openPage } from '../../browser/menu.ts';
 import { freePort, freshDirectory } from '../../harness/index.ts';
 import { forward, type NetworkHost } from '../../harness/network.ts';
 import type { StatefulSet } from '../../harness/stateful-set.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-export const PATIENCE_MS = 120_000;
-export const expect = expectAtOnce.configure({ timeout: PATIENCE_MS });
 
 /** A user's machine in the network of the pods. */
 export interface Laptop {
@@ -30,7 +29,7 @@ export async function npmStart<T>(
   const vivarium = await Vivarium.of(child, dataDir, '');
   const endForward = forward({ port }, { host, port });
   try {
-    await expect(() => fetch(vivarium.origin)).toPass({ timeout: PATIENCE_MS });
+    await expect(() => fetch(vivarium.origin)).toPass();
     return await use(vivarium);
   } finally {
     await vivarium.stop();
@@ -38,14 +37,8 @@ export async function npmStart<T>(
   }
 }
 
-export const open = (page: Page, name: string): Promise<void> =>
-  page.getByRole('navigation').first().getByRole('link', { name }).first().click();
-
-export const press = (page: Page, name: string): Promise<void> =>
-  page.getByRole('button', { name, exact: true }).click();
-
 export async function expectAllModes(page: Page): Promise<void> {
-  await open(page, 'Ensemble');
+  await openPage(page, 'Ensemble');
   const modes = page.getByTestId(/^member-card-/).getByTestId('mode');
   await expect
     .poll(async () => (await modes.allTextContents()).sort())

@@ -1,5 +1,6 @@
 import { showWatches } from '../../../browser/node-menu.ts';
-import { expect, type Tasks, type User } from './user.ts';
+import { expect } from '../test.ts';
+import type { Tasks, User } from './user.ts';
 
 const SERVICES = ['Order', 'OrderQuery', 'Refund', 'Payment', 'Stock', 'Coupon'].map(
   (name) => `com.example.mall.order.api.${name}Service`,

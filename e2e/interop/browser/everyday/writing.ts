@@ -1,4 +1,5 @@
-import { expect, type Tasks, type User } from './user.ts';
+import { expect } from '../test.ts';
+import type { Tasks, User } from './user.ts';
 
 /** Replaces the last characters of a line of the value, and saves it. */
 async function retype(user: User, path: string, end: string, typed: string): Promise<void> {

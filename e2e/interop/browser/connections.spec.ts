@@ -3,73 +3,48 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { ConnectionView, HealthView } from '@vivarium/contract';
-import { unfold } from '../../browser/menu.ts';
-import { startChromium } from '../../harness/chromium.ts';
+import { openPage, unfold } from '../../browser/menu.ts';
+import { press, row } from '../../browser/vivarium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
-import {
-  freshDirectory,
-  installAdminServer,
-  installApacheVersion,
-  NEWEST_APACHE,
-  NEWEST_KIND,
-} from '../../harness/index.ts';
+import { freshDirectory, installAdminServer, NEWEST_KIND } from '../../harness/index.ts';
 import { whyNoNamespaces } from '../../harness/network.ts';
 import { HEADLESS, StatefulSet } from '../../harness/stateful-set.ts';
-import type { Suite } from '../report.ts';
-import { addEnsemble } from './connection-checks.ts';
-import {
-  expect,
-  expectAllModes,
-  type Laptop,
-  laptopIn,
-  npmStart,
-  open,
-  PATIENCE_MS,
-  press,
-} from './laptop.ts';
+import { addEnsemble } from '../suites/connection-checks.ts';
+import { expectAllModes, type Laptop, laptopIn, npmStart } from './laptop.ts';
+import { expect, test } from './test.ts';
 
-/** Connects to Apache's members with their defaults: only `srvr` is allowed, and the AdminServer is on port 8080. */
-export const connectionsSuite: Suite = {
-  name: 'connections',
-  obstacle: whyNoNamespaces,
-  async run(report) {
-    await Promise.all([installApacheVersion(NEWEST_APACHE), installAdminServer()]);
-    const set = await StatefulSet.start(NEWEST_KIND, ['admin.enableServer=true']);
-    const other = new ZooKeeper(set.pods.map(({ port }) => `127.0.0.1:${port}`).join());
-    const browser = await startChromium();
-    try {
-      await set.untilLed();
-      await other.create('/flag', 'before');
-      await report.check('a flag, a file and the page give the same capabilities and checks', async () =>
-        report.note(await compareWays(set)),
-      );
-      const laptop = await laptopIn(set);
-      const viewport = { width: 1440, height: 900 };
-      const page = await browser.newPage({ locale: 'en-US', reducedMotion: 'reduce', viewport });
-      page.setDefaultTimeout(PATIENCE_MS);
-      await report.check(
-        'after npm start, one pasted address gives all modes, the tap and an edit',
-        async () => {
-          await npmStart(laptop, [], ({ url }) => connectAndEdit(page, url));
-          await other.sync('/flag');
-          expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
-        },
-      );
-      await report.check(
-        'the connection is still there without a network, and comes back by itself',
-        async () => {
-          await laptop.host.shell('ip link set eth0 down');
-          await npmStart(laptop, ['--saved'], ({ url }) => findAgain(page, url, laptop));
-        },
-      );
-    } finally {
-      await Promise.all([browser.close(), other.close()]);
-      await set.end();
-    }
-  },
-};
+/** Apache's members with their defaults: only `srvr` is allowed, and the AdminServer is on port 8080. */
+let set: StatefulSet;
 
-async function compareWays(set: StatefulSet): Promise<string> {
+test.beforeAll(async () => {
+  expect(await whyNoNamespaces()).toBeNull();
+  await installAdminServer();
+  set = await StatefulSet.start(NEWEST_KIND, ['admin.enableServer=true']);
+  await set.untilLed();
+});
+
+test.afterAll(() => set.end());
+
+test('a flag, a file and the page give the same capabilities and checks', async () => {
+  console.log(await compareWays());
+});
+
+test('after npm start, one pasted address gives all modes, the tap and an edit', async ({ page }) => {
+  const other = new ZooKeeper(set.pods.map(({ port }) => `127.0.0.1:${port}`).join());
+  await other.create('/flag', 'before');
+  const laptop = await laptopIn(set);
+  await npmStart(laptop, [], ({ url }) => connectAndEdit(page, url));
+  await other.sync('/flag');
+  expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
+  await other.close();
+
+  await test.step('the connection is still there without a network, and comes back by itself', async () => {
+    await laptop.host.shell('ip link set eth0 down');
+    await npmStart(laptop, ['--saved'], ({ url }) => findAgain(page, url, laptop));
+  });
+});
+
+async function compareWays(): Promise<string> {
   const servers = set.pods.map(({ name }) => name).join();
   const file = join(freshDirectory('connections'), 'vivarium.yaml');
   writeFileSync(file, `ensembles:\n  - name: orders\n    connect: ${servers}\n`);
@@ -86,7 +61,7 @@ async function compareWays(set: StatefulSet): Promise<string> {
         expect(await sightOf(byFile)).toEqual(expected);
         expect(await sightOf(byFile.at(String(name)))).toEqual(expected);
         summary = `each way runs ${expected.checked.length} checks, and cannot run ${expected.unchecked.length}`;
-      }).toPass({ timeout: PATIENCE_MS });
+      }).toPass();
       return summary;
     }),
   );
@@ -116,7 +91,7 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await page.waitForURL(new RegExp(`/c/${HEADLESS}`));
   await expectAllModes(page);
 
-  await open(page, 'Settings');
+  await openPage(page, 'Settings');
   await unfold(page, 'What this connection cannot see');
   await expect(page.getByTestId('unseen-observer-tap')).toContainText(
     'costs the leader one copy of its tree',
@@ -124,8 +99,8 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await Promise.all([page.waitForEvent('load'), press(page, 'Turn on the tap')]);
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
 
-  await open(page, 'Tree');
-  await page.locator('[role=treeitem][data-path="/flag"]').click();
+  await openPage(page, 'Tree');
+  await row(page, '/flag').click();
   await expect(page.locator('.cm-content')).toHaveText('before');
   await page.locator('.cm-content').fill('after');
   await press(page, 'Review changes');
@@ -145,6 +120,6 @@ async function findAgain(page: Page, url: string, { host }: Laptop): Promise<voi
   await host.shell('ip link set eth0 up');
   await expect(page.locator('.cm-content')).toHaveText('after');
   await expectAllModes(page);
-  await open(page, 'Settings');
+  await openPage(page, 'Settings');
   await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
 }

@@ -1,4 +1,5 @@
-import { expect, type Tasks } from './user.ts';
+import { expect } from '../test.ts';
+import type { Tasks } from './user.ts';
 
 /** Tasks in which the user mistypes, or does not take the way that the manual describes. */
 export const SLIPS: Tasks = {

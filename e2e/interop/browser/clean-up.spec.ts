@@ -2,11 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type Page, expect as plainExpect } from '@playwright/test';
 import { ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { LISTING_UNASKED_MAX } from '@vivarium/contract';
-import { startChromium } from '../../harness/chromium.ts';
 import { startEnsemble } from '../../harness/index.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { isRelease } from '../form.ts';
-import type { Suite, SuiteReport } from '../report.ts';
+import { test } from './test.ts';
 
 const PARENTS = isRelease ? 100_000 : 5_000;
 /** Locks that are taken after the preview: as many are held throughout as are released before the job starts. */
@@ -18,43 +17,28 @@ const expect = plainExpect.configure({ timeout: PATIENCE_MS });
 const nameAt = (at: number): string => `order-${String(at).padStart(6, '0')}`;
 const parentAt = (at: number): string => `/locks/${nameAt(at)}`;
 
-/** Cleans up leaked lock parents on Apache's server through the page, while a client takes locks among them. */
-export const cleanupSuite: Suite = {
-  name: 'clean-up',
-  async run(report) {
-    const ensemble = await startEnsemble({
-      members: ['apache', 'apache'],
-      tickTimeMs: 2_000,
-      label: 'clean-up',
-    });
-    const vivarium = await Vivarium.start('--connect', ensemble.address);
-    const browser = await startChromium();
-    const client = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 40_000 });
-    try {
-      await client.connect();
-      await leak(client);
-      const page = await browser.newPage({
-        locale: 'en-US',
-        reducedMotion: 'reduce',
-        viewport: { width: 1440, height: 900 },
-      });
-      page.setDefaultTimeout(PATIENCE_MS);
-      await vivarium.open(page);
-      const address = `${vivarium.origin}/c/local/tree?path=/locks`;
-      await report.check('the table filters, sorts, selects and deletes; undo restores', () =>
-        useTable(page, address, client),
-      );
-      await report.check(`${PARENTS} lock parents are cleaned up, and no lock in use is touched`, () =>
-        cleanUp(page, address, client, report),
-      );
-    } finally {
-      await client.close();
-      await browser.close();
-      await vivarium.discard();
-      await ensemble.end();
-    }
-  },
-};
+test.use({ actionTimeout: PATIENCE_MS });
+
+test('leaked lock parents are cleaned up while a client takes locks among them', async ({ page }) => {
+  test.setTimeout(5 * PATIENCE_MS);
+  const ensemble = await startEnsemble({
+    members: ['apache', 'apache'],
+    tickTimeMs: 2_000,
+    label: 'clean-up',
+  });
+  const vivarium = await Vivarium.connectedTo(ensemble.address);
+  const client = new ZooKeeper(ensemble.address, { sessionTimeoutMs: 40_000 });
+  await client.connect();
+  await leak(client);
+  await vivarium.open(page);
+  const address = `${vivarium.origin}/c/local/tree?path=/locks`;
+  await test.step('the table filters, sorts, selects and deletes; undo restores', () =>
+    useTable(page, address, client));
+  await test.step('no lock in use is touched', () => cleanUp(page, address, client));
+  await client.close();
+  await vivarium.discard();
+  await ensemble.end();
+});
 
 /** Creates the parents that a lock library leaves behind: each has had one child. */
 async function leak(client: ZooKeeper): Promise<void> {
@@ -110,7 +94,7 @@ async function useTable(page: Page, address: string, client: ZooKeeper): Promise
   await expect.poll(async () => (await client.exists('/locks'))?.numChildren).toBe(PARENTS);
 }
 
-async function cleanUp(page: Page, address: string, client: ZooKeeper, report: SuiteReport): Promise<void> {
+async function cleanUp(page: Page, address: string, client: ZooKeeper): Promise<void> {
   await page.goto(`${address}&tab=children&cleanup=1`);
   const dialog = page.getByRole('dialog');
   const plan = dialog.getByTestId('cleanup-plan');
@@ -150,7 +134,7 @@ async function cleanUp(page: Page, address: string, client: ZooKeeper, report: S
   const deleted = (PARENTS - left.kept.length).toLocaleString('en');
   await expect(job.locator('[data-count=deleted]')).toHaveText(`${deleted} deleted`);
   await expect(job.getByRole('button', { name: `Undo ${deleted} writes` })).toBeVisible();
-  report.note(`${deleted} deleted, ${left.kept.length} kept, locks taken in ${used.size} parents meanwhile`);
+  console.log(`${deleted} deleted, ${left.kept.length} kept, locks taken in ${used.size} parents meanwhile`);
 }
 
 /** Returns which of the `used` parents exist, and how many others do. */
