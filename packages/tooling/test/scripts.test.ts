@@ -125,3 +125,13 @@ it.each([
   const { stdout, status } = script(`${name}.mjs`, 'win32', env);
   expect([/^npm (.*) --no-audit/m.exec(stdout)?.[1], status]).toEqual([command, 0]);
 });
+
+it('a step that fails ends the step that runs beside it', () => {
+  put(
+    `${SCRIPTS}/both.mjs`,
+    `import { must } from './steps/run.mjs';
+    must('slow', process.execPath, ['-e', 'setTimeout(console.log, 10_000, "outlived")']);
+    must('failing', process.execPath, ['-e', 'process.exit(3)']);`,
+  );
+  expect(script('both.mjs', 'linux')).toMatchObject({ status: 3, stdout: '' });
+});

@@ -30,10 +30,14 @@ export function run(command, args, options = {}) {
     const forward = (signal) => system() === 'win32' || child.kill(signal);
     process.on('SIGINT', forward);
     process.on('SIGTERM', forward);
+    // The script exits while this program runs if another one, started beside it, fails.
+    const end = () => child.kill();
+    process.on('exit', end);
     child.on('error', reject);
     child.on('close', (code, signal) => {
       process.off('SIGINT', forward);
       process.off('SIGTERM', forward);
+      process.off('exit', end);
       resolve(signal === null ? code : 1);
     });
   });
