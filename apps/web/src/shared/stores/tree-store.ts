@@ -34,6 +34,23 @@ type Missed =
   | { readonly kind: 'created' | 'deleted'; readonly path: string }
   | { readonly kind: 'stat'; readonly path: string; readonly stat: StatView | null };
 
+/** A reading of a znode's children from their first page on. */
+interface Reload {
+  readonly path: string;
+  /** Number of children that were listed before. */
+  readonly count: number;
+  /** The reloads of the same znode that were under way when this one began. */
+  readonly earlier: Reload[];
+  /** Set once a later reload has been answered. Its own pages are then dropped. */
+  isOvertaken: boolean;
+}
+
+/** A pending request for children. `missed` holds the changes received meanwhile, which the response may lack. */
+interface Load {
+  readonly path: string;
+  readonly missed: Missed[];
+}
+
 /**
  * Client-side store of the znode tree. Loads children when a node is expanded and applies changes from the WebSocket.
  */
@@ -55,8 +72,8 @@ export class TreeStore {
   #rereadAtMs = 0;
   /** Incremented by a reset, so that answers to older requests are ignored. */
   #generation = 0;
-  /** Pending requests for children. `missed` holds the changes received meanwhile, which the response may lack. */
-  readonly #loads = new Set<{ readonly path: string; readonly missed: Missed[]; isOvertaken: boolean }>();
+  readonly #loads = new Set<Load>();
+  readonly #reloads = new Set<Reload>();
   /** First pages that were requested together. They are used in place of single requests. */
   #lists: Promise<readonly ChildrenPage[]> | null = null;
 
@@ -206,15 +223,25 @@ export class TreeStore {
 
   /** Refetches all loaded pages of a znode's children. */
   async reload(path: string): Promise<void> {
+    const earlier = [...this.#reloads].filter((each) => each.path === path);
+    // In an order by time, an earlier reload has already cut the list to its first pages.
+    const count = Math.max(this.model.listed(path), ...earlier.map((each) => each.count));
+    const reload = { path, count, earlier, isOvertaken: false };
+    this.#reloads.add(reload);
+    await this.#loadPages(reload);
+    this.#reloads.delete(reload);
+  }
+
+  async #loadPages(reload: Reload): Promise<void> {
+    const { path, count } = reload;
     const end = this.model.lastName(path);
-    const count = this.model.listed(path);
-    let page = await this.#load(path, undefined);
+    let page = await this.#load(path, undefined, reload);
     while (page?.more === true && end !== undefined && this.model.isOpen(path)) {
       const last = page.rows.at(-1)?.name;
       const isByName = this.model.order === 'name';
       if (last === undefined || (isByName ? compareNames(last, end) >= 0 : this.model.listed(path) >= count))
         return;
-      page = await this.#load(path, last);
+      page = await this.#load(path, last, reload);
     }
   }
 
@@ -229,16 +256,15 @@ export class TreeStore {
   }
 
   /** Fetches a page of children; returns null if the request failed or its response is outdated. */
-  async #load(path: string, after: string | undefined): Promise<ChildrenPage | null> {
+  async #load(path: string, after: string | undefined, reload?: Reload): Promise<ChildrenPage | null> {
     const generation = this.#generation;
-    const load = { path, missed: [] as Missed[], isOvertaken: false };
-    const earlier = after === undefined ? [...this.#loads].filter((each) => each.path === path) : [];
+    const load: Load = { path, missed: [] };
     this.#loads.add(load);
     this.model.loading(path);
     try {
       const page = await this.#fetch(path, after);
-      if (generation !== this.#generation || (load.isOvertaken && after === undefined)) return null;
-      for (const each of earlier) each.isOvertaken = true;
+      if (generation !== this.#generation || reload?.isOvertaken) return null;
+      for (const each of reload?.earlier.splice(0) ?? []) each.isOvertaken = true;
       const isSortable = page.readFrom === 'replica' || page.rows.length === page.total;
       if (this.model.order !== 'name' && !isSortable) this.unsorted.set(true);
       this.model.page(page, after, Date.now());
@@ -251,7 +277,7 @@ export class TreeStore {
       return page;
     } catch (error) {
       // A znode that its parent no longer lists must not keep the fault for when it is created again.
-      if (generation === this.#generation && !load.isOvertaken && this.model.has(path))
+      if (generation === this.#generation && !reload?.isOvertaken && this.model.has(path))
         this.model.failed(path, faultOf(error));
       return null;
     } finally {

@@ -250,3 +250,25 @@ it('keeps a list of children when an earlier request is answered after it', asyn
   await opened;
   expect(store.model.has('/gone')).toBe(false);
 });
+
+it.each(['name', 'newest'] as const)(
+  'keeps a later page when that of an earlier reload follows it, by %s',
+  async (order) => {
+    const first = { ...listOf('/', 'a'), total: 2, more: true };
+    const second = (name: string) => ({ ...listOf('/', name), total: 2 });
+    const slow = pending();
+    const seconds = [second('old'), slow.promise, second('new')];
+    vi.spyOn(treeApi, 'fetchChildren').mockImplementation(async ({ after }) =>
+      after === undefined ? first : seconds.shift()!,
+    );
+    store.model.setOrder(order);
+    await store.open('/');
+    await store.more('/');
+    const earlier = store.reload('/');
+    await new Promise((resolve) => setImmediate(resolve));
+    await store.reload('/');
+    slow.resolve(second('old'));
+    await earlier;
+    expect(store.model.node('/')?.names).toEqual(['a', 'new']);
+  },
+);
