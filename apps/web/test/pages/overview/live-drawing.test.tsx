@@ -2,9 +2,14 @@
 import { QueryClient } from '@tanstack/react-query';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LiveDrawing } from '../../../src/pages/overview/drawing/live-drawing.ts';
+import { live } from '../../../src/shared/stores/live.ts';
 import { Session } from '../../../src/shared/stores/session.ts';
 
-afterEach(() => void vi.unstubAllGlobals());
+const before = live.get();
+afterEach(() => {
+  vi.unstubAllGlobals();
+  live.set(before);
+});
 
 function serve(name: string, readAtMs: number): void {
   const root = { path: '/', stat: null, total: 1, rows: [{ name, stat: null }], more: false, readAtMs };
@@ -27,4 +32,18 @@ it('a return to the Overview shows the last drawing with its time, until it has 
   await new Promise<void>((resolve) => second.asOfMs.subscribe(resolve));
   expect([drawn(second), second.asOfMs.get()]).toEqual([['/', '/new'], null]);
   hideAgain();
+});
+
+it('a drawing that could not be read again keeps its time for the next visit', async () => {
+  serve('old', 7);
+  const drawing = LiveDrawing.of(new QueryClient());
+  const hide = drawing.show(new Session(), () => false);
+  await drawing.tree.fit({ size: { width: 900, height: 600 }, cards: new Map(), preferred: [] });
+  hide();
+  live.set({ ...before, link: { state: 'live' } });
+  vi.stubGlobal('fetch', () => Promise.reject(new Error('failed')));
+  const hideAgain = drawing.show(new Session(), () => false);
+  await new Promise<void>((resolve) => drawing.asOfMs.subscribe(resolve));
+  hideAgain();
+  expect([drawn(drawing), drawing.asOfMs.get()]).toEqual([['/', '///failed', '/old'], 7]);
 });

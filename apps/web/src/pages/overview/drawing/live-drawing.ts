@@ -52,11 +52,15 @@ export class LiveDrawing {
     this.#hiddenAtMs = null;
     const unfollow = store.follow(session);
     let isShown = true;
+    /** Time of the lists that catching up could not replace. */
+    let outdatedAtMs: number | null = null;
     const catchUp = async (): Promise<void> => {
       await tree.firstDrawn;
       // The stream must be told of the open znodes first, which `Session.draw` does in a timer.
       await new Promise((resolve) => setTimeout(resolve, 0));
+      const knownAtMs = this.asOfMs.get() ?? store.readAtMs.get();
       if (isShown) await store.catchUp();
+      if (this.#hasOutdatedList()) outdatedAtMs = knownAtMs;
       // A failed read must show at once, also under the pointer.
       const hasFailed = store.model.openPaths().some((path) => store.model.node(path)?.fault);
       if (isShown) await tree.refresh(isPointedAt() && !hasFailed);
@@ -69,7 +73,19 @@ export class LiveDrawing {
       this.#hiddenAtMs = Date.now();
       const now = live.get();
       const wasLive = now.link.state === 'live' && !isReadingOff(now) && store.readAtMs.get() !== null;
-      this.asOfMs.set(this.asOfMs.get() ?? (wasLive ? Date.now() + now.skewMs : store.readAtMs.get()));
+      const followedUntilMs = wasLive ? Date.now() + now.skewMs : store.readAtMs.get();
+      this.asOfMs.set(
+        this.asOfMs.get() ?? (this.#hasOutdatedList() ? outdatedAtMs : null) ?? followedUntilMs,
+      );
     };
+  }
+
+  /** Whether children are drawn that could not be read again. Those of a denied znode are not drawn. */
+  #hasOutdatedList(): boolean {
+    const { model } = this.store;
+    return model.openPaths().some((path) => {
+      const node = model.node(path);
+      return node?.names && node.fault && node.fault.code !== 'NOAUTH';
+    });
   }
 }
