@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { remembered } from '../remembered.ts';
 import { createStore, useStore } from '../store.ts';
 
@@ -10,6 +9,8 @@ function createPen(): Pen {
     const [font = '', text = ''] = key.split('\0');
     context ??= document.createElement('canvas').getContext('2d');
     if (context === null) return text.length * 8;
+    // Listen before the first width is remembered. Adding the same listener again has no effect.
+    document.fonts.addEventListener('loadingdone', renew);
     context.font = font;
     return context.measureText(text).width;
   });
@@ -24,7 +25,5 @@ const renew = (): void => pen.set(createPen());
  * loaded, so that callers measure again.
  */
 export function usePen(): Pen {
-  // All callers share this listener. It stays, because the known widths do.
-  useEffect(() => document.fonts.addEventListener('loadingdone', renew), []);
   return useStore(pen, (now) => now);
 }

@@ -1,0 +1,29 @@
+// @vitest-environment happy-dom
+import { renderHook } from '@testing-library/react';
+import { useLayoutEffect } from 'react';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { usePen } from '../../../src/shared/ui/use-pen.ts';
+
+it('measures a text again if its font loads right after the first render', () => {
+  let width = 10;
+  const fonts = new EventTarget();
+  const own = Object.getOwnPropertyDescriptor(document, 'fonts') ?? { value: undefined };
+  Object.defineProperty(document, 'fonts', { value: fonts, configurable: true });
+  vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue({
+    measureText: () => ({ width }),
+  } as never);
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    fonts.dispatchEvent(new Event('loadingdone'));
+    Object.defineProperty(document, 'fonts', own);
+  });
+  const { result, unmount } = renderHook(() => {
+    useLayoutEffect(() => {
+      width = 12;
+      fonts.dispatchEvent(new Event('loadingdone'));
+    }, []);
+    return usePen()('text', '12px mono');
+  });
+  expect(result.current).toBe(12);
+  unmount();
+});
