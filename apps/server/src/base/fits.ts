@@ -5,7 +5,15 @@ type Check = (value: unknown) => unknown;
 type Compile = (route: { readonly schema: unknown }) => Check;
 
 /** Ajv options that disable coercion and removal of values, so that input violating the API schema is rejected. */
-export const STRICT = { coerceTypes: false, removeAdditional: false, useDefaults: false } as const;
+export const STRICT = {
+  coerceTypes: false,
+  removeAdditional: false,
+  useDefaults: false,
+  // The schemas are our own. Checking them and optimising their code would be most of the time of a first request.
+  meta: false,
+  validateSchema: false,
+  code: { optimize: false },
+} as const;
 
 const checks = new WeakMap<TSchema, Check>();
 let compile: Compile | undefined;

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import ajvCompiler from '@fastify/ajv-compiler';
 import serializerSelector from '@fastify/fast-json-stringify-compiler';
 import type { FastifyServerOptions } from 'fastify';
@@ -14,6 +15,9 @@ type Build<T> = (schemas: unknown, options: unknown) => (route: RouteSchema) => 
 /** The schema of one part of a route, such as its body or one of its responses. */
 interface RouteSchema {
   readonly schema: object;
+  readonly url: string;
+  /** Only for a response. */
+  readonly httpStatus?: string;
 }
 
 interface Validate {
@@ -23,6 +27,25 @@ interface Validate {
 }
 
 type Serialize = (data: unknown) => string;
+
+/** The routes for which the first screen waits. */
+const FIRST_ROUTES =
+  /\/(enter|ticket|server\/me|tree\/(lists|children)|applications|activity\/latest|sessions\/page|demo)$/;
+/** Pauses before `compileAhead` begins, and between its schemas, ms. */
+const PAUSES_MS = { first: 500, next: 5 };
+
+/** Functions that compile a schema of the `FIRST_ROUTES`. */
+const firstSchemas = new Map<object, () => unknown>();
+
+/** Compiles the schemas of the first screen one by one, in the time that the user takes to open the address. */
+export async function compileAhead(): Promise<void> {
+  await delay(PAUSES_MS.first, null, { ref: false });
+  for (const [schema, compile] of firstSchemas) {
+    firstSchemas.delete(schema);
+    compile();
+    await delay(PAUSES_MS.next, null, { ref: false });
+  }
+}
 
 const buildSerializer: Build<Serialize> = (schemas, options) => {
   const compile = (serializerSelector() as unknown as Build<Serialize>)(schemas, options);
@@ -55,8 +78,8 @@ function lazily<T>(build: Build<T>, wrap: (compiled: () => T) => T): Build<T> {
   const bySchema = new WeakMap<object, T>();
   return (schemas, options) => {
     let compile: ((route: RouteSchema) => T) | undefined;
-    return (route) =>
-      wrap(() => {
+    return (route) => {
+      const once = (): T => {
         let compiled = bySchema.get(route.schema);
         if (compiled === undefined) {
           compile ??= build(schemas, options);
@@ -64,6 +87,10 @@ function lazily<T>(build: Build<T>, wrap: (compiled: () => T) => T): Build<T> {
           bySchema.set(route.schema, compiled);
         }
         return compiled;
-      });
+      };
+      const isFirst = FIRST_ROUTES.test(route.url) && (route.httpStatus ?? '200') === '200';
+      if (isFirst && !bySchema.has(route.schema)) firstSchemas.set(route.schema, once);
+      return wrap(once);
+    };
   };
 }

@@ -5,13 +5,14 @@ import type { Right } from '@vivarium/contract';
 import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify';
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
+import { detach } from '../base/detach.ts';
 import { STRICT } from '../base/fits.ts';
 import type { Principal } from '../base/principal.ts';
 import { Turns } from '../base/turns.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
-import { lazyCompilers } from '../http/lazy-compilers.ts';
+import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
 import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
@@ -189,6 +190,7 @@ export class DashboardServer {
       stack.defer(() => void this.shared.comparable.delete(deps.name));
       this.#front.set(deps.name, app);
       if (demo !== false) deps.demo.start(demo === true ? 'small' : demo);
+      if (this.shared.webRoot !== null) detach(compileAhead());
       return running;
     });
   }
