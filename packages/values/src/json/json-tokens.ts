@@ -67,7 +67,7 @@ export type Place =
   | 'beforeColon'
   | 'other';
 
-export function isBlank(char: string | undefined): boolean {
+function isBlank(char: string | undefined): boolean {
   return char === ' ' || char === '\n' || char === '\r' || char === '\t' || char === '\ufeff';
 }
 
@@ -75,7 +75,7 @@ function isMark(char: string | undefined): boolean {
   return char === ',' || char === ':' || char === '{' || char === '}' || char === '[' || char === ']';
 }
 
-export function endOfString(text: string, start: number): number {
+function endOfString(text: string, start: number): number {
   let at = start + 1;
   while (at < text.length && text[at] !== '\n') {
     if (text[at] === '"') return at + 1;
