@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
 
 /** Without a preload, a font is requested only at the first layout, and the page is laid out again when it arrives. */
-const FIRST_FONTS = /^assets\/[\w-]+-latin-wght-normal-.*\.woff2$/;
+const FIRST_FONTS = /^assets\/[\w-]+-latin-(wght-normal|400-italic)-.*\.woff2$/;
 
 /** Has index.html request the fonts, and adds a hash to its scripts from `public/`, so that browsers may cache them. */
 export const firstRequests = (): Plugin => ({

@@ -6,7 +6,7 @@ import { useLive } from '../shared/stores/live.ts';
 /** Shows the confirmation dialog for member and link controls (kill, pause, cut) requested with `askControl`. */
 export function ControlPrompt() {
   const controls = useStore(askedControls, (now) => now);
-  const ensemble = useLive((now) => now.ensemble);
+  const ensemble = useLive((now) => (controls === null ? null : now.ensemble));
   if (controls === null || ensemble === null) return null;
   return <ControlDialog ensemble={ensemble} controls={controls} onClose={() => askedControls.set(null)} />;
 }

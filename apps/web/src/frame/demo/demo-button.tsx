@@ -1,6 +1,7 @@
 import { ChevronDown, Pause, Play } from 'lucide-react';
-import { usePauseDemo, usePresentDemo } from '../../shared/demo/demo-store.ts';
+import { demo, presentDemoOf, usePauseDemo, usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
+import { useStore } from '../../shared/store.ts';
 import buttonCss from '../../shared/ui/button.module.css';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
@@ -9,14 +10,18 @@ import css from './demo-button.module.css';
 
 const DemoMenu = lazyPart(async () => (await import('./demo-menu.tsx')).DemoMenu);
 
+function LiveMenu({ onClose }: { readonly onClose: () => void }) {
+  const view = usePresentDemo();
+  return view && <DemoMenu view={view} onClose={onClose} />;
+}
+
 /** Button that pauses the demo, with a menu for its clients. Hidden when there is no demo. */
 export function DemoButton() {
   const dt = useDemoTexts();
-  const view = usePresentDemo();
+  const isPaused = useStore(demo, (now) => presentDemoOf(now)?.isPaused);
   const { button, popup } = usePopup();
   const pauseDemo = usePauseDemo();
-  if (view === null) return null;
-  const { isPaused } = view;
+  if (isPaused === undefined) return null;
   const Icon = isPaused ? Play : Pause;
   return (
     <>
@@ -50,7 +55,7 @@ export function DemoButton() {
       {popup && (
         <Popup {...popup} label={dt('menu')} className={css.menu}>
           <Part fallback={null}>
-            <DemoMenu view={view} onClose={popup.onClose} />
+            <LiveMenu onClose={popup.onClose} />
           </Part>
         </Popup>
       )}

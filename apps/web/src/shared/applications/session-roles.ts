@@ -2,7 +2,7 @@ import type { ApplicationClient, EndedSession, RecognisedApplications } from '@v
 import { useMemo } from 'react';
 import { type Language, type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
-import { useApplications } from './use-applications.ts';
+import { useApplications, useRoleNames } from './use-applications.ts';
 
 /** Role of a session in a product that was recognised from its znodes, such as a broker in Kafka. */
 export interface SessionRole {
@@ -22,7 +22,7 @@ export interface RoleWords {
 }
 
 export function useRoleWords(): RoleWords {
-  return { roles: useApplications()?.roles, language: useLanguage(), t: useTranslate() };
+  return { roles: useRoleNames(), language: useLanguage(), t: useTranslate() };
 }
 
 /**

@@ -17,6 +17,12 @@ export function useApplications(isLive = false, isEnabled = true): RecognisedApp
   return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
 }
 
+/** Returns the names of the roles that sessions can have. Other changes of the applications cause no render. */
+export function useRoleNames(): RecognisedApplications['roles'] | undefined {
+  const at = usePastMoment()?.at ?? null;
+  return useQuery({ ...applicationsQuery(at, false), select: ({ roles }) => roles }).data;
+}
+
 /** Returns a function that names a kind of application. A kind that this server does not know is named by its id. */
 export function useKindName(): (kind: string) => string {
   const language = useLanguage();

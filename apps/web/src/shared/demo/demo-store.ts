@@ -41,9 +41,11 @@ export function useDemoFeed(): void {
 }
 
 /** Returns the state of the demo; null if no demo client has run since the page was opened. */
-export function usePresentDemo(): DemoView | null {
-  return useStore(demo, ({ view, wasSeen }) => (view?.isAvailable === true && wasSeen ? view : null));
+export function presentDemoOf({ view, wasSeen }: DemoState): DemoView | null {
+  return view?.isAvailable === true && wasSeen ? view : null;
 }
+
+export const usePresentDemo = (): DemoView | null => useStore(demo, presentDemoOf);
 
 /** Returns the roots of the applications that the demo imitates. Other changes of the demo cause no render. */
 export function useSimulatedRoots(): readonly string[] {

@@ -1,6 +1,6 @@
 import { Eye, Lock, LockOpen } from 'lucide-react';
 import { useState } from 'react';
-import { useServerNowMs } from '../stores/clock.ts';
+import { useOfNow } from '../stores/clock.ts';
 import { useLive } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
@@ -17,7 +17,9 @@ const ICONS = { open: LockOpen, review: Eye, locked: Lock } as const;
 export function GuardButton() {
   const t = useGuardTexts();
   const guard = useLive((now) => now.guard);
-  const nowMs = useServerNowMs();
+  // Only a lock can count down. Otherwise do not render every second.
+  const isTimed = guard !== null && (guard.mode === 'locked' || guard.unlockedUntilMs !== null);
+  const nowMs = useOfNow((ms) => (isTimed ? ms : 0));
   const [isOpen, setOpen] = useState(false);
   if (guard === null) return null;
   const { mode, unlockedUntilMs } = guard;

@@ -1,4 +1,4 @@
-import { autoUpdate, computePosition, flip, offset, shift } from '@floating-ui/react';
+import { autoUpdate, computePosition, flip, offset, shift } from '@floating-ui/dom';
 
 const GAP_PX = 4;
 const padding = 8;

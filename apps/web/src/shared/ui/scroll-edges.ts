@@ -22,7 +22,6 @@ export function useScrollEdges(ref: RefObject<HTMLElement | null>): void {
     // The content can grow while the element keeps its size.
     for (const child of box.children) sizes.observe(child);
     box.addEventListener('scroll', look, { passive: true });
-    look();
     return () => {
       sizes.disconnect();
       box.removeEventListener('scroll', look);

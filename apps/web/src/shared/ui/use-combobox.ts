@@ -1,5 +1,6 @@
-import { useFloatingRootContext, useListNavigation } from '@floating-ui/react';
-import { type ChangeEvent, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react';
+import { type ChangeEvent, type KeyboardEvent, useId, useLayoutEffect, useState } from 'react';
+
+const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
 /** State and ARIA props of a text field that filters the list below it. Arrow keys move the cursor, Enter picks. */
 export function useCombobox<Row>(
@@ -10,36 +11,23 @@ export function useCombobox<Row>(
   const id = useId();
   const [at, setAt] = useState(0);
   const cursor = Math.min(at, rows.length - 1);
-  const options = useRef<(HTMLElement | null)[]>([]);
-  const [reference, setInput] = useState<HTMLElement | null>(null);
-  const [floating, setList] = useState<HTMLElement | null>(null);
   useLayoutEffect(() => {
-    options.current = [...(floating?.querySelectorAll<HTMLElement>('[role=option]') ?? [])];
-  });
-  const navigation = useListNavigation(
-    useFloatingRootContext({ open: true, elements: { reference, floating } }),
-    {
-      listRef: options,
-      activeIndex: cursor < 0 ? null : cursor,
-      onNavigate: (index) => setAt(Math.max(0, index ?? 0)),
-      // Blocked rows stay reachable, because they show why they are blocked.
-      disabledIndices: [],
-      virtual: true,
-      loop: true,
-    },
-  );
+    document.getElementById(`${id}-${cursor}`)?.scrollIntoView({ block: 'nearest' });
+  }, [id, cursor]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.keyCode === 229) return;
     const row = rows[cursor];
-    if (event.key !== 'Enter' || row === undefined) return navigation.reference?.onKeyDown?.(event);
+    const step = STEPS[event.key];
+    if (row === undefined || (step === undefined && event.key !== 'Enter')) return;
     event.preventDefault();
-    onPick(row, event);
+    if (step === undefined) return onPick(row, event);
+    event.stopPropagation();
+    setAt((cursor + step + rows.length) % rows.length);
   };
   return {
     cursor,
     setCursor: setAt,
     input: {
-      ref: setInput,
       role: 'combobox',
       'aria-expanded': true,
       'aria-controls': id,
@@ -53,7 +41,7 @@ export function useCombobox<Row>(
       },
       onKeyDown,
     },
-    list: { ref: setList, role: 'listbox', id },
+    list: { role: 'listbox', id },
     option: (index: number) => ({ role: 'option', id: `${id}-${index}`, 'aria-selected': index === cursor }),
   };
 }

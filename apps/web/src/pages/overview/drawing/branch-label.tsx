@@ -11,7 +11,10 @@ import css from './drawing.module.css';
 import { CHARS_MAX } from './layout.ts';
 
 const SHOWN = ['kind', 'label', 'count', 'isOpen', 'isEphemeral', 'rows'] as const;
-const looksAlike = (a: Branch, b: Branch): boolean => SHOWN.every((field) => a[field] === b[field]);
+export const looksAlike = (a: Branch, b: Branch): boolean =>
+  a === b || SHOWN.every((field) => a[field] === b[field]);
+export const isSameCard = (a: Card | undefined, b: Card | undefined): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
 
 /** Shows a branch's glyph and name, and the number of znodes that it hides. */
 export const BranchLabel = memo(
@@ -68,7 +71,7 @@ export const CardLabel = memo(
       </>
     );
   },
-  (a, b) => looksAlike(a.branch, b.branch) && JSON.stringify(a.card) === JSON.stringify(b.card),
+  (a, b) => looksAlike(a.branch, b.branch) && isSameCard(a.card, b.card),
 );
 
 function Folded({ branch }: { readonly branch: Branch }) {

@@ -123,11 +123,11 @@ function limited(
 export const groupIdOf = remembered((path) => `${parentOf(path)}//group/${patternOf(path)}`);
 
 /** Returns a znode's name with `*` for its numbers and UUIDs, or for all but the scheme of a URL. */
-function patternOf(path: string): string {
-  return readable(nameOf(path))
+const patternOf = remembered((path) =>
+  readable(nameOf(path))
     .replace(/:\/\/.*/, '://*')
-    .replace(NUMBERS, '*');
-}
+    .replace(NUMBERS, '*'),
+);
 
 /** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
 const labelOf = remembered((name) => {
@@ -139,6 +139,7 @@ const shortLabelOf = remembered((name) => shortPath(labelOf(name), CHARS_MAX));
 
 /** Returns other labels for the siblings that `labelOf` does not tell apart, such as two providers at one address. */
 function distinctLabels(names: readonly string[]): Map<string, string | undefined> {
+  if (new Set(names.map(shortLabelOf)).size === names.length) return new Map();
   const byLabel = new Map<string, string[]>();
   for (const name of names) {
     const label = shortLabelOf(name);

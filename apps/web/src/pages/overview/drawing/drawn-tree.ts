@@ -33,6 +33,9 @@ function fits(tree: Branch, { width, height }: Size): boolean {
   return heightOf(tree) * ROW_MIN <= height && layOut(tree).every(({ x }) => x + LABEL_MIN <= width);
 }
 
+const openIds = ({ id, isOpen, children }: Branch): string[] =>
+  isOpen ? [id, ...children.flatMap(openIds)] : [];
+
 /** Decides which branches of the Overview's tree are open, has them read, and lays them out. */
 export class DrawnTree {
   readonly drawing = createStore<Drawing | null>(null);
@@ -113,20 +116,19 @@ export class DrawnTree {
   #draw(change: () => void | Promise<void>, isPointedAt = false): Promise<void> {
     this.#work = this.#work.then(change).then(async () => {
       if (this.#plan === null) return;
-      await this.#readOpen();
-      if (!isPointedAt) await this.#unfold(this.#plan);
-      this.#link ??= linkFor(this.#tree(), this.#plan.size.width);
-      this.#publish(this.#link, isPointedAt);
+      let tree = await this.#readOpen();
+      if (!isPointedAt) tree = await this.#unfold(tree, this.#plan);
+      this.#link ??= linkFor(tree, this.#plan.size.width);
+      this.#publish(isPointedAt ? this.#tree(this.#shown?.path) : tree, this.#link, isPointedAt);
     });
     return this.#work;
   }
 
-  #publish(link: number, isPointedAt: boolean): void {
+  #publish(now: Branch, link: number, isPointedAt: boolean): void {
     let waiting = 0;
     const count = (n: number): void => {
       waiting += n;
     };
-    const now = this.#tree(isPointedAt ? this.#shown?.path : '/');
     const tree = keepPlaces(this.#shown ?? now, now, isPointedAt ? count : undefined);
     const before = this.drawing.get();
     if (waiting === before?.waiting && JSON.stringify(tree) === JSON.stringify(this.#shown)) return;
@@ -154,25 +156,26 @@ export class DrawnTree {
     return treeOf(source, from, this.#shown?.path);
   }
 
-  /** Reads the children of open znodes, level by level. */
-  async #readOpen(): Promise<void> {
+  /** Reads the children of open znodes, level by level. Returns the tree with them. */
+  async #readOpen(): Promise<Branch> {
     const asked = new Set<string>();
     for (;;) {
-      const unread = layOut(this.#tree()).flatMap(({ branch: { id, isOpen } }) => {
+      const tree = this.#tree();
+      const unread = openIds(tree).filter((id) => {
         const node = this.#store.model.node(id);
-        return isOpen && node?.names === null && node.fault === null && !asked.has(id) ? [id] : [];
+        return node?.names === null && node.fault === null && !asked.has(id);
       });
-      if (unread.length === 0) return;
+      if (unread.length === 0) return tree;
       for (const path of unread) asked.add(path);
       await Promise.all(unread.map((path) => this.#store.open(path)));
     }
   }
 
   /** Decides once for each znode whether it fits when open: cards first, then preferred paths, then by level. */
-  async #unfold({ size, preferred }: Plan): Promise<void> {
+  async #unfold(from: Branch, { size, preferred }: Plan): Promise<Branch> {
     const link = this.#link ?? LINK;
-    for (;;) {
-      const undecided = layOut(this.#tree(), link)
+    for (let tree = from; ; tree = this.#tree()) {
+      const undecided = layOut(tree, link)
         .filter(({ x, width }) => x + width + link + LABEL_MIN <= size.width)
         .map(({ branch }) => branch)
         .filter(
@@ -183,17 +186,27 @@ export class DrawnTree {
         undecided.filter(({ path }) => preferred.some((each) => isWithin(each, path))),
         undecided,
       ].find(({ length }) => length > 0);
-      if (level === undefined) return;
+      if (level === undefined) return tree;
       await Promise.all(level.map((branch) => this.#readIfCheap(branch)));
-      let height = heightOf(this.#tree());
-      for (const { id } of level) {
-        this.#fitted.set(id, this.#store.model.isOpen(id));
-        // A tree of one or two applications shows their first level even if the pane must scroll.
-        const isEssential = this.#plan?.cards.has(id) === true && this.#plan.cards.size <= 2;
-        const opened = heightOf(this.#tree());
-        if (isEssential || opened <= Math.max(height, size.height / ROW_MIN)) height = opened;
-        else this.#fitted.set(id, false);
-      }
+      this.#openFitting(level, size.height / ROW_MIN);
+    }
+  }
+
+  /** Opens those branches, in their order, with which the tree stays within `rowsMax` or does not grow. */
+  #openFitting(level: readonly Branch[], rowsMax: number): void {
+    const open = (id: string): void => void this.#fitted.set(id, this.#store.model.isOpen(id));
+    // Usually all of them fit, which spares building the tree once for each.
+    for (const { id } of level) open(id);
+    if (heightOf(this.#tree()) <= rowsMax) return;
+    for (const { id } of level) this.#fitted.set(id, false);
+    let height = heightOf(this.#tree());
+    for (const { id } of level) {
+      open(id);
+      // A tree of one or two applications shows their first level even if the pane must scroll.
+      const isEssential = this.#plan?.cards.has(id) === true && this.#plan.cards.size <= 2;
+      const opened = heightOf(this.#tree());
+      if (isEssential || opened <= Math.max(height, rowsMax)) height = opened;
+      else this.#fitted.set(id, false);
     }
   }
 

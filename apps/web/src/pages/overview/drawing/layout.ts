@@ -1,4 +1,4 @@
-import { hierarchy, partition } from 'd3-hierarchy';
+import { remembered } from '../../../shared/remembered.ts';
 import type { Branch } from './branches.ts';
 
 /** Lengths in px. */
@@ -37,10 +37,13 @@ function heightBelow({ children }: Branch): number {
   return children.reduce((sum, child) => sum + heightOf(child), 0);
 }
 
+const cellsOf = remembered((label) =>
+  [...label].slice(0, CHARS_MAX).reduce((sum, char) => sum + (char > '\u2e80' ? 2 : 1), 0),
+);
+
 function widthOf({ label, rows, kind }: Branch): number {
   if (rows > 1) return label.length > CARD_CHARS ? WIDE_CARD : CARD;
-  const cells = [...label].slice(0, CHARS_MAX).reduce((sum, char) => sum + (char > '\u2e80' ? 2 : 1), 0);
-  return Math.ceil((cells + (kind === 'group' ? 5 : 0)) * CHAR) + GLYPH;
+  return Math.ceil((cellsOf(label) + (kind === 'group' ? 5 : 0)) * CHAR) + GLYPH;
 }
 
 /**
@@ -49,23 +52,24 @@ function widthOf({ label, rows, kind }: Branch): number {
  */
 export function layOut(tree: Branch, link = LINK, kept: readonly Placed[] = []): Placed[] {
   const offsets = new Map(kept.map(({ branch, offset }) => [branch.id, offset]));
-  const root = hierarchy(tree).sum((branch) => heightOf(branch) - heightBelow(branch));
-  const placed = new Map<Branch | undefined, Placed>();
-  partition<Branch>()
-    .size([heightOf(tree), 1])(root)
-    .eachBefore((node) => {
-      const { data: branch, depth, x0, x1 } = node;
-      if (branch.kind === 'gap') return;
-      const parent = placed.get(node.parent?.data) ?? null;
-      // Centre children that take fewer rows than the card of their parent.
-      const above = node.ancestors().slice(1);
-      const top = above.reduce((sum, { data }) => sum + (heightOf(data) - heightBelow(data)) / 2, x0);
-      const wanted = offsets.get(branch.id) ?? (x1 - x0) / 2;
-      const offset = Math.max(branch.rows / 2, Math.min(wanted, x1 - x0 - branch.rows / 2));
-      const x = parent === null ? 0 : parent.x + parent.width + link;
-      placed.set(branch, { branch, parent, depth, x, width: widthOf(branch), row: top + offset, offset });
-    });
-  return [...placed.values()];
+  const placed: Placed[] = [];
+  const place = (branch: Branch, parent: Placed | null, top: number): number => {
+    const below = heightBelow(branch);
+    const height = Math.max(branch.rows, below);
+    if (branch.kind === 'gap') return height;
+    const wanted = offsets.get(branch.id) ?? height / 2;
+    const offset = Math.max(branch.rows / 2, Math.min(wanted, height - branch.rows / 2));
+    const x = parent === null ? 0 : parent.x + parent.width + link;
+    const depth = parent === null ? 0 : parent.depth + 1;
+    const own = { branch, parent, depth, x, width: widthOf(branch), row: top + offset, offset };
+    placed.push(own);
+    // Centre children that take fewer rows than the card of their parent.
+    let next = top + (height - below) / 2;
+    for (const child of branch.children) next += place(child, own, next);
+    return height;
+  };
+  place(tree, null, 0);
+  return placed;
 }
 
 /** Returns the length of the links with which a tree fills `paneWidth`. */

@@ -1,13 +1,12 @@
 import { useNavigate } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
-import { type KeyboardEvent, memo, type ReactNode, useEffect, useState } from 'react';
-import { readable } from '../../../shared/path.ts';
+import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { useOverviewTexts } from '../en.ts';
 import type { Trouble } from '../trouble.ts';
-import { BranchLabel, CardLabel } from './branch-label.tsx';
+import { BranchItem, Stem } from './branch-item.tsx';
 import { type Branch, canOpen, standsFor } from './branches.ts';
 import type { Card } from './cards.ts';
 import css from './drawing.module.css';
@@ -36,7 +35,7 @@ interface TreeDrawingProps {
 export function TreeDrawing(props: TreeDrawingProps) {
   const { outline, cards, troubles, clients, selected, isFrozen, fallback } = props;
   const ct = useOverviewTexts();
-  const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 });
+  const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent: true });
   const [tree, lit, asOfMs] = useDrawnTree(box, outline);
   const drawing = useStore(tree.drawing, (now) => now);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
@@ -99,13 +98,24 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       void tree.toggle(branch);
     } else inTree(branch);
   };
-  const onKey = (event: KeyboardEvent, at: number, { branch }: Placed): void => {
-    const action = actionOfKey(event, placed, at);
+  const targetOf = ({ target }: SyntheticEvent): Placed | undefined => {
+    const id = (target as Element).closest('[role=treeitem]')?.getAttribute('data-id');
+    return placed.find(({ branch }) => branch.id === id);
+  };
+  const onClick = (event: SyntheticEvent): void => {
+    const place = targetOf(event);
+    if (place !== undefined) press(place.branch);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const place = targetOf(event);
+    if (place === undefined) return;
+    const { branch } = place;
+    const action = actionOfKey(event, placed, placed.indexOf(place));
     if (action === null) return;
     event.preventDefault();
     if (action === 'press') press(branch);
     else if (action === 'visit') inTree(branch);
-    else event.currentTarget.parentElement?.querySelectorAll<HTMLElement>('[role=treeitem]')[action]?.focus();
+    else event.currentTarget.querySelectorAll<HTMLElement>('[role=treeitem]')[action]?.focus();
   };
   return (
     <div
@@ -114,44 +124,45 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       aria-label={ct('drawing')}
       className={css.tree}
       style={{ height: rows * rowPx, marginTop }}
+      onFocus={(event) => setFocused(targetOf(event)?.branch.id ?? null)}
+      onClick={onClick}
+      onKeyDown={onKeyDown}
     >
       {placed.flatMap((place, at) => {
-        const { branch, x, row, depth } = place;
+        const { branch, x, row, depth, parent } = place;
         const card = branch.rows > 1 ? cards.get(branch.id) : undefined;
         const trouble = troubles.find(({ path }) => standsFor(branch, path));
-        const isJustOpened = placed[at - 1] === place.parent && place.parent?.branch.id === selected;
+        const isJustOpened = placed[at - 1] === parent && parent?.branch.id === selected;
         const isFixed = card !== undefined || branch.children.length > 0;
         const room = width - x >= LABEL_MIN ? width - x : 3 * LABEL_MIN;
+        const top = Math.round(row * rowPx);
+        const isLit = lit.has(branch.id);
         return [
-          <Stem key={`stem ${branch.id}`} place={place} rowPx={rowPx} isLit={lit.has(branch.id)} />,
-          <div
+          parent && (
+            <Stem
+              key={`stem ${branch.id}`}
+              left={parent.x + parent.width}
+              top={Math.round(parent.row * rowPx)}
+              toX={x}
+              toY={top}
+              isLit={isLit}
+            />
+          ),
+          <BranchItem
             key={branch.id}
-            ref={branch.id === selected || isJustOpened ? scrollTo : undefined}
-            role="treeitem"
-            aria-level={depth + 1}
-            aria-expanded={canOpen(branch) ? branch.isOpen : undefined}
-            aria-selected={branch.id === selected}
-            tabIndex={place === tabStop ? 0 : -1}
-            title={readable(branch.path) + (branch.isEphemeral ? `\n${ct('key.ephemeral')}` : '')}
-            className={card === undefined ? css.label : css.card}
-            style={{
-              left: x,
-              top: Math.round(row * rowPx),
-              ...(isFixed ? { width: place.width } : { maxWidth: room }),
-            }}
-            data-id={branch.id}
-            data-lit={lit.has(branch.id)}
-            data-tone={(card?.trouble ?? trouble)?.tone}
-            onFocus={() => setFocused(branch.id)}
-            onClick={() => press(branch)}
-            onKeyDown={(event) => onKey(event, at, place)}
-          >
-            {card === undefined ? (
-              <BranchLabel branch={branch} isTroubled={trouble !== undefined} />
-            ) : (
-              <CardLabel branch={branch} card={card} />
-            )}
-          </div>,
+            branch={branch}
+            card={card}
+            level={depth + 1}
+            left={x}
+            top={top}
+            width={isFixed ? place.width : undefined}
+            maxWidth={isFixed ? undefined : room}
+            tone={(card?.trouble ?? trouble)?.tone}
+            isLit={isLit}
+            isSelected={branch.id === selected}
+            isScrolledTo={branch.id === selected || isJustOpened}
+            isTabStop={place === tabStop}
+          />,
         ];
       })}
     </div>
@@ -179,29 +190,3 @@ function actionOfKey(
   };
   return actions[event.key] ?? null;
 }
-
-function scrollTo(element: HTMLElement | null): void {
-  element?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
-}
-
-/** The curve from a branch to its parent. Each has its own element, so that a change repaints little. */
-const Stem = memo(function Stem({
-  place,
-  rowPx,
-  isLit,
-}: {
-  readonly place: Placed;
-  readonly rowPx: number;
-  readonly isLit: boolean;
-}) {
-  if (place.parent === null) return null;
-  const left = place.parent.x + place.parent.width;
-  const across = place.x - left;
-  const top = Math.round(place.parent.row * rowPx);
-  const down = Math.round(place.row * rowPx) - top;
-  return (
-    <svg className={css.stem} style={{ left, top }} data-lit={isLit} aria-hidden="true">
-      <path d={`M0 0C${0.7 * across} 0 ${0.2 * across} ${down} ${across} ${down}`} />
-    </svg>
-  );
-});
