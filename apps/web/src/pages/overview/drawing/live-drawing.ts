@@ -15,6 +15,9 @@ const AHEAD_MS = 5_000;
 
 const kept = new WeakMap<QueryClient, LiveDrawing>();
 
+/** Whether an earlier visit has left a drawing. */
+export const wasDrawn = (queries: QueryClient): boolean => kept.get(queries)?.tree.size !== undefined;
+
 /** The drawing of the live tree. It outlasts the Overview, so that it is there at once when the user returns. */
 export class LiveDrawing {
   readonly store: TreeStore;

@@ -1,3 +1,4 @@
+import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
 import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
@@ -13,6 +14,7 @@ import css from './drawing.module.css';
 import { DrawingKey } from './drawing-key.tsx';
 import type { Drawing, DrawnTree } from './drawn-tree.ts';
 import { LABEL_MIN, type Placed, ROW_MIN } from './layout.ts';
+import { wasDrawn } from './live-drawing.ts';
 import { useDrawnTree } from './use-drawn-tree.ts';
 
 /** Rows are stretched up to this height to fill the pane, px. */
@@ -35,7 +37,10 @@ interface TreeDrawingProps {
 export function TreeDrawing(props: TreeDrawingProps) {
   const { outline, cards, troubles, clients, selected, isFrozen, fallback } = props;
   const ct = useOverviewTexts();
-  const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent: true });
+  const queries = useQueryClient();
+  // A kept drawing is painted before it is fitted again.
+  const [isUrgent] = useState(() => !wasDrawn(queries));
+  const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent });
   const [tree, lit, asOfMs] = useDrawnTree(box, outline);
   const drawing = useStore(tree.drawing, (now) => now);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
