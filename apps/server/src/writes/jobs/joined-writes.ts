@@ -1,5 +1,5 @@
 import { type Transaction, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { ErrorCode, ZERO_ZXID, type Zxid } from '@vivarium/jute';
+import { ErrorCode, type Stat, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isPassing } from '../../base/faults.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { cheapStat } from '../plans/live-node.ts';
@@ -8,6 +8,8 @@ import { cheapStat } from '../plans/live-node.ts';
 const MULTI_BYTES_MAX = 16_384;
 /** Bytes of an operation besides its path and data, with the open ACL. */
 const OPERATION_BYTES = 48;
+/** How often the stats of created znodes are requested. The client waits for a connection each time. */
+const READ_ATTEMPTS = 3;
 
 /** A write as one operation of a multi. */
 export interface Operation<T> {
@@ -82,11 +84,19 @@ export class JoinedWrites {
   /** Older servers return no stats from a multi. A znode that another client has replaced since has a higher czxid. */
   async #czxidOf(operations: readonly Operation<unknown>[]): Promise<Zxid> {
     const { lastZxid } = this.#client;
-    const reads = operations.map(({ path, bytes }) => cheapStat(this.#tree, path, bytes));
-    const stats = await Promise.all(reads).catch(() => {
+    const stats = await this.#statsOf(operations);
+    return Math.min(lastZxid, ...stats.map((stat) => stat?.czxid ?? lastZxid)) as Zxid;
+  }
+
+  async #statsOf(created: readonly Operation<unknown>[], attempt = 1): Promise<(Stat | null)[]> {
+    try {
+      const reads = created.map(({ path, bytes }) => cheapStat(this.#tree, path, bytes));
+      return (await Promise.all(reads)).map(orNull);
+    } catch (error) {
+      const isLost = error instanceof ZooKeeperError && error.code === ErrorCode.connectionLoss;
+      if (isLost && attempt < READ_ATTEMPTS) return this.#statsOf(created, attempt + 1);
       // The znodes were created, so the job must look for them instead of counting them as failed.
       throw new ZooKeeperError(ErrorCode.connectionLoss, null, true);
-    });
-    return Math.min(lastZxid, ...stats.map((stat) => orNull(stat)?.czxid ?? lastZxid)) as Zxid;
+    }
   }
 }

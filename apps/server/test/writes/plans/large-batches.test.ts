@@ -60,6 +60,19 @@ async function undo({ id }: JobView): Promise<Tree> {
   return readTree(zk, top);
 }
 
+/** Makes the next multi answer as an older server does, after `meanwhile` has ended. */
+function answerWithoutStats(meanwhile: () => Promise<void>): void {
+  const { commit } = Transaction.prototype;
+  const spy = vi.spyOn(Transaction.prototype, 'commit').mockImplementationOnce(async function (
+    this: Transaction,
+  ) {
+    const results = await commit.call(this);
+    await meanwhile();
+    return results.map((result) => (result.type === 'created' ? { ...result, stat: null } : result));
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 describe('a delete in multis', () => {
   it('leaves exactly the znodes that a second client has written, and its undo brings back the others', async () => {
     const rival = new Rival(zk);
@@ -124,15 +137,22 @@ describe('a copy in multis', () => {
   });
 
   it('can be undone if the server returns no stats, except for a znode that was replaced at once', async () => {
-    const { commit } = Transaction.prototype;
-    const spy = vi.spyOn(Transaction.prototype, 'commit').mockImplementationOnce(async function (
-      this: Transaction,
-    ) {
-      const results = await commit.call(this);
-      await new Rival(zk).write('replace', child(255), false);
-      return results.map((result) => (result.type === 'created' ? { ...result, stat: null } : result));
-    });
-    onTestFinished(() => spy.mockRestore());
+    answerWithoutStats(() => new Rival(zk).write('replace', child(255), false));
     expect(Object.keys(await undo(await copy()))).toEqual([top, child(255)]);
+  });
+
+  it('does not repeat an acknowledged create if the connection is lost before its stat is read', async () => {
+    const cut = vi.fn(() => Promise.reject(new Error('cut')));
+    answerWithoutStats(async () => {
+      await zk.delete(child(255));
+      onRequest = async (request) => {
+        const isJobsRead = request.readInt32BE(4) === OpCode.multiRead && request.includes(child(255));
+        if (isJobsRead && cut.mock.calls.length === 0) await cut();
+      };
+    });
+    const job = await copy();
+    expect([cut.mock.calls.length, job.fault, await zk.exists(child(255))]).toEqual([1, null, null]);
+    await asker.until(String((await asker.post('/api/undo', { id: job.id })).json<UndoResult>().job));
+    expect(await zk.exists(top)).toBeNull();
   });
 });
