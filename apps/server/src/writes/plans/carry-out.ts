@@ -68,6 +68,7 @@ class Run {
   #counters: CounterStep[] = [];
   #hasCreates = false;
   #isDeleting = false;
+  #prepared: Promise<void> | undefined;
   /** Set if a create was left undone. The deletes of the plan would then remove the only copy. */
   #sparesDeletes: boolean;
   #dueMs = 0;
@@ -129,14 +130,26 @@ class Run {
 
   /** Checks the source of a move before the first copy is made. */
   async #isSourceIntact(): Promise<boolean> {
-    const source: DeleteStep[] = [];
-    for await (const step of stepsOf(this.#steps)) if (step.op === 'delete') source.push(step);
-    return this.#isIntact(source);
+    return this.#isIntact(await this.#allDeletes());
+  }
+
+  async #allDeletes(): Promise<DeleteStep[]> {
+    const deletes: DeleteStep[] = [];
+    for await (const step of stepsOf(this.#steps)) if (step.op === 'delete') deletes.push(step);
+    return deletes;
+  }
+
+  async #prepareDeletes(first: readonly DeleteStep[]): Promise<void> {
+    if (!hasRecord(this.#steps)) return;
+    const isAll = first.length === this.#steps.plan.summary.znodes;
+    await this.#runner.prepareDeletes(isAll ? first : await this.#allDeletes());
   }
 
   async #deleteSubtree(steps: readonly DeleteStep[]): Promise<void> {
     if (!this.#isDeleting) {
       await this.#finishCreates();
+      this.#prepared ??= this.#prepareDeletes(steps);
+      await this.#prepared;
       this.#isDeleting = true;
       this.#sparesDeletes ||= this.#hasCreates && this.#outcome.hasProblems;
     }

@@ -9,6 +9,7 @@ import type { Job } from '../jobs/job.ts';
 import type { JobWritten } from '../jobs/job-writes.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/works/tools.ts';
+import { EmptiedParents } from './emptied-parents.ts';
 import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
 import type { Live, LiveNode } from './live-node.ts';
 import { NewParents } from './new-parents.ts';
@@ -51,6 +52,7 @@ export class StepRunner {
   readonly #maker: TreeMaker;
   readonly #outcome: Outcome;
   readonly #newParents = new NewParents();
+  readonly #emptied: EmptiedParents;
   /** Znodes below which nothing may be created, and the obstacle for their children. */
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
@@ -64,6 +66,12 @@ export class StepRunner {
     this.#ledger = ledger;
     this.#maker = maker;
     this.#outcome = outcome;
+    this.#emptied = new EmptiedParents(ledger);
+  }
+
+  /** Reads what the undo needs if a server removes one of these znodes before its turn. */
+  prepareDeletes(all: readonly DeleteStep[]): Promise<void> {
+    return this.#emptied.learn(all, (step) => this.#maker.read(step));
   }
 
   /** Whether the plan's znode at a path is missing, or is another client's. */
@@ -74,6 +82,7 @@ export class StepRunner {
   /** Carries out a batch in which no path occurs twice. */
   async run(steps: readonly WriteStep[]): Promise<void> {
     await this.#write(await this.#judge(steps));
+    await this.#emptied.store();
   }
 
   async #judge(steps: readonly WriteStep[]): Promise<Judged[]> {
@@ -181,8 +190,10 @@ export class StepRunner {
     const results = await this.#maker.send(writes);
     for (const [at, { step, now }] of all.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
-      if ('value' in result) this.#conclude(step, now, 'written');
-      else if (result.code === 'NONODE') this.#conclude(step, now, { is: 'gone' });
+      if ('value' in result) {
+        this.#emptied.deleted(step.path);
+        this.#conclude(step, now, 'written');
+      } else if (result.code === 'NONODE') this.#conclude(step, now, { is: 'gone' });
       else {
         const isExplained =
           result.code === 'NOTEMPTY' && (this.#occupied.has(step.path) || now.data === undefined);
@@ -195,6 +206,7 @@ export class StepRunner {
     if (result === 'written') this.#outcome.settle(step, result);
     else if ('code' in result) this.#obstruct(step, now, result);
     else {
+      if (result.is === 'gone') this.#emptied.gone(step.path);
       if (step.op !== 'delete' && now !== null && now !== 'NOAUTH' && now.isUnfinished)
         this.#maker.finishLater(step, now.stat);
       this.#outcome.settle(step, result.is);

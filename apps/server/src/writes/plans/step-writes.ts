@@ -159,7 +159,7 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
 }
 
 /** Returns the undo step for a delete; null if the znode is ephemeral, or if its data or its whole ACL is unknown. */
-function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Inverse | null {
+export function recreationOf(path: string, { stat, made, data, acl }: LiveNode): Inverse | null {
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || data === undefined || acl === null || isMaskedAcl(acl)) return null;
   const write = { czxid: hex64(stat.czxid), version: stat.version, aversion: stat.aversion };

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';
+import { entriesOf, OPEN, readTree } from '../plans/trees.ts';
 
 let page: TestDashboard;
 let asker: Asker;
@@ -69,6 +70,30 @@ describe('recursive delete', () => {
     const back = await asker.post('/api/undo', { id: redone.undo?.id });
     await asker.until(back.json<UndoResult>().job ?? '');
     expect(Buffer.from((await other.getData('/gone/b2/n3')).data ?? []).toString()).toBe('leaf 3');
+  });
+
+  it.each([
+    ['before the job reads it', 64, OpCode.sync],
+    ['just before its own delete', 2, OpCode.delete],
+  ])('can be undone if the server removes an emptied container %s', async (_, leaves, op) => {
+    const top = `/reaped${leaves}`;
+    const box = `${top}/box`;
+    await other.create(top);
+    await other.create(box, 'box', { mode: 'container', acl: entriesOf(`${OPEN},ip:10.0.0.1:r`) });
+    await Promise.all(Array.from({ length: leaves }, (_, at) => other.create(`${box}/n${at}`, 'leaf')));
+    const before = await readTree(other, top);
+    const { id, digest } = await plan(top);
+    onRequest = beforeNth(OpCode.delete, leaves, async () => {
+      onRequest = beforeNth(op, 1, async () => {
+        await expect.poll(() => other.getAllChildrenNumber(box), { timeout: 60_000 }).toBe(0);
+        await other.delete(box);
+      });
+    });
+    const job = await asker.run('/api/bulk/delete', { plan: id, digest, typedName: top.slice(1) });
+    expect([job.fault, countOf(job, 'gone')]).toEqual([null, 1]);
+    const undo = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+    expect((await asker.until(undo.job ?? '')).fault).toBeNull();
+    expect(await readTree(other, top)).toEqual(before);
   });
 
   it('requires the typed name above 20 nodes, and a confirmation for ephemeral nodes', async () => {
