@@ -1,5 +1,7 @@
-/** Maximum number of remembered paths. The least recently changed path is evicted first. */
+/** Number of remembered paths. The least recently changed path is evicted first. */
 const PATHS_MAX = 2_000;
+/** Paths are evicted in groups, because finding a map's first key passes all the deleted ones. */
+const EVICTED_AT_ONCE = 500;
 
 /** Remembers when each znode last changed, and in which order. */
 export class Recency {
@@ -8,9 +10,8 @@ export class Recency {
   touch(path: string, atMs: number): void {
     this.#changedAtMs.delete(path);
     this.#changedAtMs.set(path, atMs);
-    if (this.#changedAtMs.size <= PATHS_MAX) return;
-    const oldest = this.#changedAtMs.keys().next().value;
-    if (oldest !== undefined) this.#changedAtMs.delete(oldest);
+    if (this.#changedAtMs.size <= PATHS_MAX + EVICTED_AT_ONCE) return;
+    for (const oldest of [...this.#changedAtMs.keys()].slice(0, -PATHS_MAX)) this.#changedAtMs.delete(oldest);
   }
 
   forget(path: string): void {

@@ -171,10 +171,10 @@ async function recogniseAt(
 
 /** Sorts names by their sequence number if they have one, otherwise alphabetically. */
 function sorted(names: readonly string[]): string[] {
-  const numbers = new Map(names.map((name) => [name, lineName(name)?.number ?? null]));
-  return [...names].sort((a, b) => {
-    const [first, second] = [numbers.get(a) ?? null, numbers.get(b) ?? null];
-    if (first !== null && second !== null && first !== second) return first - second;
-    return a < b ? -1 : 1;
+  const numbered = names.map((name) => ({ name, number: lineName(name)?.number ?? null }));
+  numbered.sort((a, b) => {
+    if (a.number !== null && b.number !== null && a.number !== b.number) return a.number - b.number;
+    return a.name < b.name ? -1 : 1;
   });
+  return numbered.map(({ name }) => name);
 }

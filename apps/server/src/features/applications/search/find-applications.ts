@@ -72,8 +72,12 @@ async function examine(root: string, tree: TreeSample): Promise<{ found: Found; 
   if (applications.length > 0 && root !== '/')
     return { found: { applications, owned: isGeneral ? [] : [root], isPartial: false }, next: [] };
   const parts = new Set(applications.flatMap(({ application }) => application.parts));
-  const others = names.filter((name) => !parts.has(name)).map((name) => joinPath(root, name));
-  const searched = others.filter((path) => !NOT_SEARCHED.has(path));
+  const searched: string[] = [];
+  for (const name of names) {
+    const path = joinPath(root, name);
+    if (!parts.has(name) && !NOT_SEARCHED.has(path)) searched.push(path);
+    if (searched.length > WIDTH_MAX) break;
+  }
   const owned = isGeneral ? [] : [...parts].map((part) => joinPath(root, part));
   const isPartial = searched.length > WIDTH_MAX;
   return { found: { applications, owned, isPartial }, next: searched.slice(0, WIDTH_MAX) };
