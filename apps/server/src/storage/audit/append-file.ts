@@ -17,7 +17,7 @@ export class AppendFile {
   /** Number of bytes that are known to be on disk. */
   #synced = 0;
   /** Text appended after the synced bytes. A failed sync may lose it, so it is kept to be written again. */
-  #unsynced = '';
+  #unsynced: Buffer[] = [];
 
   constructor(path: string) {
     this.path = path;
@@ -40,12 +40,12 @@ export class AppendFile {
       if (this.#inode === before) {
         // Truncate by path, because Windows refuses it on a handle that was opened for appending.
         if (size > this.#synced) await truncate(this.path, this.#synced);
-        await handle.appendFile(this.#unsynced);
+        await handle.appendFile(Buffer.concat(this.#unsynced));
       } else {
         this.#synced = size;
         // If a crash left the last line incomplete, keep that line and start a new one.
-        this.#unsynced = size === 0 || (await endsLine(handle, size)) ? '' : '\n';
-        await handle.appendFile(this.#unsynced);
+        this.#unsynced = size === 0 || (await endsLine(handle, size)) ? [] : [Buffer.from('\n')];
+        await handle.appendFile(Buffer.concat(this.#unsynced));
         if (size === 0) await syncDirectory(dirname(this.path)).catch(ignoreUnsupported);
       }
       this.#hasFailed = false;
@@ -62,29 +62,31 @@ export class AppendFile {
   async append(text: string): Promise<void> {
     await this.ready();
     const handle = this.#handle as FileHandle;
+    const bytes = Buffer.from(text);
     try {
-      await handle.appendFile(text);
+      await handle.appendFile(bytes);
       await handle.datasync();
       // Writing to a deleted file succeeds, so check that the path still points to our inode.
       if (inodeIn(await stat(this.path, { bigint: true })) !== this.#inode) throw missing();
     } catch (error) {
       throw this.#failed(error);
     }
-    this.#synced += Buffer.byteLength(this.#unsynced) + Buffer.byteLength(text);
-    this.#unsynced = '';
+    for (const { length } of [...this.#unsynced, bytes]) this.#synced += length;
+    this.#unsynced = [];
   }
 
   /**
    * Appends text without fsync. The next `append` or `close` syncs the text, and writes it again if this write failed.
    */
   async note(text: string): Promise<void> {
-    this.#unsynced += text;
+    const bytes = Buffer.from(text);
+    this.#unsynced.push(bytes);
     if (this.#handle === null || this.#hasFailed) return;
-    await this.#handle.appendFile(text).catch((error: unknown) => this.#failed(error));
+    await this.#handle.appendFile(bytes).catch((error: unknown) => this.#failed(error));
   }
 
   async close(): Promise<void> {
-    if (this.#unsynced !== '') await this.append('').catch(nullIf(FaultError));
+    if (this.#unsynced.length > 0) await this.append('').catch(nullIf(FaultError));
     await this.#drop();
   }
 

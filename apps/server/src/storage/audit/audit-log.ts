@@ -23,7 +23,7 @@ const NOTE_END_MS = 1_000;
  * A write that is about to be sent. It contains hashes instead of data, so that the log does not store
  * secrets.
  */
-export interface WriteEntry extends Origin {
+export interface WriteIntent {
   readonly op: WriteOp;
   readonly path: string;
   readonly expectsVersion: number | null;
@@ -38,11 +38,11 @@ interface Origin {
   /** The ensemble's label at that time, for display. */
   readonly connection: string;
   /** Name of the ensemble. `AuditLog` adds it. */
-  readonly ensemble?: string;
-  readonly reason?: string;
-  readonly ticket?: string;
-  readonly job?: string;
-  readonly undoes?: string;
+  readonly ensemble?: string | undefined;
+  readonly reason?: string | undefined;
+  readonly ticket?: string | undefined;
+  readonly job?: string | undefined;
+  readonly undoes?: string | undefined;
 }
 
 /** An action that is about to be performed on a session or on members of the embedded ensemble. */
@@ -77,7 +77,7 @@ export interface JobEntry extends Origin {
 
 /** An action taken in the dashboard, as its audit record describes it. */
 export type AuditedAction =
-  | (WriteEntry & { readonly kind: 'write' })
+  | (WriteIntent & Origin & { readonly kind: 'write' })
   | (ControlEntry & { readonly kind: 'control' })
   | (GuardEntry & { readonly kind: 'guard' })
   | (JobEntry & { readonly kind: 'job' });
@@ -160,23 +160,43 @@ export class AuditLog {
    *
    * @throws DATA_FOLDER_MISSING, DATA_FOLDER_READ_ONLY, DISK_FULL, AUDIT_FAILED; later calls try again
    */
-  begin(entries: readonly WriteEntry[]): Promise<number> {
-    return this.#append(entries.map((entry) => ({ kind: 'write' as const, ...entry })));
+  begin(intents: readonly WriteIntent[], origin: Origin): Promise<number> {
+    const { who, from, connection, reason, ticket, job, undoes } = origin;
+    const ensemble = this.ensemble ?? origin.ensemble;
+    // Naming the fields is several times faster than spreading them, which a bulk write notices.
+    return this.#writer.append(
+      intents.map(({ op, path, expectsVersion, oldSha256, newSha256 }) => ({
+        kind: 'write',
+        op,
+        path,
+        expectsVersion,
+        oldSha256,
+        newSha256,
+        who,
+        from,
+        connection,
+        reason,
+        ticket,
+        job,
+        undoes,
+        ensemble,
+      })),
+    );
   }
 
   /** Like `begin`, for actions on members and sessions. */
   beginControl(entry: ControlEntry): Promise<number> {
-    return this.#append([{ kind: 'control', ...entry }]);
+    return this.#append({ kind: 'control', ...entry });
   }
 
   /** Like `begin`, for the security-related actions that `GuardEntry` lists. */
   beginGuard(entry: GuardEntry): Promise<number> {
-    return this.#append([{ kind: 'guard', ...entry }]);
+    return this.#append({ kind: 'guard', ...entry });
   }
 
   /** Like `begin`, for a job. Jobs that only read are recorded too, because they may export much data. */
   beginJob(entry: JobEntry): Promise<number> {
-    return this.#append([{ kind: 'job', ...entry }]);
+    return this.#append({ kind: 'job', ...entry });
   }
 
   /** Records the outcomes of actions: `ok` or an error code. If the disk fails, they are written with the next record. */
@@ -199,11 +219,9 @@ export class AuditLog {
     return this.#writer.close();
   }
 
-  /** Changes `actions`, because copying them is a noticeable part of a bulk write. */
-  #append(actions: readonly AuditedAction[]): Promise<number> {
+  #append(action: AuditedAction): Promise<number> {
     const { ensemble } = this;
-    if (ensemble !== null) for (const action of actions) Object.assign(action, { ensemble });
-    return this.#writer.append(actions);
+    return this.#writer.append([ensemble === null ? action : { ...action, ensemble }]);
   }
 }
 

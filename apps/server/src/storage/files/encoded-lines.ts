@@ -15,8 +15,12 @@ export class EncodedLines<Entry> {
   }
 
   push(entry: Entry): void {
+    this.pushJson(JSON.stringify(entry));
+  }
+
+  pushJson(json: string): void {
     this.#length += 1;
-    this.#rest += `${JSON.stringify(entry)}\n`;
+    this.#rest += `${json}\n`;
     if (this.#rest.length < CHUNK_CHARS) return;
     this.#chunks.push(Buffer.from(this.#rest));
     this.#rest = '';

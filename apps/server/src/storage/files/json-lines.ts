@@ -90,8 +90,8 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
    * Appends entries to a counted file, and syncs them to disk. Returns false if they exceed `maxBytes`. The count is
    * raised last, so the torn line of a crash or a full disk lies beyond it, and is no loss.
    */
-  commit(entries: readonly Static<Schema>[]): Promise<boolean> {
-    const text = Buffer.concat(this.#encode(entries).chunks());
+  commit(entries: EncodedLines<Static<Schema>>): Promise<boolean> {
+    const text = Buffer.concat(entries.chunks());
     return this.enqueue(async () => {
       const count = (this.#committed ?? (await this.#prepareCommits())) + entries.length;
       const bytes = this.#bytes + text.length;
@@ -231,7 +231,7 @@ function headerOf(
 }
 
 function entriesOf<Entry>(lines: readonly Line<Entry>[]): Entry[] {
-  return lines.flatMap((line) => (line.kind === 'valid' ? [line.entry] : []));
+  return lines.filter((line) => line.kind === 'valid').map(({ entry }) => entry);
 }
 
 function sizeOf(chunks: readonly Buffer[]): number {

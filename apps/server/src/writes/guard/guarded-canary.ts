@@ -111,8 +111,8 @@ export class GuardedCanary {
   #begin(): Promise<number> {
     const { who, from } = this.#author;
     const nothing = { expectsVersion: null, oldSha256: null, newSha256: null };
-    const entry = { op: 'setData', path: CANARY_PATH, reason: REASON, ...nothing } as const;
-    return this.#deps.audit.begin([{ ...entry, who, from, connection: this.#deps.connection }]);
+    const entry = { op: 'setData', path: CANARY_PATH, ...nothing } as const;
+    return this.#deps.audit.begin([entry], { who, from, connection: this.#deps.connection, reason: REASON });
   }
 }
 

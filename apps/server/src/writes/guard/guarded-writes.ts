@@ -4,13 +4,10 @@ import { isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
-import type { AuditLog, AuditOutcome, WriteEntry } from '../../storage/audit/audit-log.ts';
+import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { SafeMode } from './safe-mode.ts';
-
-/** Description of a write for the permission checks and the audit record. */
-export type WriteIntent = Pick<WriteEntry, 'op' | 'path' | 'expectsVersion' | 'oldSha256' | 'newSha256'>;
 
 /** Right that a write needs: `edit` for znodes, `maintain` for quotas, `operate` for the ensemble itself. */
 export type WriteRight = Extract<Right, 'edit' | 'operate' | 'maintain'>;
@@ -111,16 +108,12 @@ export class GuardedWrites {
     await check?.ready();
     for (const { intent, right } of planned) this.permit(intent.path, author, right);
     const { who, from, guard = {}, job, undoes } = author;
-    const about = {
-      who,
-      from,
-      connection: this.#connection,
-      ...(guard.reason === undefined ? {} : { reason: guard.reason }),
-      ...(guard.ticket === undefined ? {} : { ticket: guard.ticket }),
-      ...(job === undefined ? {} : { job }),
-      ...(undoes === undefined ? {} : { undoes }),
-    };
-    const first = await this.#audit.begin(planned.map(({ intent }) => Object.assign({}, intent, about)));
+    const { reason, ticket } = guard;
+    const origin = { who, from, connection: this.#connection, reason, ticket, job, undoes };
+    const first = await this.#audit.begin(
+      planned.map(({ intent }) => intent),
+      origin,
+    );
     const sends = await Promise.all(planned.map((each, at) => prepare(each, first + at)));
     const written = await Promise.all(sends.map((send, at) => settle(send, first + at, check)));
     const outcomes = written.map(
@@ -138,7 +131,7 @@ export class GuardedWrites {
 /** Runs `before`. Returns the function that sends the write, or one that rejects with the error of `before`. */
 async function prepare<T>({ before, write }: PlannedWrite<T>, seq: number): Promise<() => Promise<T>> {
   try {
-    await before?.(seq);
+    if (before !== undefined) await before(seq);
     return write;
   } catch (error) {
     return () => Promise.reject(diskFault(error) ?? error);

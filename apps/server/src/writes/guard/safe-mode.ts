@@ -56,6 +56,8 @@ export class SafeMode {
   readonly #file: GuardFile;
   readonly #unlocks: Unlocks;
   #choice: GuardChoice;
+  /** The protected paths for a choice. A job asks for them with each znode. */
+  #protected: { readonly choice: GuardChoice; readonly prefixes: readonly string[] } | undefined;
   #isFileDamaged: boolean;
 
   private constructor(options: SafeModeOptions, file: GuardFile, choice: GuardChoice) {
@@ -98,8 +100,13 @@ export class SafeMode {
   }
 
   get #prefixes(): readonly string[] {
-    const { root, prefixes } = this.#options;
-    return normal([...this.#choice.prefixes.flatMap((prefix) => seenFrom(root, prefix)), ...prefixes]);
+    const choice = this.#choice;
+    if (this.#protected?.choice !== choice) {
+      const { root, prefixes } = this.#options;
+      const chosen = choice.prefixes.flatMap((prefix) => seenFrom(root, prefix));
+      this.#protected = { choice, prefixes: normal([...chosen, ...prefixes]) };
+    }
+    return this.#protected.prefixes;
   }
 
   /** The protected paths that were only set on the page. */

@@ -8,6 +8,7 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 import type { EncodedLines } from '../../storage/files/encoded-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
 import type { Inverse, NodeInverse, WriteFacts } from './inverse.ts';
+import { LastRecord } from './last-record.ts';
 import { pathHash, pathHashesIn, stepsIn, type UndoFile, undoFile } from './undo-file.ts';
 import { UndoLedger } from './undo-ledger.ts';
 
@@ -51,6 +52,7 @@ export class UndoStore {
   readonly #files: Map<string, StoredFile>;
   /** Jobs that still add steps. Their records are never deleted for space. */
   readonly #running = new Set<string>();
+  readonly #last = new LastRecord();
   #bytes = 0;
   #stampedMs = 0;
 
@@ -190,11 +192,11 @@ export class UndoStore {
   async record(id: string): Promise<UndoRecord> {
     if (!this.has(id)) throw this.#missing(id);
     const file = this.#file(id);
-    const steps = await file.read();
+    const steps = await this.#last.read(file);
     if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
     if (steps.length === 0 && file.lost > 0) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
     if (steps.length === 0) throw refuse('NOT_UNDOABLE');
-    return { steps: withoutDuplicates(steps.reverse()), lost: file.lost };
+    return { steps: withoutDuplicates(steps.toReversed()), lost: file.lost };
   }
 
   /** Finds the steps for these paths, applied or not, in the records that `isWanted` selects. */
@@ -229,7 +231,7 @@ export class UndoStore {
     const stored = this.#files.get(id);
     if (stored === undefined) return;
     const [file, undone] = [this.#file(id), this.#file(id + UNDONE)];
-    const steps = await file.read();
+    const steps = await this.#last.read(file);
     const keys = new Set(left.map(keyOf));
     const isLeft = (step: Inverse): boolean => keys.size > 0 && keys.has(keyOf(step));
     const applied = steps.filter((step) => !isLeft(step));

@@ -7,7 +7,7 @@ import { mayBeOurs, type Standing } from '../guard/lock-out.ts';
  */
 export function isWider(acl: readonly AclView[], than: readonly AclView[]): boolean {
   // Servers treat an empty ACL as open.
-  if (than.length === 0) return false;
+  if (than.length === 0 || isOpenAcl(than)) return false;
   const [wanted, known] = comparableAcls(acl, than);
   return wanted.some(({ scheme, id, perms }) => {
     const covering = known.filter(

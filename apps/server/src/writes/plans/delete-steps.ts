@@ -37,21 +37,23 @@ export async function planDeletes(
     const chunk = all.slice(from, from + CHUNK);
     const acls = new Map<string, readonly AclView[] | null>();
     for (const { path, storedAcl } of chunk) if (storedAcl) acls.set(path, storedAcl);
-    const paths = new Set(
-      chunk.flatMap(({ path }) => [parentOf(path), path]).filter((path) => !acls.has(path)),
-    );
+    const paths = new Set<string>();
+    for (const { path } of chunk)
+      for (const each of [parentOf(path), path]) if (!acls.has(each)) paths.add(each);
     await inParallel([...paths], IN_FLIGHT, async (path) => {
       acls.set(path, orNull(await job.patiently(() => tree.acl(path)))?.acl ?? null);
     });
-    const hidden = await inParallel(chunk, IN_FLIGHT, ({ path }) =>
-      job.patiently(() => isHidden(tools.tree, checks, path, acls.get(path) ?? null)),
-    );
-    for (const [at, node] of chunk.entries()) {
+    const doubtful = chunk.filter(({ path }) => !isSurelyShown(acls.get(path) ?? null, checks));
+    const hidden = new Set<string>();
+    await inParallel(doubtful, IN_FLIGHT, async ({ path }) => {
+      if (await job.patiently(() => isHidden(tools.tree, path))) hidden.add(path);
+    });
+    for (const node of chunk) {
       const { path, stat } = node;
       const subtree = sizes.get(node);
       const warnings = checks.warningsOf({ path, perms: Perms.delete, of: acls.get(parentOf(path)) ?? null });
       if (stat === null && !warnings.includes('denied')) warnings.push('denied');
-      if (hidden[at]) warnings.push('noUndo');
+      if (hidden.has(path)) warnings.push('noUndo');
       const expects = stat === null ? { czxid: -1 } : expectedOf(stat);
       draft.add(
         {
@@ -70,14 +72,12 @@ export async function planDeletes(
   }
 }
 
+function isSurelyShown(acl: readonly AclView[] | null, checks: StepChecks): boolean {
+  return acl !== null && (isOpenAcl(acl) || (!isMaskedAcl(acl) && checks.isReadable(acl)));
+}
+
 /** Whether the ensemble withholds the data or a part of the ACL, without which no undo can create a znode again. */
-async function isHidden(
-  ensemble: TreeReader,
-  checks: StepChecks,
-  path: string,
-  acl: readonly AclView[] | null,
-): Promise<boolean> {
-  if (acl !== null && !isMaskedAcl(acl) && checks.isReadable(acl)) return false;
+async function isHidden(ensemble: TreeReader, path: string): Promise<boolean> {
   // Only the servers know all logins, and whether they check ACLs at all.
   const [data, list] = await Promise.all([ensemble.data(path), ensemble.acl(path)]);
   return data === 'NOAUTH' || list === 'NOAUTH' || isMaskedAcl(orNull(list)?.acl ?? []);

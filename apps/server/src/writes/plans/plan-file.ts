@@ -13,6 +13,7 @@ import type { Step } from './step.ts';
 const STEPS_FILE = 'steps.jsonl';
 /** Most bytes that the steps of ended jobs may use together. */
 const KEPT_BYTES_MAX = 536_870_912;
+const READ_BYTES = 524_288;
 
 const summary = Type.Object({
   counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
@@ -46,9 +47,9 @@ export class PlanWriter {
   }
 
   async append(steps: readonly Step[]): Promise<void> {
-    const text = steps.map((step) => `${JSON.stringify(step)}\n`).join('');
-    this.#hash.update(text);
-    await this.#file.appendFile(text);
+    const bytes = Buffer.from(steps.map((step) => `${JSON.stringify(step)}\n`).join(''));
+    this.#hash.update(bytes);
+    await this.#file.appendFile(bytes);
   }
 
   async complete(facts: Omit<PlanSummary, 'sha256'>): Promise<StoredPlan> {
@@ -95,7 +96,7 @@ export class StoredPlan {
   /** Checks that no step is missing or changed. @throws FILE_DAMAGED */
   async verify(): Promise<void> {
     const hash = createHash('sha256');
-    for await (const chunk of createReadStream(this.#path)) hash.update(chunk);
+    for await (const chunk of createReadStream(this.#path, { highWaterMark: READ_BYTES })) hash.update(chunk);
     if (hash.digest('hex') !== this.summary.sha256) throw reportProblem(this.#path, 'damaged').refusal;
   }
 

@@ -1,4 +1,3 @@
-import { inParallel } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
@@ -96,7 +95,7 @@ export class StepRunner {
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<Live>>();
     const untouched = await this.#newParents.untouched(steps, (path) => this.#maker.stat(path).then(orNull));
-    return inParallel(steps, steps.length, async (step): Promise<Judged> => {
+    const judged = steps.map(async (step): Promise<Judged> => {
       const isMissing = step.op === 'create' && untouched.has(parentOf(step.path));
       const now = isMissing ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
@@ -108,6 +107,7 @@ export class StepRunner {
       const isSame = parent === 'NOAUTH' || (parent != null && mismatch(step.parent, parent.stat) === null);
       return { step, now, verdict: isSame ? verdict : changed('PARENT_CHANGED') };
     });
+    return Promise.all(judged);
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */

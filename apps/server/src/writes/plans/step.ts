@@ -127,8 +127,9 @@ export function withoutChildren({
 export function mismatch(expects: Expected, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
   if (now.czxid !== (expects.czxid ?? now.czxid)) return 'RECREATED';
   if (now.numChildren > (expects.numChildren ?? now.numChildren)) return 'NOTEMPTY';
-  const isSame = (Object.keys(expects) as (keyof Expected)[]).every((field) => now[field] === expects[field]);
-  return isSame ? null : 'BADVERSION';
+  let field: keyof Expected;
+  for (field in expects) if (now[field] !== expects[field]) return 'BADVERSION';
+  return null;
 }
 
 export function base64(data: Uint8Array | null): string | null {

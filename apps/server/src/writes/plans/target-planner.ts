@@ -5,7 +5,7 @@ import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
 import type { Hides } from '../../tree/masked-tree.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { fitsCreate, fitsSet, limitOfPath } from '../znodes/write-limits.ts';
-import { isWider } from './acl-rules.ts';
+import { isOpenAcl, isWider } from './acl-rules.ts';
 import { planCounters } from './counter-steps.ts';
 import { oldValueOf } from './excerpt.ts';
 import type { Live, LiveNode } from './live-node.ts';
@@ -76,13 +76,17 @@ export class TargetPlanner {
         ancestors.unshift(missingParent(up));
     this.#hasBegun ||= given.length > 0;
     const nodes = [...ancestors, ...given];
-    const found = await inParallel(nodes, IN_FLIGHT, async ({ path }) => {
+    const possible = nodes.filter(({ path }) => {
       const state = this.#parents.get(parentOf(path))?.state;
-      return state === 'new' || state === 'absent' ? null : this.#options.read(path);
+      return state !== 'new' && state !== 'absent';
     });
-    for (const [at, node] of nodes.entries()) {
+    const found = new Map<WantedNode, Live>();
+    await inParallel(possible, IN_FLIGHT, async (node) =>
+      found.set(node, await this.#options.read(node.path)),
+    );
+    for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;
-      const now = found[at] ?? null;
+      const now = found.get(node) ?? null;
       this.#options.onCompared?.(node, now);
       const parent = this.#plan(node, now);
       if (node.hasChildren) this.#parents.set(node.path, parent);
@@ -209,7 +213,7 @@ export class TargetPlanner {
   /** Returns an ACL as the servers can store it, or the reason why they cannot. `current` is known to be stored. */
   #storable(acl: readonly AclView[], current: readonly AclView[] | null = null): readonly AclView[] | string {
     const { checks } = this.#options;
-    if (checks === null || (current !== null && isSameAcl(acl, current))) return acl;
+    if (checks === null || isOpenAcl(acl) || (current !== null && isSameAcl(acl, current))) return acl;
     // Beside the open entry, other entries grant nothing more.
     if (checks.dropsEntries(acl)) return acl.some(isOpenEntry) ? OPEN_ACL : 'KEEPER_DROPS_ACL';
     return checks.refusalOf(acl) ?? acl;

@@ -98,9 +98,13 @@ export class TreeMaker {
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
-  async read(step: WriteStep): Promise<Live> {
+  read(step: WriteStep): Promise<Live> {
     if (step.op === 'delete')
       return this.#job.patiently(() => readDoomed({ tree: this.#tree, kindOf: this.#tools.kindOf }, step));
+    return this.#readTarget(step);
+  }
+
+  async #readTarget(step: CreateStep | ChangeStep): Promise<Live> {
     const { path, op } = step;
     if (op === 'create' && (await this.stat(path)) === 'NONODE') return null;
     const withData = op !== 'change' || step.data !== undefined;

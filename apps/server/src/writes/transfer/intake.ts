@@ -92,13 +92,15 @@ export class Intake implements Findings {
       return false;
     }
     this.size.add(path, dataBytes);
+    const value = dataField(data);
     const fields = {
       path,
-      ...dataField(data),
-      ...(acl === null ? {} : { acl: acl.map(aclText) }),
-      ...(kindKnown || kind !== 'persistent' ? { kind } : {}),
-      ...(ttlMs === null ? {} : { ttlMs }),
-      ...(node.counter ? { counter: node.counter } : {}),
+      text: value.text,
+      base64: value.base64,
+      acl: acl?.map(aclText),
+      kind: kindKnown || kind !== 'persistent' ? kind : undefined,
+      ttlMs: ttlMs ?? undefined,
+      counter: node.counter || undefined,
     };
     const text = JSON.stringify(fields);
     const length = Buffer.byteLength(text);

@@ -43,9 +43,10 @@ export class JsonReader implements FormatReader {
   #isOver = false;
   #line = 1;
   #piece: Buffer = Buffer.alloc(0);
-  /** `#pieceAt` is the chunk's offset in the text. Its first `#countedTo` bytes have been scanned for line breaks. */
+  /** Offset of `#piece` in the text. */
   #pieceAt = 0;
-  #countedTo = 0;
+  /** Offset in `#piece` of the first line break that is not counted yet; -1 if there is none. */
+  #breakAt = -1;
 
   constructor(grammar: Grammar) {
     this.#grammar = grammar;
@@ -62,7 +63,7 @@ export class JsonReader implements FormatReader {
 
   write(piece: Buffer): void {
     this.#piece = piece;
-    this.#countedTo = 0;
+    this.#breakAt = piece.indexOf(LF);
     this.#run(() => this.#tokenizer.write(piece));
     this.#countTo(piece.length);
     this.#pieceAt += piece.length;
@@ -96,8 +97,10 @@ export class JsonReader implements FormatReader {
   }
 
   #countTo(end: number): void {
-    for (let at = this.#countedTo; at < end; at += 1) if (this.#piece[at] === LF) this.#line += 1;
-    this.#countedTo = Math.max(this.#countedTo, end);
+    while (this.#breakAt !== -1 && this.#breakAt < end) {
+      this.#line += 1;
+      this.#breakAt = this.#piece.indexOf(LF, this.#breakAt + 1);
+    }
   }
 }
 

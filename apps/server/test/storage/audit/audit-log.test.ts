@@ -2,7 +2,7 @@ import { appendFile, mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } fr
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { AuditLog, firstBrokenLine, type WriteEntry } from '../../../src/storage/audit/audit-log.ts';
+import { AuditLog, firstBrokenLine, type WriteIntent } from '../../../src/storage/audit/audit-log.ts';
 import { checkAudit } from '../../../src/storage/audit/audit-search.ts';
 import { auditText } from '../../audit-text.ts';
 import { releasedLines } from './released-log.ts';
@@ -13,10 +13,8 @@ const JANUARY = Date.parse('2027-01-01T00:00:00Z');
 let dir: string;
 let path: string;
 let december: string;
-const entry = (znode: string): WriteEntry => ({
-  who: 'page-1',
-  from: '127.0.0.1',
-  connection: 'test',
+const about = { who: 'page-1', from: '127.0.0.1', connection: 'test' };
+const entry = (znode: string): WriteIntent => ({
   op: 'setData',
   path: znode,
   expectsVersion: 1,
@@ -26,7 +24,7 @@ const entry = (znode: string): WriteEntry => ({
 const write = async (wallMs: number, ...znodes: string[]): Promise<number[]> => {
   const log = await AuditLog.open(path, () => wallMs);
   const numbers: number[] = [];
-  for (const znode of znodes) numbers.push(await log.begin([entry(znode)]));
+  for (const znode of znodes) numbers.push(await log.begin([entry(znode)], about));
   await log.close();
   return numbers;
 };
@@ -43,7 +41,7 @@ describe('audit log', () => {
     tags: ['needs-posix'],
   }, async () => {
     const log = await AuditLog.open(path, () => DECEMBER);
-    await log.begin([entry('/a\nforged line')]);
+    await log.begin([entry('/a\nforged line')], about);
     const text = await readFile(december, 'utf8');
     expect(text.trimEnd().split('\n').length).toBe(1);
     expect(JSON.parse(text)).toMatchObject({ v: 2, seq: 1, path: '/a\nforged line' });
@@ -54,7 +52,7 @@ describe('audit log', () => {
   it('chains records across restarts and concurrent writers', async () => {
     for (let run = 0; run < 3; run += 1) {
       const log = await AuditLog.open(path, () => DECEMBER);
-      const records = await Promise.all(['/a', '/b', '/c'].map((znode) => log.begin([entry(znode)])));
+      const records = await Promise.all(['/a', '/b', '/c'].map((znode) => log.begin([entry(znode)], about)));
       await Promise.all(records.map((record) => log.end([[record, 'ok']])));
       await log.close();
     }
@@ -67,7 +65,7 @@ describe('audit log', () => {
     const log = await AuditLog.open(path, () => DECEMBER);
     await log.check();
     expect(await readFile(december, 'utf8')).toBe('');
-    await log.begin([entry('/a')]);
+    await log.begin([entry('/a')], about);
     expect(JSON.parse(await readFile(december, 'utf8'))).toMatchObject({ seq: 1, opens: true });
     await rm(dir, { recursive: true });
     await expect(log.check()).rejects.toMatchObject({ fault: { code: 'DATA_FOLDER_MISSING' } });
@@ -119,10 +117,10 @@ describe('monthly files of the audit log', () => {
   it('start with a new month, also while the server runs', async () => {
     let now = DECEMBER;
     const log = await AuditLog.open(path, () => now);
-    const last = await log.begin([entry('/december')]);
+    const last = await log.begin([entry('/december')], about);
     now = JANUARY;
     await log.end([[last, 'ok']]);
-    await log.begin([entry('/january')]);
+    await log.begin([entry('/january')], about);
     await log.close();
     expect((await readdir(dir)).sort()).toEqual([
       'audit-2026-12.jsonl',
@@ -161,7 +159,7 @@ describe.each([
 
   it('fails its check while the server runs, and after a restart', async () => {
     const log = await AuditLog.open(path, () => DECEMBER);
-    await log.begin([entry('/a'), entry('/b')]);
+    await log.begin([entry('/a'), entry('/b')], about);
     await damage();
     expect(await check(log)).toMatchObject({ firstBrokenLine: expect.any(Number), isEndMissing: true });
     await log.close();

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { AuditPage, AuditQuery } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { AuditLog, type WriteEntry } from '../../../src/storage/audit/audit-log.ts';
+import { AuditLog, type WriteIntent } from '../../../src/storage/audit/audit-log.ts';
 import { searchAudit } from '../../../src/storage/audit/audit-search.ts';
 import { releasedLines } from './released-log.ts';
 
@@ -15,14 +15,12 @@ let path: string;
 const search = (query: AuditQuery, partBytes?: number): Promise<AuditPage> =>
   searchAudit(path, query, () => false, partBytes);
 const about = { who: 'page-1', from: '127.0.0.1', connection: 'test' };
-const write = (znode: string, job?: string): WriteEntry => ({
-  ...about,
+const write = (znode: string): WriteIntent => ({
   op: 'create',
   path: znode,
   expectsVersion: null,
   oldSha256: null,
   newSha256: null,
-  ...(job === undefined ? {} : { job }),
 });
 
 /**
@@ -40,14 +38,17 @@ beforeAll(async () => {
   let now = Date.parse('2026-12-30T00:00:00Z');
   const log = await AuditLog.open(path, () => now);
   const job = await log.beginJob({ ...about, op: 'import', path: '/many', job: 'j1', about: null });
-  const first = await log.begin(Array.from({ length: JOB_WRITES }, (_, at) => write(`/many/n${at}`, 'j1')));
+  const first = await log.begin(
+    Array.from({ length: JOB_WRITES }, (_, at) => write(`/many/n${at}`)),
+    { ...about, job: 'j1' },
+  );
   await log.end(Array.from({ length: JOB_WRITES }, (_, at) => [first + at, 'ok'] as const));
   now = Date.parse('2027-01-01T00:00:00Z');
-  await log.begin([write('/january')]);
+  await log.begin([write('/january')], about);
   await log.end([[job, 'ok']]);
   await log.close();
   const next = await AuditLog.open(path, () => now);
-  await next.begin([write('/restarted')]);
+  await next.begin([write('/restarted')], about);
   await next.close();
 });
 afterAll(() => rm(dir, { recursive: true }));

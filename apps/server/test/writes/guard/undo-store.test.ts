@@ -37,6 +37,33 @@ describe('stored inverses of a job', () => {
     expect(await after.offerOf('job')).toMatchObject({ id: 'job', writes: 2 });
   });
 
+  it('are confirmed only by a known outcome, whatever their paths contain', async () => {
+    const store = await open();
+    const ledger = await store.begin('job', true, { who: 'ada', from: '::1', rights: [] });
+    const [done, doubtful] = [taken('/a,"isUnconfirmed":true'), taken('/b')];
+    await ledger.plan([done, doubtful]);
+    ledger.did(done);
+    ledger.mayHaveDone(doubtful);
+    await ledger.close();
+    const write = { who: 'ada', atMs: 1_000 };
+    expect(await store.read('job')).toEqual([
+      { ...doubtful, write: { ...write, isUnconfirmed: true } },
+      { ...done, write },
+    ]);
+  });
+
+  it('are read again if a large record has changed or was damaged', async () => {
+    const store = await open();
+    const steps = Array.from({ length: 100 }, (_, at) => taken(`/${at}`.padEnd(1_000, 'x')));
+    await store.keep('job', steps);
+    expect(await store.read('job')).toEqual(steps.toReversed());
+    await store.markUndone('job', steps.slice(1));
+    expect(await store.read('job')).toEqual(steps.slice(1).reverse());
+    const file = join(dir, 'job.jsonl');
+    await writeFile(file, (await readFile(file)).subarray(0, -10));
+    expect([(await store.record('job')).lost, (await store.record('job')).lost]).toEqual([1, 1]);
+  });
+
   it('contain only the writes that happened once the job has ended, last write first', async () => {
     const store = await open();
     const ledger = await store.begin('job');

@@ -6,6 +6,7 @@ import { liveReaderOf } from '../../plans/live-node.ts';
 import type { PlanDraft, Planning } from '../../plans/plan-draft.ts';
 import { StepChecks } from '../../plans/step-checks.ts';
 import { TargetPlanner } from '../../plans/target-planner.ts';
+import type { WantedNode } from '../../plans/wanted-node.ts';
 import { catchUp } from '../read-subtree.ts';
 
 const CHUNK = 128;
@@ -39,12 +40,13 @@ export async function planImport({ job, tools, draft }: Planning): Promise<void>
       ? { ...failure, about: movedPath(failure.about, root, target) }
       : failure;
   for await (const lines of tools.uploads.nodes(body.upload, CHUNK)) {
-    for (const line of lines) if ('failure' in line) leaveOutLine(draft, placed(line.failure));
-    await planner.add(
-      lines.flatMap((line) =>
-        'node' in line ? { isFromFolder, ...line.node, path: movedPath(line.node.path, root, target) } : [],
-      ),
-    );
+    const nodes: WantedNode[] = [];
+    for (const line of lines) {
+      if ('failure' in line) leaveOutLine(draft, placed(line.failure));
+      else
+        nodes.push(Object.assign(line.node, { isFromFolder, path: movedPath(line.node.path, root, target) }));
+    }
+    await planner.add(nodes);
     job.advance(lines.length);
   }
   await planner.finish();

@@ -37,5 +37,5 @@ export async function undoAll(job: Job, tools: Tools, steps: JobSteps): Promise<
 }
 
 function keyOf(step: WriteStep): string {
-  return JSON.stringify([step.op, step.path, step.op === 'create' ? null : step.expects]);
+  return step.op === 'create' ? step.path : JSON.stringify([step.op, step.path, step.expects]);
 }
