@@ -5,7 +5,7 @@ import type { Principal } from '../../base/principal.ts';
 import { endedCookie, placeOf } from '../session/cookie.ts';
 import { type LeaveDeps, leave } from '../session/leave.ts';
 import { recordSignIn } from '../session/sign-in-log.ts';
-import { enter } from '../sign-in/entered.ts';
+import { ENTERED_SCRIPT, enter } from '../sign-in/entered.ts';
 import { rememberProvider } from '../sign-in/return-cookie.ts';
 import { implement, type Routes } from './implement.ts';
 
@@ -41,6 +41,9 @@ export const pageSessionRoutes =
       const only = visitor === 'browser' && principal !== null ? onlyOne(principal) : null;
       return enter(deps, reply, entry, only === null ? '/' : `/c/${encodeURIComponent(only)}`);
     });
+    app.get('/entered.js', { config }, async (_request, reply) =>
+      reply.header('cache-control', 'no-store').type('text/javascript; charset=utf-8').send(ENTERED_SCRIPT),
+    );
     await app.register(apiRoutes(deps));
   };
 

@@ -12,12 +12,11 @@ export const HEADERS = {
  * Returns the Content-Security-Policy.
  *
  * @param nonce nonce of the one style element that the editor may add; null if the response is not an HTML page
- * @param scriptHash base64 SHA-256 of the one inline script that the response contains
  */
-export function contentPolicy(nonce: string | null, scriptHash?: string): string {
+export function contentPolicy(nonce: string | null): string {
   return [
     "default-src 'none'",
-    scriptHash === undefined ? "script-src 'self'" : `script-src 'sha256-${scriptHash}'`,
+    "script-src 'self'",
     nonce === null ? "style-src 'self'" : `style-src 'self' 'nonce-${nonce}'`,
     "connect-src 'self'",
     "img-src 'self' data:",

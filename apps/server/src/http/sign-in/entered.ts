@@ -1,10 +1,8 @@
-import { createHash } from 'node:crypto';
 import { KEY_STORED } from '@vivarium/contract';
 import type { FastifyReply } from 'fastify';
 import type { Entry } from '../../auth/page-sessions.ts';
 import type { Served } from '../../auth/public-address.ts';
 import { placeOf, sessionCookie } from '../session/cookie.ts';
-import { contentPolicy } from '../session/policy.ts';
 import { inert } from './sign-in-document.ts';
 
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivarium</title>';
@@ -13,11 +11,10 @@ const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivari
  * Browser script that stores the session's key in localStorage and then opens the dashboard. The key is a secret that
  * the page sends in a request header. It is kept in localStorage, which is separate for each origin.
  */
-const ENTERED_SCRIPT = `const { key, to } = document.body.dataset;
+export const ENTERED_SCRIPT = `const { key, to } = document.body.dataset;
 localStorage.setItem('${KEY_STORED}', key);
 location.replace(to);
 `;
-const ENTERED_HASH = createHash('sha256').update(ENTERED_SCRIPT).digest('base64');
 
 /**
  * Sets the cookie of a new session and sends a page that redirects by script. Browsers omit a SameSite=Strict cookie in
@@ -30,11 +27,9 @@ export function enter(deps: Served, reply: FastifyReply, { secret, key }: Entry,
   const target = place.path + to.slice(1);
   reply.header('set-cookie', sessionCookie(place, secret));
   if (key === null) return sendOnward(reply, target);
-  // The script is inline, which saves a round trip.
-  reply.header('content-security-policy', contentPolicy(null, ENTERED_HASH));
   return sendDocument(
     reply,
-    `<body data-key="${key}" data-to="${inert(target)}"><script>${ENTERED_SCRIPT}</script></body>`,
+    `<body data-key="${key}" data-to="${inert(target)}"><script src="${place.path}entered.js"></script></body>`,
   );
 }
 
