@@ -8,14 +8,12 @@ function seeded(suite, variable) {
   return { gate: form, long: form };
 }
 
-function forApplications(name, suite, kinds, form = 'gate') {
+function forApplications(name, suite, kinds) {
   return kinds.map((kind) => ({
     name: `${name}: ${kind}`,
-    [form]: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
+    gate: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
   }));
 }
-
-const OUTAGE = 'outage of a real application';
 
 /** Suites that have only one form. */
 const PLAIN_SUITES = [
@@ -101,10 +99,16 @@ export const INTEROP_STAGES = [
   { name: 'backups to S3', gate: longForm('backups to S3') },
   { name: 'verdict on damaged folders', ...seeded('damaged folders', 'VIVARIUM_DAMAGE_SEED') },
   { name: 'outages ended by the procedures of the manual', gate: longForm('recovery drills') },
-  ...forApplications(OUTAGE, 'applications', ['dubbo', 'hdfs', 'flink', 'hbase']),
+  ...forApplications('outage of a real application', 'applications', [
+    'dubbo',
+    'patroni',
+    'kafka',
+    'hdfs',
+    'flink',
+    'solr',
+    'hbase',
+  ]),
   ...PLAIN_SUITES.map((suite) => ({ name: `interop: ${suite}`, gate: shortForm(suite) })),
-  // In the gate, the verdicts on these three end with the same outage and its fix, on Apache's server.
-  ...forApplications(OUTAGE, 'applications', ['patroni', 'kafka', 'solr'], 'long'),
   // In the gate, "Node 26" runs this suite.
   { name: 'other platforms: Firefox', long: longForm('Firefox') },
   // CI runs the short forms of these two.
