@@ -53,6 +53,8 @@ export async function startTestDashboard({
         clientPortAddress: '127.0.0.1',
         clientPort: String(clientPort),
         extendedTypesEnabled: 'true',
+        // An emptied container must not vanish in the middle of a test.
+        'znode.container.checkIntervalMs': '3600000',
         ...(isTheirs ? {} : { '4lw.commands.whitelist': '*' }),
       }),
       { logger: lineLogger(() => undefined) },

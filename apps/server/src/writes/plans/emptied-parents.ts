@@ -42,9 +42,10 @@ export class EmptiedParents {
   /** Notes a znode that was missing when its turn came. */
   gone(path: string): void {
     const found = this.#parents.get(path);
-    if (found?.hasLostChild !== true) return;
-    this.#ledger.mayHaveDone(found.inverse);
-    this.#unstored.push(found.inverse);
+    if (found?.hasLostChild === true) {
+      this.#ledger.mayHaveDone(found.inverse);
+      this.#unstored.push(found.inverse);
+    } else if (!this.#ledger.deletedEarlier(path)) return;
     this.deleted(path);
   }
 

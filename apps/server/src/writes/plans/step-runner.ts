@@ -124,6 +124,7 @@ export class StepRunner {
         else changes.push({ step, now, ...verdict });
       }
     }
+    await this.#emptied.store();
     await this.#change(changes);
     await this.#create(creates);
     await this.#delete(deletes);
@@ -157,8 +158,13 @@ export class StepRunner {
     const writes = withData.map(({ step, now }) => dataWrite(step.path, now, step.data?.after ?? null));
     note(withData, await this.#maker.send(writes));
     const withAcl = all.filter(({ acl, step }) => acl && !refused.has(step));
+    const conclude = (due: readonly Due<ChangeStep>[]): void => {
+      for (const { step, now } of due) this.#conclude(step, now, refused.get(step) ?? 'written');
+    };
+    // A cancel can end the job before the ACLs are sent.
+    conclude(all.filter(({ acl, step }) => !acl || refused.has(step)));
     note(withAcl, await this.#maker.setAcls(withAcl));
-    for (const { step, now } of all) this.#conclude(step, now, refused.get(step) ?? 'written');
+    conclude(withAcl);
   }
 
   async #create(steps: readonly CreateStep[]): Promise<void> {

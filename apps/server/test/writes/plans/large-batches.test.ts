@@ -1,5 +1,5 @@
 import { Transaction, ZooKeeper } from '@vivarium/client';
-import type { JobView, UndoResult } from '@vivarium/contract';
+import type { JobView, UndoResult, UploadResult } from '@vivarium/contract';
 import { nameOf, OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Asker, countOf } from '../../asker.ts';
@@ -7,7 +7,7 @@ import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';
 import { disk } from './failing-disk.ts';
 import { Rival } from './rival.ts';
-import { OPEN, plant, readTree, type Tree } from './trees.ts';
+import { exportOf, OPEN, plant, RESTRICTED, readTree, type Tree } from './trees.ts';
 
 /** A job sends 256 writes singly, and the others in two batches of multis. */
 const CHILDREN = 460;
@@ -104,6 +104,21 @@ describe('a delete in multis', () => {
   });
 });
 
+it('undoes a resumed move if the server removes a container that the first run has emptied', async () => {
+  await zk.create(top, 'box', { mode: 'container' });
+  await Promise.all(Array.from({ length: 64 }, (_, at) => zk.create(child(at), 'leaf')));
+  const before = await readTree(zk, top);
+  const started = asker.start('/api/bulk/copy', { kind: 'move', path: top, target: `${top}-moved` });
+  onRequest = beforeNth(OpCode.delete, 64, async () =>
+    asker.post('/api/jobs/cancel', { id: (await started).id }),
+  );
+  const { id } = await asker.until((await started).id);
+  expect((await zk.getChildren(top)).children).toEqual([]);
+  onRequest = beforeNth(OpCode.delete, 1, () => zk.delete(top));
+  expect((await asker.post('/api/jobs/resume', { id })).status).toBe(200);
+  expect(await undo(await asker.until(id))).toEqual(before);
+});
+
 describe('a copy in multis', () => {
   it('goes on beside a znode that a second client creates at the last moment', async () => {
     onRequest = beforeNth(OpCode.multi, 1, () => zk.create(child(300), 'rival'));
@@ -116,8 +131,7 @@ describe('a copy in multis', () => {
     const started = asker.start('/api/bulk/copy', { kind: 'copy', path: SOURCE, target: top });
     onRequest = beforeNth(OpCode.multi, 1, async () => {
       await zk.create(child(300), 'rival');
-      void asker.post('/api/jobs/cancel', { id: (await started).id });
-      await asker.job((await started).id);
+      await asker.post('/api/jobs/cancel', { id: (await started).id });
     });
     const job = await asker.until((await started).id);
     const written = Object.keys(await readTree(zk, top)).length - 1;
@@ -155,4 +169,22 @@ describe('a copy in multis', () => {
     await asker.until(String((await asker.post('/api/undo', { id: job.id })).json<UndoResult>().job));
     expect(await zk.exists(top)).toBeNull();
   });
+});
+
+it('counts the values that an import has written if it is cancelled before the ACLs of their batch', async () => {
+  const treeOf = (data: string, acl: string): Tree => ({
+    [top]: { data: '', acl: OPEN },
+    [child(1)]: { data, acl: OPEN },
+    [child(2)]: { data: '', acl },
+  });
+  await plant(zk, treeOf('old', OPEN));
+  const { upload } = (await asker.upload(exportOf(treeOf('new', RESTRICTED)))).json<UploadResult>();
+  const plan = await asker.run('/api/transfer/import-plan', { upload });
+  const started = asker.start('/api/transfer/import', { plan: plan.id, overwrite: true });
+  onRequest = beforeNth(OpCode.setData, 1, async () =>
+    asker.post('/api/jobs/cancel', { id: (await started).id }),
+  );
+  const job = await asker.until((await started).id);
+  expect(await readTree(zk, top)).toEqual(treeOf('new', OPEN));
+  expect([job.state, countOf(job, 'changed')]).toEqual(['cancelled', 1]);
 });
