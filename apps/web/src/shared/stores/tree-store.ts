@@ -74,6 +74,8 @@ export class TreeStore {
   #generation = 0;
   readonly #loads = new Set<Load>();
   readonly #reloads = new Set<Reload>();
+  /** The znodes that are reloaded because of an event, and whether another event has come since. */
+  readonly #isDueAgain = new Map<string, boolean>();
   /** First pages that were requested together. They are used in place of single requests. */
   #lists: Promise<readonly ChildrenPage[]> | null = null;
 
@@ -212,6 +214,8 @@ export class TreeStore {
   /** Refetches the children of all expanded nodes and, in the live tree, the node details. */
   reread(): void {
     this.#generation += 1;
+    // A request of a lost connection may hang.
+    this.#isDueAgain.clear();
     this.#look();
     const focus = this.#focus ?? '/';
     void Promise.all(this.model.openPaths().map((path) => this.reload(path))).then(() => {
@@ -230,6 +234,18 @@ export class TreeStore {
     this.#reloads.add(reload);
     await this.#loadPages(reload);
     this.#reloads.delete(reload);
+  }
+
+  /** Waits for the reload of an earlier event. If each overtook the last, none would get beyond its first page. */
+  async #reloadInTurn(path: string): Promise<void> {
+    const isRunning = this.#isDueAgain.has(path);
+    this.#isDueAgain.set(path, true);
+    if (isRunning) return;
+    while (this.#isDueAgain.get(path) && this.model.isOpen(path)) {
+      this.#isDueAgain.set(path, false);
+      await this.reload(path);
+    }
+    this.#isDueAgain.delete(path);
   }
 
   async #loadPages(reload: Reload): Promise<void> {
@@ -323,7 +339,7 @@ export class TreeStore {
     if (kind === 'created') this.model.created(path, nowMs);
     if (kind === 'deleted') this.model.deleted(path, nowMs);
     if (kind === 'changed') this.model.changed(path, nowMs);
-    if (kind === 'children' && this.model.isOpen(path)) void this.reload(path);
+    if (kind === 'children' && this.model.isOpen(path)) void this.#reloadInTurn(path);
     // Creating or deleting a child also changes the stat of its parent.
     const isComingOrGoing = kind === 'created' || kind === 'deleted';
     const isFocus = path === this.#focus || (isComingOrGoing && parentOf(path) === this.#focus);

@@ -272,3 +272,22 @@ it.each(['name', 'newest'] as const)(
     expect(store.model.node('/')?.names).toEqual(['a', 'new']);
   },
 );
+
+it('refreshes the later pages of a folder whose children change faster than they are read', async () => {
+  const first = { ...listOf('/', 'a'), total: 2, more: true };
+  const turn = () => new Promise((resolve) => setImmediate(resolve));
+  let name = 'old';
+  vi.spyOn(treeApi, 'fetchChildren').mockImplementation(async ({ after }) => {
+    for (let turns = 0; turns < 3; turns += 1) await turn();
+    return after === undefined ? first : { ...listOf('/', name), total: 2 };
+  });
+  await store.open('/');
+  await store.more('/');
+  name = 'new';
+  for (let events = 0; events < 20; events += 1) {
+    changes.tell({ kind: 'znode', change: 'children', path: '/', stat: null });
+    await turn();
+  }
+  expect(store.model.node('/')?.names).toEqual(['a', 'new']);
+  store.close('/');
+});
