@@ -1,4 +1,4 @@
-import { type ChangeEvent, type KeyboardEvent, useId, useLayoutEffect, useState } from 'react';
+import { type ChangeEvent, type KeyboardEvent, useId, useLayoutEffect, useRef, useState } from 'react';
 
 const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
@@ -10,9 +10,16 @@ export function useCombobox<Row>(
 ) {
   const id = useId();
   const [at, setAt] = useState(0);
+  // Scrolling to a row under the pointer would move the list away from it.
+  const isPointedAt = useRef(false);
+  const move = (to: number, byPointer = false): void => {
+    isPointedAt.current = byPointer;
+    setAt(to);
+  };
   const cursor = Math.min(at, rows.length - 1);
   useLayoutEffect(() => {
-    document.getElementById(`${id}-${cursor}`)?.scrollIntoView({ block: 'nearest' });
+    if (!isPointedAt.current)
+      document.getElementById(`${id}-${cursor}`)?.scrollIntoView({ block: 'nearest' });
   }, [id, cursor]);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing || event.keyCode === 229) return;
@@ -22,11 +29,11 @@ export function useCombobox<Row>(
     event.preventDefault();
     if (step === undefined) return onPick(row, event);
     event.stopPropagation();
-    setAt((cursor + step + rows.length) % rows.length);
+    move((cursor + step + rows.length) % rows.length);
   };
   return {
     cursor,
-    setCursor: setAt,
+    setCursor: (to: number) => move(to, true),
     input: {
       role: 'combobox',
       'aria-expanded': true,
@@ -37,7 +44,7 @@ export function useCombobox<Row>(
       autoComplete: 'off',
       onChange: (event: ChangeEvent<HTMLInputElement>) => {
         onText(event.target.value);
-        setAt(0);
+        move(0);
       },
       onKeyDown,
     },
