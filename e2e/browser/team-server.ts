@@ -5,14 +5,22 @@ import { fileURLToPath } from 'node:url';
 
 export const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
 
-/** Starts `vivarium serve` and waits until it listens. Returns a function that stops it. */
-export async function serve(config: string, env: Record<string, string>): Promise<() => Promise<void>> {
+/** Starts `vivarium serve` and waits until so many ensembles have started. Returns a function that stops it. */
+export async function serve(
+  config: string,
+  env: Record<string, string>,
+  ensembles = 1,
+): Promise<() => Promise<void>> {
   const server = spawn(process.execPath, [LAUNCHER, 'serve', '--config', config], {
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   const ended = once(server, 'exit');
-  for await (const line of createInterface({ input: server.stdout })) if (line.includes('"listening"')) break;
+  let started = 0;
+  for await (const line of createInterface({ input: server.stdout })) {
+    if (line.includes('"ensemble-started"')) started += 1;
+    if (started === ensembles) break;
+  }
   server.stdout.resume();
   return async () => {
     server.kill('SIGTERM');

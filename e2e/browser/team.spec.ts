@@ -34,7 +34,7 @@ access:
   - { role: viewer, to: [user:vic], on: ['*'] }
 `,
   );
-  stop = await serve(config, { PROXY_SECRET: SECRET });
+  stop = await serve(config, { PROXY_SECRET: SECRET }, 2);
 });
 test.afterAll(async () => {
   await stop();

@@ -1,4 +1,4 @@
-import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
+import type { Fault, PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS, OPEN_PATHS_MAX } from '@vivarium/contract';
 import { fetchTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
@@ -27,6 +27,8 @@ export class Session {
   #failures = 0;
   /** Attempts in a row that got a ticket, but whose socket did not open. */
   #unopened = 0;
+  /** Attempts in a row at which the server did not know the ensemble. */
+  #unfound = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #look: Look = { open: ['/'], focus: null };
@@ -94,8 +96,7 @@ export class Session {
       early?.close();
       this.#unopened = 0;
       if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
-      live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
-      return;
+      return this.#refused(error.fault);
     }
     if (this.#closed) return early?.close();
     this.#entered?.postMessage(null);
@@ -122,6 +123,7 @@ export class Session {
 
   #receive(message: ServerMessage): void {
     this.#failures = 0;
+    this.#unfound = 0;
     this.#watch();
     live.set(foldMessage(live.get(), message, Date.now()));
     if (message.type === 'refused') return;
@@ -130,6 +132,13 @@ export class Session {
     if (message.type === 'reset') changes.tell({ kind: 'reread' });
     if (message.type !== 'batch') return;
     for (const change of message.changes) changes.tell(change);
+  }
+
+  #refused(fault: Fault): void {
+    live.set({ ...live.get(), link: { state: 'refused', fault } });
+    // A server listens before its ensembles have started, and does not know their names until then.
+    const pauseMs = fault.code === 'NOT_FOUND' ? BACKOFF_MS[this.#unfound++] : undefined;
+    if (pauseMs !== undefined) this.#retry = setTimeout(this.retryNow, pauseMs);
   }
 
   #lost(): void {

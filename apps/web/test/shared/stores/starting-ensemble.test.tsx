@@ -1,0 +1,39 @@
+// @vitest-environment happy-dom
+import { expect, it, onTestFinished, vi } from 'vitest';
+import * as signInApi from '../../../src/shared/api/sign-in.ts';
+import { live } from '../../../src/shared/stores/live.ts';
+import { Session } from '../../../src/shared/stores/session.ts';
+import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
+
+class Mute {
+  postMessage(): void {}
+  close(): void {}
+}
+
+it.each([
+  { code: 'NOT_FOUND', refusals: 2, attempts: 3 },
+  { code: 'NOT_FOUND', refusals: 99, attempts: 6 },
+  { code: 'NO_RIGHT', refusals: 99, attempts: 1 },
+] as const)('asks for a ticket $attempts times if $refusals answers are $code', async (given) => {
+  const before = live.get();
+  vi.useFakeTimers();
+  vi.stubGlobal('WebSocket', Mute);
+  vi.stubGlobal('BroadcastChannel', Mute);
+  let attempts = 0;
+  vi.spyOn(signInApi, 'fetchTicket').mockImplementation(async () => {
+    attempts += 1;
+    if (attempts <= given.refusals) throw new ApiFault({ ...callFault('INTERNAL'), code: given.code }, 404);
+    return 'ticket';
+  });
+  const session = new Session();
+  onTestFinished(() => {
+    session.stop();
+    live.set(before);
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+    vi.restoreAllMocks();
+  });
+  session.start();
+  await vi.advanceTimersByTimeAsync(120_000);
+  expect(attempts).toBe(given.attempts);
+});
