@@ -6,6 +6,7 @@ import { Session } from '../../../src/shared/stores/session.ts';
 import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 class Mute {
+  static readonly OPEN = 1;
   postMessage(): void {}
   close(): void {}
 }
