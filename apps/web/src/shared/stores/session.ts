@@ -98,7 +98,7 @@ export class Session {
       if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
       return this.#refused(error.fault);
     }
-    if (this.#closed) return early?.close();
+    if (this.#closed || this.#socket !== null) return early?.close();
     this.#entered?.postMessage(null);
     const socket =
       early !== undefined && early.readyState <= WebSocket.OPEN ? early : new WebSocket(streamAddress());
@@ -112,12 +112,17 @@ export class Session {
     };
     if (socket.readyState === WebSocket.OPEN) greet();
     else socket.onopen = greet;
-    socket.onmessage = (message) => this.#receive(JSON.parse(String(message.data)) as ServerMessage);
+    let isRefused = false;
+    socket.onmessage = ({ data }) => {
+      const message = JSON.parse(String(data)) as ServerMessage;
+      isRefused = message.type === 'refused';
+      this.#receive(message);
+    };
     socket.onclose = () => {
       if (this.#socket !== socket) return;
       this.#socket = null;
       clearTimeout(this.#watchdog);
-      if (live.get().link.state !== 'refused') this.#lost();
+      if (!isRefused) this.#lost();
     };
   }
 

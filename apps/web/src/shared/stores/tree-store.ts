@@ -241,9 +241,11 @@ export class TreeStore {
     const isRunning = this.#isDueAgain.has(path);
     this.#isDueAgain.set(path, true);
     if (isRunning) return;
+    const generation = this.#generation;
     while (this.#isDueAgain.get(path) && this.model.isOpen(path)) {
       this.#isDueAgain.set(path, false);
       await this.reload(path);
+      if (generation !== this.#generation) return;
     }
     this.#isDueAgain.delete(path);
   }
