@@ -54,7 +54,7 @@ test('all actions for a node can be reached with the keyboard', async ({ page, v
   await page.getByRole('tree').focus();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menuitem', { name: /Copy path/ })).toBeFocused();
-  for (let n = 0; n < 3; n += 1) await page.keyboard.press('ArrowDown');
+  for (let n = 0; n < 4; n += 1) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog').getByLabel('New name')).toBeFocused();
   await page.keyboard.press('Escape');
