@@ -19,10 +19,11 @@ const env = { ...process.env, NODE_ENV: 'production' };
 // A step runs if a file in its `sources` has changed since its last success, or if its `output` is missing.
 const MODULES = {
   name: 'modules',
-  title: 'Checking types and compiling the packages',
+  title: 'Compiling the packages',
   sources: PROGRAM_SOURCES,
   output: join(root, 'apps', 'cli', 'dist', 'index.js'),
-  run: () => must('tsc', process.execPath, [bin('typescript/bin/tsc'), '-b', ...COMPILED]),
+  // Checking the types would double the time, and `npm run check` does it.
+  run: () => must('tsc', process.execPath, [bin('typescript/bin/tsc'), '-b', '--noCheck', ...COMPILED]),
 };
 const PROGRAM = {
   name: 'program',
@@ -97,12 +98,12 @@ async function runSteps(steps, { inParallel = false } = {}) {
   else for (const [at, step] of steps.entries()) await runStep(step, at);
 }
 
-/** Builds the bundle and the page, which is all that the command `vivarium` needs. Checks no types. */
+/** Builds the bundle and the page, which is all that the command `vivarium` needs. */
 export function ensureRunnable() {
   return runSteps([PROGRAM, PAGE].filter(isStale), { inParallel: true });
 }
 
-/** Also checks and compiles each package into its `dist`, which the tests import, and gives the bundle its types. */
+/** Also compiles each package into its `dist`, which the tests import, and gives the bundle its types. */
 export function ensureBuilt() {
   // These steps run together: the bundle must be newer than the modules, and building it removes its types.
   const compiling = [MODULES, PROGRAM, TYPES];
