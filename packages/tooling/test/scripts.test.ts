@@ -54,6 +54,7 @@ beforeEach(() => {
   cpSync(join(root, SCRIPTS), join(clone, SCRIPTS), { recursive: true });
   const report = (place: string, value: object): string =>
     `process.getBuiltinModule('fs').writeFileSync(${place}, '${JSON.stringify(value)}');`;
+  put('e2e/browser/write.spec.ts', '@journey');
   put(`${SCRIPTS}/steps/build.mjs`, 'export const ensureBuilt = () => {}, ensureRunnable = () => {};');
   put(
     'node_modules/vitest/vitest.mjs',
