@@ -65,11 +65,9 @@ export default defineConfig({
         ...NEEDS_BUILD,
       }),
       // Tests with a DOM are kept apart, because a worker loses its modules whenever the environment changes.
-      // Each file gets a fresh VM context, which is much cheaper than a fresh process.
       project('page', ['apps/web/test/**/*.test.tsx'], {
         ...UNLISTED,
-        pool: 'vmForks',
-        // Each context would load more than a thousand files for the icons.
+        // Each worker would load more than a thousand files for the icons.
         alias: { 'lucide-react': 'lucide-react/dist/cjs/lucide-react.js' },
       }),
       project('isolated', LISTED_TESTS.isolated, { isolate: true }),

@@ -3,10 +3,8 @@
  * `npm test`. List it in a slow stage if it takes more than about two seconds, unless it guards a main use.
  */
 export const LISTED_TESTS = {
-  /** Tests of `npm test` that need a process of their own, because they replace modules or fail in a VM context. */
+  /** Tests of `npm test` that need a process of their own, because they replace modules. */
   isolated: [
-    'apps/web/test/pages/tree/node/history-part.test.tsx',
-    'apps/web/test/pages/tree/node/node-pane.test.tsx',
     'packages/platform/test/branches.test.ts',
     'apps/web/test/frame/pages.test.ts',
     'apps/web/test/shared/wire/call.test.ts',

@@ -5,7 +5,7 @@ import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import threads, { type WorkerOptions } from 'node:worker_threads';
 import { configureGlobal } from 'fast-check';
-import { expect } from 'vitest';
+import { afterAll, expect, vi } from 'vitest';
 
 /**
  * Makes Node.js cache the real path of every workspace package. Node's `realpathSync` does not resolve symbolic links
@@ -62,8 +62,22 @@ async function extendWaitsForElements(): Promise<void> {
   configure({ asyncUtilTimeout: 60_000 });
 }
 
+/** Gives the next file an empty document and new stores. Libraries stay loaded, which halves the time of these tests. */
+async function resetPage(): Promise<void> {
+  const { cleanup } = await import('@testing-library/react');
+  cleanup();
+  vi.useRealTimers().unstubAllGlobals().restoreAllMocks().resetModules();
+  document.body.replaceChildren();
+  history.replaceState(null, '', '/');
+}
+
 resolvePackages();
-if ('document' in globalThis) await extendWaitsForElements();
+if ('document' in globalThis) {
+  await extendWaitsForElements();
+  // This also replaces the storage of Node.js 25 and later, which hides that of the DOM.
+  Object.assign(globalThis, { localStorage: new Storage(), sessionStorage: new Storage() });
+  afterAll(resetPage);
+}
 if (process.env.VIVARIUM_BUILT === '1') {
   useBundledMembers();
   useBundledUploads();
