@@ -16,7 +16,7 @@ import type { Link, Way } from './ways.ts';
 const CHECK_MS = 200;
 const SYNC_LIMIT_MS = 10_000;
 /** After this time, a statement that is still flawed has outlasted every lag. */
-const PATIENCE_MS = SLOW_LAG_MS + 5_000;
+const patienceMs = ({ lagMs }: Reading): number => Math.max(lagMs, SLOW_LAG_MS) + 5_000;
 
 /** A user who watches a cluster in one way. It collects what the user reads, and what is true meanwhile. */
 export class Watcher {
@@ -81,8 +81,8 @@ export class Watcher {
     await check?.(this);
     const agrees = (reading: Reading): boolean => [...reading.flawsIf(this.#truths.at(-1)!)].length === 0;
     await delay(Math.max(0, sinceMs + (lasts ? LASTING_MS : HOLD_MS) - Date.now()));
-    while (![...this.#latest.values()].every(agrees) && Date.now() < sinceMs + PATIENCE_MS)
-      await delay(CHECK_MS);
+    const isAwaited = (each: Reading): boolean => !agrees(each) && Date.now() < sinceMs + patienceMs(each);
+    while ([...this.#latest.values()].some(isAwaited)) await delay(CHECK_MS);
     // The next step must not excuse what is read by now.
     const truths = between(this.#truths, sinceMs, Date.now());
     this.#readings.push(...[...status, ...this.#latest.values()].map((reading) => ({ ...reading, truths })));
