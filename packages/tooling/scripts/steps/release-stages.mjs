@@ -138,7 +138,7 @@ const STAGES = [
   },
   ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
     name: `cost of watching large applications: ${cell}`,
-    runsAlone: cell === 'first',
+    runsAlone: cell === 'first' || cell === 'outage',
     gate: command(...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell),
   })),
   ...DRILL_STAGES,
