@@ -1,19 +1,21 @@
 import { FROM_SOURCE } from './run.mjs';
 
 const drills = (...args) => ({ arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args] });
+/** Stages already run side by side. With more drills at once, the servers stall, and Health reports that. */
+const check = (...args) => drills('check', '--at-once', '1', ...args);
 
 /** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
 function allDrills(name, ...args) {
   return ['1/4', '2/4', '3/4', '4/4'].map((part) => ({
     name: `${name}: ${part}`,
-    gate: drills('check', '--part', part, ...args),
+    gate: check('--part', part, ...args),
   }));
 }
 
 const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
 const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 
-const loadDrills = (server, ...more) => drills('check', '--server', server, ...more, ...LOAD_DRILLS);
+const loadDrills = (server, ...more) => check('--server', server, ...more, ...LOAD_DRILLS);
 
 /** The stages of the release check that stage incidents on real servers. */
 export const DRILL_STAGES = [
