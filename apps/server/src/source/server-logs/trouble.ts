@@ -146,7 +146,7 @@ export class TroubleWatch {
     if (isNoise || isOfClient) return;
     if (isOfMachine(meaning) && entry.frames.some((frame) => /\.(?:loadDataBase|restore)\(/.test(frame)))
       this.#unreadable = complaint;
-    if (!this.cannotRead && events.some(({ kind }) => CAUSES.includes(kind))) {
+    if (!this.cannotRead && this.#hasKnownCause(events, meaning)) {
       this.#isExplained = true;
       this.#fatal = null;
     }
@@ -183,6 +183,12 @@ export class TroubleWatch {
       starts: this.#starts.map(inMs),
       elections: this.#elections.map(inMs),
     };
+  }
+
+  #hasKnownCause(events: readonly LogEvent[], meaning: Meaning | null): boolean {
+    if (meaning !== 'listener-gone') return events.some(({ kind }) => CAUSES.includes(kind));
+    // The listener has a thread of its own, so an election can begin between its failed binds and its end.
+    return [...this.#warnings.values()].some(({ kind, count }) => kind === 'cannot-listen' && count > 0);
   }
 
   /** A server line or `secureClientPort` can name the port too. Apache opens it before the first election. */

@@ -72,6 +72,23 @@ describe('the last fatal entry', () => {
     ).toBeNull();
   });
 
+  it.each([0, 1, 2, 3])(
+    'is left to the rule of a taken port if an election begins after %i failed binds',
+    (at) => {
+      const bind = entry(
+        'ERROR',
+        'Exception while listening',
+        'java.net.BindException: Address already in use',
+      );
+      const election = entry('INFO', 'New election. My id = 1');
+      const end = [entry('ERROR', "I won't be able to participate in leader election any longer."), exit(14)];
+      const { trouble, problems } = reportOf(START, ...[bind, bind, bind].toSpliced(at, 0, election), ...end);
+      expect(problems).toMatchObject([{ event: { kind: 'cannot-listen' }, isOver: false }]);
+      expect(trouble.fatal).toBeNull();
+      expect(reportOf(START, bind, START, election, ...end).trouble.fatal?.meaning).toBe('listener-gone');
+    },
+  );
+
   it('is the denied read of a snapshot, and not the missing snapshot that Apache concludes', () => {
     const { trouble, problems } = reportOf(
       START,
