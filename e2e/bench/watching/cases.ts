@@ -57,7 +57,7 @@ function noteRatio(
   );
 }
 
-/** Measures the first read of a tenth of the tree, and then of the whole tree. */
+/** Measures the first read of a tenth of the tree, and then of the whole tree. Times are medians of three. */
 export async function measureFirstRead(scene: Scene): Promise<void> {
   const { site, tree } = scene;
   const readAt = async (units: number) => {
@@ -65,12 +65,19 @@ export async function measureFirstRead(scene: Scene): Promise<void> {
     const bare = () => readBare({ address: site.server.address, hasMultiRead: true }, 'search');
     // The first run lets the JVM compile its read path.
     const { znodes } = await bare();
-    const bareMs = [(await bare()).ms, (await bare()).ms];
-    const { dashboard, tally, firstReadMs } = await site.watch({ ...tree, count: units }, TIMED_POLL_MS);
-    const { residentMiB } = dashboard;
-    await dashboard.close();
-    bareMs.push((await bare()).ms);
-    return { znodes, tally, firstReadMs, residentMiB, bareMs: quantile(bareMs, 0.5) };
+    const measure = async () => {
+      const { dashboard, tally, firstReadMs } = await site.watch({ ...tree, count: units }, TIMED_POLL_MS);
+      const { residentMiB } = dashboard;
+      await dashboard.close();
+      return { tally, firstReadMs, residentMiB, bareMs: (await bare()).ms };
+    };
+    const runs = [await measure(), await measure(), await measure()] as const;
+    const median = (time: 'firstReadMs' | 'bareMs') =>
+      quantile(
+        runs.map((each) => each[time]),
+        0.5,
+      );
+    return { ...runs[0], znodes, firstReadMs: median('firstReadMs'), bareMs: median('bareMs') };
   };
   const [small, large] = [await readAt(tree.count / 10), await readAt(tree.count)];
   const { reads, replyBytes } = large.tally;
