@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import type { ServerIdentity } from '../../../src/source/connection/same-ensemble.ts';
 import { GivenAddresses, type GivenPorts } from '../../../src/source/ensemble/members/given-addresses.ts';
 import { LeaderConfig } from '../../../src/source/ensemble/members/leader-config.ts';
-import { MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
+import { type FinderPorts, MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll } from '../../../src/source/ensemble/members/members-to-poll.ts';
 
 const SIDS = [1, 2, 3];
@@ -163,6 +163,23 @@ it('asks for the ports of members on one machine, and polls those that answer th
   expect((await round()).asksAt).toEqual(['vm']);
   expect(await tryPorts([2183, 2184, 2182])).toEqual([2183, 2182]);
   expect(await round()).toMatchObject({ seats: SIDS.map((sid) => [sid, `vm:218${sid}`]), asksAt: [] });
+});
+
+it('asks for no port if enough given addresses have not shown their server ids, as with leaderServes=no', () => {
+  const lines = readConfiguration(SIDS.map((sid) => `server.${sid}=vm:288${sid}:388${sid}`).join('\n')).members;
+  const finder = new MemberFinder({} as FinderPorts);
+  const kind = fc.constantFrom('serving', 'idle', 'omitted');
+  fc.assert(
+    fc.property(fc.tuple(fc.constant('serving'), kind, kind), (kinds) => {
+      const given = SIDS.filter((sid) => kinds[sid - 1] !== 'omitted').map((id) => ({
+        member: { id, name: `${id}`, ...whereOf(`vm:218${id}`) },
+        isShared: false,
+        ...(kinds[id - 1] === 'idle' ? { sid: null, isUnproven: true } : { sid: id }),
+      }));
+      const unmatched = SIDS.filter((sid) => kinds[sid - 1] !== 'serving');
+      expect(finder.hostsWithoutPort(unmatched, lines, given)).toEqual(kinds.includes('omitted') ? ['vm'] : []);
+    }),
+  );
 });
 
 it('reads the leader’s server lines once in each epoch, and keeps them during an election', async () => {
