@@ -75,6 +75,13 @@ it('a changed source rebuilds the parts that use it, also if npm start came firs
   expect(run('build').ran).toEqual(EVERYTHING);
 });
 
+it('builds the bundle again after a check of types, because the launcher would pass it over', () => {
+  run('build');
+  put('packages/tooling/dist/.tsbuildinfo');
+  expect(run('build').ran).toEqual(['tsc', 'pack', 'types']);
+  expect(run('build').ran).toEqual([]);
+});
+
 it('a step runs again after it has failed, or if its output was removed', () => {
   expect(run('build', { FAILING: 'tsc' })).toMatchObject({ ran: ['tsc'], status: 2 });
   expect(run('build').ran).toEqual(EVERYTHING);

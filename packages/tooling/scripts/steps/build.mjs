@@ -80,8 +80,21 @@ function fingerprintOf({ sources }) {
 
 const stampOf = ({ name }) => join(stamps, `built-${name}`);
 
+const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+/** Returns when tsc last compiled a package. Checking its types counts too. */
+function compiledMs() {
+  const folders = ['apps', 'packages'].flatMap((top) =>
+    readdirSync(join(root, top), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => join(root, top, name)),
+  );
+  return Math.max(...folders.map((folder) => writtenMs(join(folder, 'dist', '.tsbuildinfo'))));
+}
+
 function isStale(step) {
   const wanted = fingerprintOf(step);
+  if (step === PROGRAM && compiledMs() > writtenMs(step.output)) return true;
   const stamp = stampOf(step);
   return !existsSync(step.output) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted;
 }
