@@ -166,7 +166,9 @@ it('asks for the ports of members on one machine, and polls those that answer th
 });
 
 it('asks for no port if enough given addresses have not shown their server ids, as with leaderServes=no', () => {
-  const lines = readConfiguration(SIDS.map((sid) => `server.${sid}=vm:288${sid}:388${sid}`).join('\n')).members;
+  const lines = readConfiguration(
+    SIDS.map((sid) => `server.${sid}=vm:288${sid}:388${sid}`).join('\n'),
+  ).members;
   const finder = new MemberFinder({} as FinderPorts);
   const kind = fc.constantFrom('serving', 'idle', 'omitted');
   fc.assert(
@@ -176,8 +178,16 @@ it('asks for no port if enough given addresses have not shown their server ids, 
         isShared: false,
         ...(kinds[id - 1] === 'idle' ? { sid: null, isUnproven: true } : { sid: id }),
       }));
+      given.push({
+        member: { id: 9, name: 'old', ...whereOf('old:2181') },
+        isShared: false,
+        sid: null,
+        isUnproven: true,
+      });
       const unmatched = SIDS.filter((sid) => kinds[sid - 1] !== 'serving');
-      expect(finder.hostsWithoutPort(unmatched, lines, given)).toEqual(kinds.includes('omitted') ? ['vm'] : []);
+      expect(finder.hostsWithoutPort(unmatched, lines, given)).toEqual(
+        kinds.includes('omitted') ? ['vm'] : [],
+      );
     }),
   );
 });

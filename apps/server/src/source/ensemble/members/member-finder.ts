@@ -135,10 +135,15 @@ export class MemberFinder {
   /** Returns the hosts of those of `sids` that share their host with another member, and have no known port. */
   hostsWithoutPort(sids: readonly number[], lines: ServerLines, given: readonly GivenAddress[]): string[] {
     // A member that serves no clients cannot show its server id, but its port may well be given.
-    const unmatched = given.filter(({ sid, isShared, isUnproven }) => sid === null && isUnproven && !isShared);
-    if (sids.length <= unmatched.length) return [];
+    const unmatched = given.filter(
+      ({ sid, isShared, isUnproven }) => sid === null && isUnproven && !isShared,
+    );
     const open = sids.filter((sid) => this.#lineAddress(sid, lines, given) === null);
-    return [...new Set(open.flatMap((sid) => this.#sharedHost(sid, lines, given) ?? []))];
+    const hosts = open.flatMap((sid) => this.#sharedHost(sid, lines, given) ?? []);
+    const lacksPort = (host: string): boolean =>
+      hosts.filter((each) => each === host).length >
+      unmatched.filter(({ member }) => member.host === host).length;
+    return [...new Set(hosts)].filter(lacksPort);
   }
 
   /** Tries ports on the hosts that several server lines share. Returns the ports at which a member has answered. */
