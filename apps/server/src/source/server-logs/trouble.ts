@@ -103,6 +103,7 @@ export class TroubleWatch {
   /** An error of this process for which it could not open a data file. Apache goes on, and fails with another message. */
   #unreadable: Timed | null = null;
   #isExplained = false;
+  #cannotListen = false;
   /** The entry that says that `clientPort` is not set, until a port is opened all the same. */
   #portless: { readonly quote: string; isRunning: boolean } | null = null;
 
@@ -120,6 +121,7 @@ export class TroubleWatch {
   add(entry: LogEntry, events: readonly LogEvent[], time: LogTime | null): void {
     for (const { kind } of events) {
       this.#recover(kind);
+      this.#followListener(kind);
       this.#countElection(kind, time);
       this.#countStart(kind, time);
     }
@@ -186,9 +188,15 @@ export class TroubleWatch {
   }
 
   #hasKnownCause(events: readonly LogEvent[], meaning: Meaning | null): boolean {
-    if (meaning !== 'listener-gone') return events.some(({ kind }) => CAUSES.includes(kind));
-    // The listener has a thread of its own, so an election can begin between its failed binds and its end.
-    return [...this.#warnings.values()].some(({ kind, count }) => kind === 'cannot-listen' && count > 0);
+    return meaning === 'listener-gone'
+      ? this.#cannotListen
+      : events.some(({ kind }) => CAUSES.includes(kind));
+  }
+
+  /** The listener has a thread of its own, so an election can begin between its failed binds and its end. */
+  #followListener(kind: LogEvent['kind']): void {
+    if (kind === 'cannot-listen') this.#cannotListen = true;
+    if (kind === 'starting' || kind === 'joining' || kind === 'serving') this.#cannotListen = false;
   }
 
   /** A server line or `secureClientPort` can name the port too. Apache opens it before the first election. */

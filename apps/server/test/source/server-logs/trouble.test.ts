@@ -85,7 +85,8 @@ describe('the last fatal entry', () => {
       const { trouble, problems } = reportOf(START, ...[bind, bind, bind].toSpliced(at, 0, election), ...end);
       expect(problems).toMatchObject([{ event: { kind: 'cannot-listen' }, isOver: false }]);
       expect(trouble.fatal).toBeNull();
-      expect(reportOf(START, bind, START, election, ...end).trouble.fatal?.meaning).toBe('listener-gone');
+      for (const later of [START, entry('INFO', 'Getting a snapshot from leader 0x1')])
+        expect(reportOf(START, bind, election, later, ...end).trouble.fatal?.meaning).toBe('listener-gone');
     },
   );
 
