@@ -7,7 +7,6 @@ import { usePen } from '../../../src/shared/ui/use-pen.ts';
 it('measures a text again if its font loads right after the first render', () => {
   let width = 10;
   const fonts = new EventTarget();
-  const own = Object.getOwnPropertyDescriptor(document, 'fonts') ?? { value: undefined };
   Object.defineProperty(document, 'fonts', { value: fonts, configurable: true });
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue({
     measureText: () => ({ width }),
@@ -15,7 +14,7 @@ it('measures a text again if its font loads right after the first render', () =>
   onTestFinished(() => {
     vi.restoreAllMocks();
     fonts.dispatchEvent(new Event('loadingdone'));
-    Object.defineProperty(document, 'fonts', own);
+    Reflect.deleteProperty(document, 'fonts');
   });
   const { result, unmount } = renderHook(() => {
     useLayoutEffect(() => {
