@@ -105,6 +105,25 @@ describe('a listing', () => {
     expect(await names({ sort: 'changed' })).toBe('a d b secret closed');
   });
 
+  it.each([
+    ['created', 'a c b'],
+    ['changed', 'b a c'],
+    ['size', 'b c a'],
+    ['children', 'c a b'],
+    ['owner', 'c b a'],
+  ] as const)('sorts by the column %s', async (sort, order) => {
+    const children = [
+      { name: 'a', stat: made(2, 2, { mzxid: 8, dataLength: 100, numChildren: 9, ephemeralOwner: 3n }) },
+      { name: 'b', stat: made(4, 2, { mzxid: 7, dataLength: 9, numChildren: 10, ephemeralOwner: 2n }) },
+      { name: 'c', stat: made(3, 2, { mzxid: 9, dataLength: 10, numChildren: 0, ephemeralOwner: 1n }) },
+    ];
+    const parent = { path: '/p', parent: made(1, 1), readAtMs: NOW_MS };
+    const { rows } = await new Listing({ ...parent, children, dataOf: () => null, hides: () => false }).rows({
+      sort,
+    });
+    expect(rows.map(({ name }) => name).join(' ')).toBe(order);
+  });
+
   it('selects ephemerals only by name', async () => {
     const selected = async (...named: string[]) =>
       (await listing.selected({ names: named, all: {}, except: ['b'] })).map(({ name }) => name);
