@@ -27,6 +27,7 @@ export const SEARCHES: readonly [string, Partial<SearchBody>, string[]][] = [
   ['finds only names', { query: 'db-1', in: ['name'] }, ['name /s/db-1']],
   ['finds only data', { query: 'db-1', in: ['data'] }, ['data /s/mydb-2 uses DB-1']],
   ['matches case on request', { query: 'DB-1', matchCase: true }, ['data /s/mydb-2 uses DB-1']],
+  ['matches the case of values too', { query: 'db-1', matchCase: true }, ['name /s/db-1']],
   ['matches wildcards with the whole name', { query: 'db-*', as: 'glob' }, ['name /s/db-1']],
   ['takes a star in plain text literally', { query: 'db-*' }, []],
   ['finds Chinese text in GBK', { query: '地址=' }, ['data /s/gbk 数据库地址=db9']],
