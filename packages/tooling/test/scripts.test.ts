@@ -127,6 +127,16 @@ it.each([
   expect([/^npm (.*) --no-audit/m.exec(stdout)?.[1], status]).toEqual([command, 0]);
 });
 
+it.each(['SIGINT', 'SIGTERM'])('%s ends the running step, and no further one starts', (signal) => {
+  put(
+    `${SCRIPTS}/two.mjs`,
+    `import { node } from './steps/run.mjs';
+    await node(['-e', 'process.kill(process.ppid, "${signal}"); setTimeout(console.log, 10_000, "outlived")']);
+    process.exit(await node(['-p', '"started"']));`,
+  );
+  expect(script('two.mjs', 'linux')).toMatchObject({ status: 1, stdout: '' });
+});
+
 it('a step that fails ends the step that runs beside it', () => {
   put(
     `${SCRIPTS}/both.mjs`,

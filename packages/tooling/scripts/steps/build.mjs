@@ -65,6 +65,8 @@ function* inputs(folder) {
   }
 }
 
+const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
 const fingerprints = new Map();
 
 /** Returns a hash of a step's sources as they were before the first step ran. */
@@ -74,13 +76,11 @@ function fingerprintOf({ sources }) {
     for (const line of inputs(join(root, folder))) hash.update(line);
     fingerprints.set(folder, hash.digest('hex'));
   }
-  const lockedMs = statSync(join(root, 'package-lock.json'), { throwIfNoEntry: false })?.mtimeMs;
+  const lockedMs = writtenMs(join(root, 'package-lock.json'));
   return [lockedMs, ...sources.map((folder) => fingerprints.get(folder))].join(' ');
 }
 
 const stampOf = ({ name }) => join(stamps, `built-${name}`);
-
-const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 
 /** Returns when tsc last compiled a package. Checking its types counts too. */
 function compiledMs() {

@@ -47,8 +47,6 @@ const firstSteps = await run(
     env: { ...env, VIVARIUM_WARNINGS: warnings },
   },
 );
-// Without this, Ctrl C would start the unit tests.
-if (firstSteps !== 0) process.exit(1);
 // With an argument, the script runs no browser tests.
 const unit = await run(
   node,
@@ -58,4 +56,4 @@ const unit = await run(
 
 const hasWarned = existsSync(warnings);
 if (hasWarned) console.error(`FAILED a new user sees these warnings:\n${readFileSync(warnings, 'utf8')}`);
-process.exit(unit === 0 && !hasWarned ? 0 : 1);
+process.exit(firstSteps === 0 && unit === 0 && !hasWarned ? 0 : 1);

@@ -19,15 +19,21 @@ function npmCommand() {
   return [process.execPath, basename(running) === 'npm-cli.js' ? running : bundled];
 }
 
+let isInterrupted = false;
+
 /**
  * Runs a program in the root folder with our standard input and output; resolves with its exit code. Passes signals on
- * to it, so that it never outlives this script.
+ * to it, so that it never outlives this script. After a signal, further programs fail without being started.
  */
 export function run(command, args, options = {}) {
+  if (isInterrupted) return Promise.resolve(1);
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options });
-    // Windows sends Ctrl+C to every process of the console, and `kill` would end the child before it has shut down.
-    const forward = (signal) => system() === 'win32' || child.kill(signal);
+    const forward = (signal) => {
+      isInterrupted = true;
+      // Windows sends Ctrl+C to every process of the console, and `kill` would end the child before it has shut down.
+      if (system() !== 'win32') child.kill(signal);
+    };
     process.on('SIGINT', forward);
     process.on('SIGTERM', forward);
     // The script exits while this program runs if another one, started beside it, fails.
