@@ -10,7 +10,17 @@ process.on('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   // Use `on`, not `once`. The `timeout` command may send a second signal, which would otherwise end this process before
   // it has killed its servers.
-  process.on(signal, () => process.exit(signal === 'SIGINT' ? 130 : 143));
+  process.on(signal, () => exit(signal === 'SIGINT' ? 130 : 143));
+}
+
+/** Ends this process, also in a worker of vitest, where `process.exit` only throws. */
+function exit(code: number): void {
+  try {
+    process.exit(code);
+  } catch {
+    process.emit('exit', code);
+    process.kill(process.pid, 'SIGKILL');
+  }
 }
 
 function killGroup(pid: number): void {
