@@ -62,9 +62,11 @@ export function judge(
       const staged = subjects.filter((name) => kind.test(name));
       return staged.length > 0 && named.length > 0 && !named.some((name) => staged.includes(name));
     });
+  const isConsequence = ({ rule, id }: DoctorFinding): boolean =>
+    consequences.includes(rule) || consequences.includes(`${rule}:${id.split(' ').at(-1)}`);
   const falseFindings = findings
     .filter(isAlarm)
-    .filter((each) => (isOwn(each) ? blamesOther(each) : !consequences.includes(each.rule)));
+    .filter((each) => (isOwn(each) ? blamesOther(each) : !isConsequence(each)));
   const own = [...findings, ...ended].filter(isOwn);
   const named = new Set(own.flatMap(namesIn));
   const hasCause = own.some((finding) => namesCause(drill, finding));
