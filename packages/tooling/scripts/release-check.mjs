@@ -2,6 +2,7 @@
 // call continues from there.
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { runInLanes } from './steps/release-lanes.mjs';
@@ -142,6 +143,8 @@ if (values.restart) forgetResults();
 if (values.list) exitWithSummary(wanted);
 await ensureInstalled();
 await ensureBuilt();
+// The drills install nothing, and may be the first stage that needs a browser.
+await testBrowser();
 const isOver = () => interrupted || performance.now() - startedMs > limitMs;
 await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
 console.log(`\nThis call took ${secondsSince(startedMs)} s.`);
