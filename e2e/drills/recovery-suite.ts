@@ -49,6 +49,8 @@ function recover(name: string, cause: RegExp): Promise<void> {
     if (strike !== undefined) {
       await strike();
       await scene.until('two members have failed on the transaction', () => countFailed(scene) >= 2);
+      // The leader reports its mode until `syncLimit` has passed, and a backup that began then would break off.
+      await scene.until('no member serves', async () => (await modesOf(scene)).every((mode) => !mode));
     }
     const verdict = await openFolders(scene);
     assert.match(verdict.headline, cause);
@@ -56,6 +58,9 @@ function recover(name: string, cause: RegExp): Promise<void> {
     await expectServing(scene);
   });
 }
+
+const modesOf = ({ members }: Scene): Promise<(string | undefined)[]> =>
+  Promise.all(members.map((member) => member.mode()));
 
 function countFailed({ members }: Scene): number {
   return members.filter(({ server }) => server.logs().includes('Unreasonable length')).length;
@@ -91,7 +96,7 @@ async function follow(scene: Scene, { steps }: Verdict): Promise<void> {
 /** Every member has the write from before and a new one, and no session is left whose end would repeat the outage. */
 async function expectServing(scene: Scene): Promise<void> {
   await scene.until('one member leads and two follow', async () => {
-    const modes = await Promise.all(scene.members.map((member) => member.mode()));
+    const modes = await modesOf(scene);
     return modes.sort().join() === 'follower,follower,leader';
   });
   await scene.client(32).create('/after', 'new');
