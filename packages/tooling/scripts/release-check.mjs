@@ -86,6 +86,8 @@ async function runUnit(unit, lane) {
   console.log(`== ${stage.name}: started, writes to ${log}`);
   const env = {
     ...process.env,
+    // With `CI`, a stage would repeat a failed test by itself, and the summary could not name it.
+    CI: undefined,
     // As in `npm test`, unit tests import the build, which is several times faster than the source.
     VIVARIUM_BUILT: '1',
     TEST_PORT_PART: stage.runsAlone ? '1/1' : `${lane}/${lanes}`,
