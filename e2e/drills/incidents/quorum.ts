@@ -139,7 +139,14 @@ export const quorumDrills: readonly Drill[] = [
     rule: 'member-pauses',
     says: ['pauses', 'syncLimit'],
     alsoNamedBy: ['leader-changes', 'repeated-elections'],
-    consequences: [...OF_OUTAGE, ...OF_DROPPED_CLIENTS, 'lag', 'outstanding', 'slow-requests'],
+    consequences: [
+      ...OF_OUTAGE,
+      ...OF_DROPPED_CLIENTS,
+      'lag',
+      'outstanding',
+      'slow-requests',
+      'log-warnings:pause',
+    ],
     members: 3,
     secondsMin: 75,
     async stage(scene) {
