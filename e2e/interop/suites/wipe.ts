@@ -31,7 +31,8 @@ export const wipeSuite: Suite = {
       const roundRobin = await startBalancer('round robin', ensemble.members);
       const sticky = await startBalancer('sticky', ensemble.members);
       const alone = await startServer({ kind });
-      stops.push(roundRobin.close, sticky.close, () => alone.kill());
+      stops.push(...[roundRobin, sticky].map((balancer) => () => balancer.close()));
+      stops.push(() => alone.kill());
       await Promise.all([fill(ensemble.address), fill(alone.address)]);
       const dashboards = {
         'round robin': await open(roundRobin.address),
