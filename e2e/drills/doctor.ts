@@ -1,8 +1,6 @@
 import { run, vivariumCommand } from '../harness/index.ts';
 
 export interface DoctorFinding {
-  /** The rule, the subject and the key, separated by blanks. */
-  readonly id: string;
   readonly rule: string;
   readonly level: 'now' | 'soon' | 'advice';
   readonly subject: unknown;

@@ -17,8 +17,8 @@ export interface Drill {
   /** Other rules that name the same cause from another signal. */
   readonly alsoNamedBy?: readonly string[];
   /**
-   * Rules that may report consequences, by their id or as `id:key` for only the findings with that key. Any other finding
-   * of level now or soon is false.
+   * Rules that may report consequences, by their id or as `id:words` for only the findings with these words in their
+   * text. Any other finding of level now or soon is false.
    */
   readonly consequences?: readonly string[];
   /** True if only a server's log names the cause or its subject. */

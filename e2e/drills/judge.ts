@@ -62,8 +62,10 @@ export function judge(
       const staged = subjects.filter((name) => kind.test(name));
       return staged.length > 0 && named.length > 0 && !named.some((name) => staged.includes(name));
     });
-  const isConsequence = ({ rule, id }: DoctorFinding): boolean =>
-    consequences.includes(rule) || consequences.includes(`${rule}:${id.split(' ').at(-1)}`);
+  const isConsequence = ({ rule, text }: DoctorFinding): boolean =>
+    consequences
+      .map((each) => each.split(':'))
+      .some(([id, words = '']) => id === rule && text.includes(words));
   const falseFindings = findings
     .filter(isAlarm)
     .filter((each) => (isOwn(each) ? blamesOther(each) : !isConsequence(each)));
