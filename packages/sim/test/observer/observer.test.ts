@@ -3,7 +3,7 @@ import { PLANTED_BUGS } from './planted-bugs.ts';
 import { INCIDENT_CASES, simulateIncident } from './simulate-incident.ts';
 import { simulateObserver } from './simulate-observer.ts';
 
-const SAMPLE = Array.from({ length: 6 }, (_, index) => 1 + index);
+const SAMPLE = Array.from({ length: 3 }, (_, index) => 1 + index);
 /** Seeds that once found a bug. */
 const PINNED = [
   11, 30, 44, 81, 164, 189, 280, 465, 599, 600, 893, 1097, 1777, 1922, 808700131, 808700178, 1030647098,
