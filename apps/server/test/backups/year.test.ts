@@ -13,9 +13,9 @@ import { contentOf } from './model-ensemble.ts';
 import { ModelSite } from './model-site.ts';
 import { NO_ENSEMBLE } from './no-ensemble.ts';
 
-const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '2').split(',').map(Number);
-/** Without seeds, as in CI, only one month is simulated. */
-const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 30 : 365;
+const SEEDS = (process.env.VIVARIUM_YEAR_SEEDS ?? '1').split(',').map(Number);
+/** Without seeds, as in CI, only two months are simulated. */
+const DAYS = process.env.VIVARIUM_YEAR_SEEDS === undefined ? 60 : 365;
 const KEEP = { allMs: 2 * DAY_MS, dailyMs: 7 * DAY_MS, weeklyMs: 28 * DAY_MS };
 const signal = new AbortController().signal;
 
@@ -224,6 +224,6 @@ it.each(SEEDS)(
 
 it.each(SEEDS)(
   'restores exactly the wanted moment or refuses, through months with walks, key changes and a dead copier (seed %i)',
+  { tags: ['release'], timeout: 3_600_000 },
   (seed) => simulate(seed, true),
-  3_600_000,
 );
