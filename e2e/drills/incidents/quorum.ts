@@ -146,6 +146,8 @@ export const quorumDrills: readonly Drill[] = [
       'outstanding',
       'slow-requests',
       'log-warnings:pause',
+      // A freeze can begin inside an fsync.
+      'log-warnings:slow fsync',
     ],
     members: 3,
     secondsMin: 75,
