@@ -1,11 +1,10 @@
-import { isMute } from './condition.ts';
 import { type EnsembleView, type Gap, isEmbedded, type MemberView } from './ensemble-view.ts';
 import { epochOf } from './epoch-of.ts';
 import type { TimelineEvent } from './event.ts';
 import { clamp } from './event-times.ts';
 import { isListing } from './fold-configuration.ts';
 import { isVoter, Quorum } from './quorum.ts';
-import { changesOf } from './state-changes.ts';
+import { changesOf, type StateChange } from './state-changes.ts';
 import { hasQuorum, isPartlySeen } from './verdict-facts.ts';
 import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS } from './waiting-times.ts';
 
@@ -132,13 +131,23 @@ export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: TimelineE
   return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
 }
 
-/** Returns since when a leader that has resigned has lacked the followers for a quorum; infinity if that is not so. */
-function followersSilentMs({ members, evidence }: EnsembleView): number {
-  const leader = members.find(({ id }) => id === evidence?.leader);
-  if (leader?.condition.state !== 'notServing') return Number.POSITIVE_INFINITY;
-  const outMs = ({ condition: { state, sinceMs } }: MemberView): number =>
-    (isMute(state) && state !== 'unreachable' ? sinceMs : null) ?? Number.POSITIVE_INFINITY;
-  return new Quorum(members).lostAtMs(members, outMs);
+/** Returns since when a leader that answers has lacked the followers for a quorum; infinity if that is not so. */
+function followersSilentMs(view: EnsembleView): number {
+  const { members, evidence } = view;
+  const state = members.find(({ id }) => id === evidence?.leader)?.condition.state;
+  if (state !== 'serving' && state !== 'notServing') return Number.POSITIVE_INFINITY;
+  return new Quorum(members).lostAtMs(members, (member) => goneSinceMs(view, member));
+}
+
+/**
+ * Returns when a member went down or fell silent, if it has not served since; otherwise infinity. A paused follower
+ * can resume and leave its leader before the leader resigns.
+ */
+function goneSinceMs(view: EnsembleView, { id }: MemberView): number {
+  const isGone = ({ state }: StateChange): boolean => state === 'down' || state === 'silent';
+  const changes = changesOf(view, id);
+  const mayHaveServed = changes.findLastIndex((each) => !isGone(each) && each.state !== 'notServing');
+  return changes.slice(mayHaveServed + 1).find(isGone)?.sinceMs ?? Number.POSITIVE_INFINITY;
 }
 
 /**

@@ -20,6 +20,21 @@ describe('the start of an incident', () => {
     expect(Math.abs((watched.view.gap?.sinceMs ?? 0) - silentMs)).toBeLessThan(1_500);
   });
 
+  describe.each([4, 6, 12])('after a pause of the followers of %i s', (seconds) => {
+    it.each(['123', '132', '213', '231', '312', '321'])(
+      'is their silence if the members stop serving in the order %s',
+      (order) => {
+        const watched = led(new Watched(THREE, [1, 2, 3]), 5);
+        for (const id of [1, 2]) watched.fold(id, { type: 'sessionSilent' });
+        for (let n = 0; n < seconds; n++) watched.wait(950).says(3, 'leader');
+        for (const id of order) watched.fails(Number(id), 'not-serving');
+        watched.says(1, 'follower', zxidIn(2)).says(2, 'follower', zxidIn(2)).says(3, 'leader', zxidIn(2));
+        expect(watched.view.failovers).toMatchObject([{ cause: { kind: 'quorumLost', members: [1, 2] } }]);
+        expect(Math.abs((watched.view.failovers[0]?.gapMs ?? 0) - seconds * 1_000)).toBeLessThan(1_000);
+      },
+    );
+  });
+
   it('is the end of the followers if the leader is stopped after them, behind forwarded ports', () => {
     const watched = led(new Watched(THREE, [1, 2, 3]), 5);
     const why = because({ code: 'nothingListens', at: 'localhost' });

@@ -9,7 +9,7 @@ const PINNED = [
   11, 30, 44, 81, 164, 189, 280, 465, 599, 600, 893, 1097, 1777, 1922, 808700131, 808700178, 1030647098,
   1030647200, 1058670896, 1058670927,
 ];
-const PINNED_INCIDENTS = [91, 112, 120, 194, 259, 271];
+const PINNED_INCIDENTS = [91, 112, 120, 194, 259, 271, 1189];
 
 async function expectNothingFalse(seed: number): Promise<void> {
   const { violations, faults } = await simulateObserver(seed);
