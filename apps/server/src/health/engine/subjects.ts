@@ -2,13 +2,13 @@ import { type FindingLink, type FindingSubject, hostOf, type MemberView } from '
 
 export type MemberName = Pick<MemberView, 'id' | 'name' | 'address'>;
 
-/** Returns the subject of a finding about a member, and the link to its page. */
+/** Returns the subject of a finding about a member, and the link to its page. One that is not polled may lack an address. */
 export function aboutMember({ id, name, address }: MemberName): {
   subject: FindingSubject;
   link: FindingLink;
 } {
   return {
-    subject: { kind: 'member', name: address, member: id, label: name },
+    subject: { kind: 'member', name: address || name, member: id, label: name },
     link: { page: 'ensemble', search: { member: String(id) } },
   };
 }

@@ -86,6 +86,13 @@ export function isServing(member: MemberView): boolean {
   return member.state === 'up' && !isSilent(member) && member.cause === null && member.mode !== 'looking';
 }
 
+/** Returns how many voters the leader does not count as in sync; null if it does not say. */
+export function missedByLeader({ members, standing: { verdict } }: StatusFact): number | null {
+  if (verdict.kind !== 'led') return null;
+  const inSync = members.find(({ id }) => id === verdict.leader)?.figures?.followersInSync;
+  return inSync === undefined ? null : verdict.voters - 1 - inSync;
+}
+
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */
 export function unanswered(word: string, members: readonly Pick<MemberView, 'name' | 'isPolled'>[]): Gap[] {
   return [true, false].flatMap((isAsked) => {

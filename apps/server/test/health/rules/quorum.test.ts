@@ -69,6 +69,37 @@ describe('last-error', () => {
     expect(health.findings[0]?.units).toEqual(['zk-2', 'zk-3']);
   });
 
+  describe.each([[[3]], [[2, 3]]])('if the members %j are not polled', (ids) => {
+    const unpolled = ids.map((id) =>
+      member(id, { state: 'unknown', mode: null, isPolled: false, address: '' }),
+    );
+    const withLogs = (entries: string[], figures = {}) => {
+      const polled = [member(1, { mode: 'leader', figures }), member(2)].filter(
+        ({ id }) => !ids.includes(id),
+      );
+      const serverLogs = entries.length === 0 ? [] : unpolled.map((each) => logOf(each, ...entries));
+      return judge(lastError, { status: statusOf([...polled, ...unpolled]), serverLogs }, NOW_MS);
+    };
+
+    it('reports the fatal entry of each', () => {
+      const { findings, unchecked } = withLogs([FATAL]);
+      expect(findings.map(({ subject }) => subject.name)).toEqual(unpolled.map(({ name }) => name));
+      expect(unchecked).toEqual([]);
+    });
+
+    it.each([0, 1, 5])('neither passes nor blames them for %i warnings', (length) => {
+      const warnings = Array.from({ length }, (_, second) => entry(second, 'WARN', 'Something odd'));
+      expect(withLogs(warnings)).toMatchObject({
+        findings: [],
+        unchecked: [{ gaps: [{ code: 'notPolled' }] }],
+      });
+    });
+
+    it('ignores their logs while the leader counts all followers', () => {
+      expect(withLogs([FATAL], { followersInSync: 2 })).toMatchObject({ findings: [], unchecked: [] });
+    });
+  });
+
   it('explains pasted lines', () => {
     const text = entry(
       1,

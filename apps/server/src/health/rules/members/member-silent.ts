@@ -10,6 +10,7 @@ import {
   isSilent,
   isUnreachable,
   isUnresolved,
+  missedByLeader,
   type StatusFact,
   status,
   unanswered,
@@ -73,13 +74,6 @@ function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
   if (fact.standing.verdict.kind !== 'leaderUnseen') return member.isCounted === true;
   const others = fact.members.filter((each) => each !== member && isVoter(each));
   return others.every((each) => isServing(each) && each.mode === 'follower');
-}
-
-/** Returns how many voters the leader does not count as in sync; null if it does not say. */
-function missedByLeader({ members, standing: { verdict } }: StatusFact): number | null {
-  if (verdict.kind !== 'led') return null;
-  const inSync = members.find(({ id }) => id === verdict.leader)?.figures?.followersInSync;
-  return inSync === undefined ? null : verdict.voters - 1 - inSync;
 }
 
 /** Finds followers that the leader misses among the voters that are not polled, as behind one forwarded port. */

@@ -1,12 +1,21 @@
 import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
+import { isVoter } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isServing, isSilent, status } from '../../facts/status.ts';
+import {
+  isAwaited,
+  isServing,
+  isSilent,
+  missedByLeader,
+  type StatusFact,
+  status,
+  unanswered,
+} from '../../facts/status.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { say } from './say.ts';
 
@@ -35,10 +44,13 @@ export const lastError = defineRule({
       serverLogs: logs,
     } = facts;
     const out = members.filter((each) => !isAwaited(each) && each.isPolled !== false && !isServing(each));
-    if (logs === null || (out.length === 0 && !logs.some(({ isPasted }) => isPasted)))
+    const unseen = members.filter((each) => mayBeOutUnseen(each, facts.status));
+    if (logs === null || (out.length + unseen.length === 0 && !logs.some(({ isPasted }) => isPasted)))
       return { isUnused: true };
-    const errors: LoggedError[] = [];
-    const gaps: Gap[] = [];
+    // A member that is not polled may serve despite its warnings.
+    const errors = unseen.flatMap(({ id }) => fatalIn(newestLogOf(logs, id)) ?? []);
+    const unexplained = unseen.filter(({ id }) => !errors.some(({ log }) => log.member?.id === id));
+    const gaps = unanswered('srvr', unexplained);
     const killed: MemberView[] = [];
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
@@ -78,6 +90,11 @@ interface LoggedError {
   readonly complaint: Complaint;
 }
 
+/** Whether a member is not polled, and nothing shows that it serves. */
+function mayBeOutUnseen(member: MemberView, fact: StatusFact): boolean {
+  return member.isPolled === false && !isServing(member) && !(isVoter(member) && missedByLeader(fact) === 0);
+}
+
 /** If as many logs show one cause as members lack a log, it does not matter who wrote which. */
 function sharedBy(members: readonly MemberView[], errors: readonly LoggedError[]): readonly LoggedError[] {
   const meanings = new Set(errors.map(({ complaint }) => complaint.meaning));
@@ -95,9 +112,13 @@ function isNamed(log: MemberLogFact): boolean {
   return has(log, [...CAUSES, 'peer-unreachable']) || (log.joins?.failed.length ?? 0) > 1;
 }
 
+function fatalIn(log: MemberLogFact | undefined): LoggedError | null {
+  return log?.trouble?.fatal ? { log, complaint: log.trouble.fatal } : null;
+}
+
 function errorIn(log: MemberLogFact): LoggedError | null {
   const { trouble, untilMs, member } = log;
-  if (trouble?.fatal) return { log, complaint: trouble.fatal };
+  if (trouble?.fatal) return fatalIn(log);
   if (trouble === undefined || has(log, CAUSES)) return null;
   const recent = trouble.warnings.filter(({ atMs }) => atMs === null || (untilMs ?? atMs) - atMs < RECENT_MS);
   // A process that was killed has logged nothing about it.
