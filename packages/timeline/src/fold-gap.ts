@@ -4,9 +4,9 @@ import type { TimelineEvent } from './event.ts';
 import { clamp } from './event-times.ts';
 import { isListing } from './fold-configuration.ts';
 import { isVoter, Quorum } from './quorum.ts';
-import { changesOf, type StateChange } from './state-changes.ts';
+import { changesOf } from './state-changes.ts';
 import { hasQuorum, isPartlySeen } from './verdict-facts.ts';
-import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS } from './waiting-times.ts';
+import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS, RESIGNED_MS } from './waiting-times.ts';
 
 /**
  * Tracks the write outage (`gap`). The outage starts when an event leaves no leader with a quorum. It ends with the
@@ -125,29 +125,31 @@ function beginningOf(event: TimelineEvent, lastWriteAtMs: number | null): Gap {
 export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: TimelineEvent): Gap {
   if (view.evidence === undefined) return gap;
   const { leaderSilentMs, writableMs } = view.evidence;
-  const silentMs = Math.min(leaderSilentMs ?? gap.sinceMs, followersSilentMs(view));
+  const silentMs = Math.min(leaderSilentMs ?? gap.sinceMs, followersSilentMs(view, wallMs));
   const hasHung = gap.sinceMs - silentMs <= HUNG_MS;
   const sinceMs = clamp(hasHung ? Math.min(silentMs, gap.sinceMs) : gap.sinceMs, writableMs, wallMs);
   return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
 }
 
 /** Returns since when a leader that answers has lacked the followers for a quorum; infinity if that is not so. */
-function followersSilentMs(view: EnsembleView): number {
+function followersSilentMs(view: EnsembleView, nowMs: number): number {
   const { members, evidence } = view;
   const state = members.find(({ id }) => id === evidence?.leader)?.condition.state;
   if (state !== 'serving' && state !== 'notServing') return Number.POSITIVE_INFINITY;
-  return new Quorum(members).lostAtMs(members, (member) => goneSinceMs(view, member));
+  return new Quorum(members).lostAtMs(members, (member) => goneSinceMs(view, member, nowMs));
 }
 
 /**
- * Returns when a member went down or fell silent, if it has not served since; otherwise infinity. A paused follower
- * can resume and leave its leader before the leader resigns.
+ * Returns since when a member has been down or silent; infinity if it is not. One that has just returned without
+ * serving still counts, because a paused follower can resume and leave its leader before that resigns.
  */
-function goneSinceMs(view: EnsembleView, { id }: MemberView): number {
-  const isGone = ({ state }: StateChange): boolean => state === 'down' || state === 'silent';
-  const changes = changesOf(view, id);
-  const mayHaveServed = changes.findLastIndex((each) => !isGone(each) && each.state !== 'notServing');
-  return changes.slice(mayHaveServed + 1).find(isGone)?.sinceMs ?? Number.POSITIVE_INFINITY;
+function goneSinceMs(view: EnsembleView, { id, condition }: MemberView, nowMs: number): number {
+  const hasJustChanged = condition.state === 'notServing' && nowMs - (condition.sinceMs ?? 0) <= RESIGNED_MS;
+  const last = hasJustChanged
+    ? changesOf(view, id).findLast(({ state }) => state !== 'notServing')
+    : condition;
+  const isGone = last?.state === 'down' || last?.state === 'silent';
+  return (isGone ? last.sinceMs : null) ?? Number.POSITIVE_INFINITY;
 }
 
 /**

@@ -35,6 +35,19 @@ describe('the start of an incident', () => {
     );
   });
 
+  it.each([5, 20])(
+    'is not the restart of a follower %i s earlier, while another is only hidden',
+    (seconds) => {
+      const watched = led(new Watched(THREE, [1, 2, 3]), 5)
+        .fails(1, 'timeout')
+        .fails(2, 'refused');
+      for (let n = 0; n < seconds; n++)
+        watched.wait(850).fails(1, 'timeout').fails(2, 'not-serving').says(3, 'leader');
+      const ledMs = watched.view.members[2]?.asOfMs ?? Number.NaN;
+      expect(watched.fails(3, 'not-serving').view.gap?.sinceMs).toBeGreaterThanOrEqual(ledMs);
+    },
+  );
+
   it('is the end of the followers if the leader is stopped after them, behind forwarded ports', () => {
     const watched = led(new Watched(THREE, [1, 2, 3]), 5);
     const why = because({ code: 'nothingListens', at: 'localhost' });
