@@ -27,7 +27,7 @@ export function aboutEnsemble(members: readonly MemberName[]): {
   subject: FindingSubject;
   link: FindingLink;
 } {
-  const name = members.map(({ address }) => address).join(',');
+  const name = members.map((each) => each.address || each.name).join(',');
   return { subject: { kind: 'ensemble', name }, link: { page: 'ensemble', search: {} } };
 }
 

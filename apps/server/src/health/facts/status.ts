@@ -5,7 +5,7 @@ import {
   type TxnBucket,
   type VerdictView,
 } from '@vivarium/contract';
-import { hasQuorum } from '@vivarium/timeline';
+import { hasQuorum, isVoter } from '@vivarium/timeline';
 import type { Collector, Gap } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { namesOf } from '../engine/subjects.ts';
@@ -86,11 +86,17 @@ export function isServing(member: MemberView): boolean {
   return member.state === 'up' && !isSilent(member) && member.cause === null && member.mode !== 'looking';
 }
 
-/** Returns how many voters the leader does not count as in sync; null if it does not say. */
-export function missedByLeader({ members, standing: { verdict } }: StatusFact): number | null {
+/** Whether a member is not polled, and no other data source shows its state. */
+export function isUnseen({ isPolled, state }: MemberView): boolean {
+  return isPolled === false && state === 'unknown';
+}
+
+/** Returns how many voters the leader misses beyond those that are seen not to serve; null if it does not say. */
+export function missedUnseen({ members, standing: { verdict } }: StatusFact): number | null {
   if (verdict.kind !== 'led') return null;
   const inSync = members.find(({ id }) => id === verdict.leader)?.figures?.followersInSync;
-  return inSync === undefined ? null : verdict.voters - 1 - inSync;
+  const out = members.filter((each) => isVoter(each) && !isServing(each) && !isUnseen(each));
+  return inSync === undefined ? null : verdict.voters - 1 - inSync - out.length;
 }
 
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import type { MemberView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { Checks, type Latest } from '../../../src/health/engine/checks.ts';
 import { explainLines } from '../../../src/health/explain-lines.ts';
 import { electionPorts } from '../../../src/health/facts/election-ports.ts';
 import { joinAttempts } from '../../../src/health/facts/join-attempts.ts';
@@ -14,7 +15,7 @@ import { nextElection } from '../../../src/health/rules/quorum/next-election.ts'
 import { stalledWrites } from '../../../src/health/rules/quorum/stalled-writes.ts';
 import { lastError } from '../../../src/health/rules/unexplained/last-error.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
-import { answersOf, judge, member, metricsOf, readOnce, statusOf } from '../rule-bench.ts';
+import { answersOf, judge, member, metricsOf, readOnce, settingOf, statusOf } from '../rule-bench.ts';
 
 const NOW_MS = Date.parse('2026-03-04T10:01:00Z');
 const entry = (second: number, level: string, message: string, ...trace: string[]): string =>
@@ -73,18 +74,37 @@ describe('last-error', () => {
     const unpolled = ids.map((id) =>
       member(id, { state: 'unknown', mode: null, isPolled: false, address: '' }),
     );
-    const withLogs = (entries: string[], figures = {}) => {
+    const factsOf = (entries: string[], figures = {}, age = {}) => {
       const polled = [member(1, { mode: 'leader', figures }), member(2)].filter(
         ({ id }) => !ids.includes(id),
       );
-      const serverLogs = entries.length === 0 ? [] : unpolled.map((each) => logOf(each, ...entries));
-      return judge(lastError, { status: statusOf([...polled, ...unpolled]), serverLogs }, NOW_MS);
+      const serverLogs =
+        entries.length === 0 ? [] : unpolled.map((each) => ({ ...logOf(each, ...entries), ...age }));
+      return { status: statusOf([...polled, ...unpolled]), serverLogs };
     };
+    const withLogs = (...given: Parameters<typeof factsOf>) => judge(lastError, factsOf(...given), NOW_MS);
 
-    it('reports the fatal entry of each', () => {
-      const { findings, unchecked } = withLogs([FATAL]);
-      expect(findings.map(({ subject }) => subject.name)).toEqual(unpolled.map(({ name }) => name));
-      expect(unchecked).toEqual([]);
+    it.each([FATAL, `${FATAL}: myid file is missing`])('names each for its fatal entry %#', (fatal) => {
+      const names = withLogs([fatal]).findings.flatMap(({ subject }) => subject.name.split(','));
+      expect(names).toEqual(unpolled.map(({ name }) => name));
+    });
+
+    it('ends the finding when the log shows that they serve again', () => {
+      const checks = new Checks([settingOf(lastError)], 0);
+      const served = entry(9, 'INFO', 'Peer state changed: following - broadcast');
+      const counts = [factsOf([FATAL]), factsOf([FATAL, served])].map((facts, at) => {
+        const latest = (collector: unknown) => ({
+          value: collector === status ? facts.status : facts.serverLogs,
+        });
+        return checks.step(latest as Latest, NOW_MS + at * 60_000)[0]?.checks.length;
+      });
+      expect(counts).toEqual([ids.length, 0]);
+    });
+
+    it('believes an outdated log only if the leader misses a follower', () => {
+      const age = { isStale: true, lagMs: 0 };
+      expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
+      expect(withLogs([FATAL], { followersInSync: 1 }, age).findings).toHaveLength(ids.length);
     });
 
     it.each([0, 1, 5])('neither passes nor blames them for %i warnings', (length) => {

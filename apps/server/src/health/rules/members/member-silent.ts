@@ -10,7 +10,8 @@ import {
   isSilent,
   isUnreachable,
   isUnresolved,
-  missedByLeader,
+  isUnseen,
+  missedUnseen,
   type StatusFact,
   status,
   unanswered,
@@ -78,9 +79,8 @@ function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
 
 /** Finds followers that the leader misses among the voters that are not polled, as behind one forwarded port. */
 function missingFollowers(fact: StatusFact): FindingDraft[] {
-  const out = fact.members.filter((each) => isVoter(each) && !isServing(each));
-  const unpolled = out.filter(({ isPolled, state }) => isPolled === false && state === 'unknown');
-  const n = (missedByLeader(fact) ?? 0) - (out.length - unpolled.length);
+  const unpolled = fact.members.filter((each) => isVoter(each) && isUnseen(each));
+  const n = missedUnseen(fact) ?? 0;
   if (unpolled.length === 0 || n <= 0) return [];
   const words = say((t) => t.memberSilent.missing(n, namesOf(unpolled)));
   return [{ ...aboutEnsemble(fact.members), words, isUnobserved: true, holdMs: SLOW_MS }];

@@ -11,7 +11,8 @@ import {
   isAwaited,
   isServing,
   isSilent,
-  missedByLeader,
+  isUnseen,
+  missedUnseen,
   type StatusFact,
   status,
   unanswered,
@@ -35,7 +36,7 @@ export const lastError = defineRule({
   id: 'last-error',
   level: 'now',
   title: say((t) => t.title),
-  when: 'a member does not serve, and its log has a fatal error or a repeated warning that no other rule knows',
+  when: 'a member does not serve, and its log has a fatal error or a repeated warning that no other rule knows; for a member that is not polled, only a fatal error counts',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
@@ -43,14 +44,13 @@ export const lastError = defineRule({
       status: { members },
       serverLogs: logs,
     } = facts;
-    const out = members.filter((each) => !isAwaited(each) && each.isPolled !== false && !isServing(each));
-    const unseen = members.filter((each) => mayBeOutUnseen(each, facts.status));
+    const out = members.filter((each) => !isAwaited(each) && !isUnseen(each) && !isServing(each));
+    const unseen = members.filter((each) => isUnseen(each) && isMissed(each, facts.status) !== false);
     if (logs === null || (out.length + unseen.length === 0 && !logs.some(({ isPasted }) => isPasted)))
       return { isUnused: true };
-    // A member that is not polled may serve despite its warnings.
-    const errors = unseen.flatMap(({ id }) => fatalIn(newestLogOf(logs, id)) ?? []);
-    const unexplained = unseen.filter(({ id }) => !errors.some(({ log }) => log.member?.id === id));
-    const gaps = unanswered('srvr', unexplained);
+    const errors = unseen.flatMap((each) => endOfUnseen(each, logs, facts.status) ?? []);
+    // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
+    const gaps = unanswered('srvr', unseen);
     const killed: MemberView[] = [];
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
@@ -90,9 +90,23 @@ interface LoggedError {
   readonly complaint: Complaint;
 }
 
-/** Whether a member is not polled, and nothing shows that it serves. */
-function mayBeOutUnseen(member: MemberView, fact: StatusFact): boolean {
-  return member.isPolled === false && !isServing(member) && !(isVoter(member) && missedByLeader(fact) === 0);
+/** Whether the leader misses a voter that may be this unseen member; null if its count says nothing about it. */
+function isMissed(member: MemberView, fact: StatusFact): boolean | null {
+  const missed = isVoter(member) ? missedUnseen(fact) : null;
+  return missed === null || missed < 0 ? null : missed > 0;
+}
+
+/** Returns the fatal error of an unseen member. It may serve despite its warnings, or long after its log was copied. */
+function endOfUnseen(
+  member: MemberView,
+  logs: readonly MemberLogFact[],
+  fact: StatusFact,
+): LoggedError | null {
+  const log = newestLogOf(logs, member.id);
+  if (!log?.trouble?.fatal) return null;
+  // A stale log has no lag if it is too old to be judged as of its last entry.
+  const isOutdated = log.isStale === true && log.lagMs === 0;
+  return isOutdated && isMissed(member, fact) !== true ? null : { log, complaint: log.trouble.fatal };
 }
 
 /** If as many logs show one cause as members lack a log, it does not matter who wrote which. */
@@ -112,13 +126,9 @@ function isNamed(log: MemberLogFact): boolean {
   return has(log, [...CAUSES, 'peer-unreachable']) || (log.joins?.failed.length ?? 0) > 1;
 }
 
-function fatalIn(log: MemberLogFact | undefined): LoggedError | null {
-  return log?.trouble?.fatal ? { log, complaint: log.trouble.fatal } : null;
-}
-
 function errorIn(log: MemberLogFact): LoggedError | null {
   const { trouble, untilMs, member } = log;
-  if (trouble?.fatal) return fatalIn(log);
+  if (trouble?.fatal) return { log, complaint: trouble.fatal };
   if (trouble === undefined || has(log, CAUSES)) return null;
   const recent = trouble.warnings.filter(({ atMs }) => atMs === null || (untilMs ?? atMs) - atMs < RECENT_MS);
   // A process that was killed has logged nothing about it.
