@@ -145,7 +145,7 @@ if (values.restart) forgetResults();
 if (values.list) exitWithSummary(wanted);
 await ensureInstalled();
 await ensureBuilt();
-// The drills install nothing, and may be the first stage that needs a browser.
+// Stages that run side by side cannot each install it, because apt-get allows only one process.
 await testBrowser();
 const isOver = () => interrupted || performance.now() - startedMs > limitMs;
 await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
