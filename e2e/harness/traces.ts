@@ -1,8 +1,12 @@
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 
-/** A trace has the page's DOM at each step. A film of the page would cost much more CPU time. */
-export const TRACE_CONTENT = { snapshots: true, screenshots: false, sources: false } as const;
+/** A trace has the page's DOM at each step, except in CI, because that takes a quarter of a test's CPU time. */
+export const TRACE_CONTENT = {
+  snapshots: process.env.CI === undefined,
+  screenshots: false,
+  sources: false,
+} as const;
 
 let serial = 0;
 

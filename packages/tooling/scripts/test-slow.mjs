@@ -1,4 +1,5 @@
 // `npm run test:slow`: runs tests that `npm test` leaves out. Arguments name the stages to run; by default those of CI.
+import { availableParallelism } from 'node:os';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
@@ -7,6 +8,8 @@ import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps
 const PROJECTS = ['fuzz', 'servers', 'sim'];
 const CI_STAGES = [...PROJECTS, 'browser'];
 const STAGES = [...CI_STAGES, 'release', 'release-browser'];
+/** These tests wait for timeouts more often than those of `npm test`. */
+const WORKERS = `--maxWorkers=${availableParallelism() + 2}`;
 
 const named = process.argv.slice(2);
 const unknown = named.find((name) => !STAGES.includes(name));
@@ -20,7 +23,7 @@ await ensureBuilt();
 const tally = new Tally();
 const stages = named.length === 0 ? CI_STAGES : named;
 const chosen = PROJECTS.filter((name) => stages.includes(name));
-if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tagsFilter=!release']);
+if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tagsFilter=!release', WORKERS]);
 if (stages.includes('release')) await runUnitTests(tally, [...projects(...PROJECTS), '--tagsFilter=release']);
 for (const stage of stages) if (stage in BROWSER_STAGES) await runBrowserTests(tally, stage);
 tally.close();

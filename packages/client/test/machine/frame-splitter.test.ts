@@ -35,7 +35,7 @@ describe('FrameSplitter', () => {
     const body = new Uint8Array(MAX).map((_, i) => i);
     const stream = frame((out) => out.raw(body));
     const chunks = Array.from({ length: 40 }, (_, i) => stream.subarray(i * 6000, (i + 1) * 6000));
-    expect(split(chunks)).toEqual([[...body]]);
+    expect(split(chunks).map((each) => Uint8Array.from(each))).toEqual([body]);
   });
 
   it.each([

@@ -20,7 +20,12 @@ const NODE_20_FLAGS = [
 const nodeFlags = process.version.startsWith('v20.') ? NODE_20_FLAGS : [];
 
 /** Returns the variables that make the processes of short tests cheaper. */
-const thrifty = () => ({ VIVARIUM_NODE_FLAGS: nodeFlags.join(' '), TMPDIR: memoryFolder() ?? tmpdir() });
+const thrifty = () => ({
+  VIVARIUM_NODE_FLAGS: nodeFlags.join(' '),
+  TMPDIR: memoryFolder() ?? tmpdir(),
+  // With this variable, Node.js 20 parses all root certificates at each start. The tests talk only to their own servers.
+  NODE_EXTRA_CA_CERTS: undefined,
+});
 
 /** Returns the arguments that select projects of vitest.config.ts. */
 export const projects = (...names) => names.map((name) => `--project=${name}`);
