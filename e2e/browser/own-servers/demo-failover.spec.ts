@@ -21,54 +21,66 @@ async function errorsOn(page: Page, all: readonly string[], checksScrolling = fa
   return wrong;
 }
 
-test('the demo’s leader is killed and replayed in one window, and no page shows an error before, during or after @ci', async ({
+/** Kills two leaders and starts them again. Calls `lookAround` without a quorum, and again when it is back. */
+async function failOver(page: Page, demo: Vivarium, lookAround = async () => {}): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await visit(page, '/c/local');
+  const heading = page.getByRole('heading', { level: 1 });
+  const killed = await found(heading, /(?<=^4 members serve, )zk-\d(?= leads)/);
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  const lane = page.getByTestId(`lane-${killed}`);
+  await expect(lane).toHaveAttribute('data-state', 'leader');
+  await confirm(page);
+  await expect(page.getByTestId('shows')).toHaveText('Replay');
+  await expectAllInView(page);
+
+  await expect(page.getByTestId('shows')).toHaveText('Live');
+  await expect(lane.getByRole('listitem')).toHaveText(['Leader', 'Down']);
+  const winner = await found(heading, /zk-\d(?= became leader)/);
+  expect(await demo.ask('srvr', demo.members[Number(winner.at(-1)) - 1])).toContain('Mode: leader');
+  await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(winner);
+  await expect(page.getByTestId('election-ms')).toContainText(new RegExp(`^${winner} won.* highest`));
+  await expect(page.getByTestId('clients').filter({ hasText: /^Sessions [1-9]/ })).not.toHaveCount(0);
+  await expectAllInView(page);
+
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await confirm(page, true);
+  await expect(heading).toHaveText(
+    /^No quorum.*: zk-\d and zk-\d are down\. Clients cannot read or write\.$/,
+  );
+  await lookAround();
+  await visit(page, '/c/local');
+  await page.getByRole('button', { name: `Start ${winner}` }).click();
+  await expect(heading).toHaveText(new RegExp(`^${killed} is down\\. 3 of 4 members serve`));
+  await lookAround();
+
+  await visit(page, '/c/local/failover');
+  await lane.getByRole('button', { name: 'Start' }).click();
+  await expect(lane).toHaveAttribute('data-state', 'follower');
+  await expect(page.getByTestId('writes')).toHaveAttribute('data-state', 'writable');
+  await expectAllInView(page);
+}
+
+let demo: Vivarium;
+let pages: string[];
+
+test.beforeEach(async ({ page }) => {
+  test.slow();
+  demo = await Vivarium.up();
+  await page.setViewportSize(LAPTOP);
+  await demo.open(page, '/c/local');
+  await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
+  pages = await addresses(page, '/demo/config/app.json');
+});
+test.afterEach(() => demo.discard());
+
+test('no page of the demo shows an error, and its leader is killed and replayed in one window @ci', async ({
   page,
 }) => {
-  test.slow();
-  const demo = await Vivarium.up();
-  try {
-    await page.setViewportSize(LAPTOP);
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await demo.open(page, '/c/local');
-    await expect(page.getByRole('link', { name: /^Applications\s*[1-9]/ })).toBeVisible();
-    const all = await addresses(page, '/demo/config/app.json');
-    expect(await errorsOn(page, all, true)).toEqual([]);
-    await visit(page, '/c/local');
-    const heading = page.getByRole('heading', { level: 1 });
-    const killed = await found(heading, /(?<=^4 members serve, )zk-\d(?= leads)/);
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    const lane = page.getByTestId(`lane-${killed}`);
-    await expect(lane).toHaveAttribute('data-state', 'leader');
-    await confirm(page);
-    await expect(page.getByTestId('shows')).toHaveText('Replay');
-    await expectAllInView(page);
+  expect(await errorsOn(page, pages, true)).toEqual([]);
+  await failOver(page, demo);
+});
 
-    await expect(page.getByTestId('shows')).toHaveText('Live');
-    await expect(lane.getByRole('listitem')).toHaveText(['Leader', 'Down']);
-    const winner = await found(heading, /zk-\d(?= became leader)/);
-    expect(await demo.ask('srvr', demo.members[Number(winner.at(-1)) - 1])).toContain('Mode: leader');
-    await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(winner);
-    await expect(page.getByTestId('election-ms')).toContainText(new RegExp(`^${winner} won.* highest`));
-    await expect(page.getByTestId('clients').filter({ hasText: /^Sessions [1-9]/ })).not.toHaveCount(0);
-    await expectAllInView(page);
-
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    await confirm(page, true);
-    await expect(heading).toHaveText(
-      /^No quorum.*: zk-\d and zk-\d are down\. Clients cannot read or write\.$/,
-    );
-    expect(await errorsOn(page, all)).toEqual([]);
-    await visit(page, '/c/local');
-    await page.getByRole('button', { name: `Start ${winner}` }).click();
-    await expect(heading).toHaveText(new RegExp(`^${killed} is down\\. 3 of 4 members serve`));
-    expect(await errorsOn(page, all)).toEqual([]);
-
-    await visit(page, '/c/local/failover');
-    await lane.getByRole('button', { name: 'Start' }).click();
-    await expect(lane).toHaveAttribute('data-state', 'follower');
-    await expect(page.getByTestId('writes')).toHaveAttribute('data-state', 'writable');
-    await expectAllInView(page);
-  } finally {
-    await demo.discard();
-  }
+test('no page of the demo shows an error during or after a loss of the quorum', async ({ page }) => {
+  await failOver(page, demo, async () => expect(await errorsOn(page, pages)).toEqual([]));
 });

@@ -19,8 +19,17 @@ async function explainLines(page: Page): Promise<void> {
   await expect(pane).toContainText(/cannot read a transaction of 2\.19 MiB.*vivarium open/);
 }
 
-/** Reads, downloads, mutes and unmutes the finding about a stopped member. */
-async function useHealthPage(page: Page): Promise<void> {
+test('the finding about a stopped member is read, downloaded, muted and unmuted', async ({ page }) => {
+  const vivarium = await Vivarium.start();
+  await vivarium.open(page, '/c/local');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members serve/);
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await confirm(page);
+  await page
+    .getByRole('navigation')
+    .first()
+    .getByRole('link', { name: /^Health/ })
+    .click();
   const heading = page.getByTestId('health-verdict');
   const row = page.locator('[data-rule="member-silent"]');
   await expect(heading).toContainText('1 problem needs action now.');
@@ -53,7 +62,8 @@ async function useHealthPage(page: Page): Promise<void> {
   await expect(row).toContainText('planned <b>repair</b>');
   await row.getByRole('button', { name: 'Unmute' }).click();
   await expect(heading).toContainText('1 problem needs action now.');
-}
+  await vivarium.discard();
+});
 
 test('the Overview and Health name a stopped member, and what to do without a quorum @ci', async ({
   page,
@@ -83,7 +93,7 @@ test('the Overview and Health name a stopped member, and what to do without a qu
   await expect(events).toContainText(/zk-\d stopped via Vivarium/);
   await expect(events).toContainText(/zk-\d became leader/);
   await attention.getByRole('link', { name: 'Open Health' }).click();
-  await useHealthPage(page);
+  await expect(page.locator('[data-rule="member-silent"]')).toContainText(/zk-\d is down/);
   await page.getByRole('link', { name: 'Overview' }).click();
   await expect(branchAt(page, '/orchard')).toBeVisible();
 
