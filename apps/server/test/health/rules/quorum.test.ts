@@ -70,6 +70,14 @@ describe('last-error', () => {
     expect(health.findings[0]?.units).toEqual(['zk-2', 'zk-3']);
   });
 
+  it.each([1, 2])('allows that an unreachable member is among %i counted followers', (followersInSync) => {
+    const leader = member(1, { mode: 'leader', figures: { followersInSync } });
+    const hidden = member(2, { state: 'unknown', unreachableSinceMs: 0 });
+    const unpolled = member(3, { state: 'unknown', mode: null, isPolled: false });
+    const facts = { status: statusOf([leader, hidden, unpolled]), serverLogs: [logOf(unpolled, FATAL)] };
+    expect(judge(lastError, facts, NOW_MS).findings).toHaveLength(2 - followersInSync);
+  });
+
   describe.each([[[3]], [[2, 3]]])('if the members %j are not polled', (ids) => {
     const unpolled = ids.map((id) =>
       member(id, { state: 'unknown', mode: null, isPolled: false, address: '' }),
@@ -101,10 +109,16 @@ describe('last-error', () => {
       expect(counts).toEqual([ids.length, 0]);
     });
 
-    it('believes an outdated log only if the leader misses a follower', () => {
+    it('believes an outdated log only if the leader misses them all', () => {
       const age = { isStale: true, lagMs: 0 };
       expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
-      expect(withLogs([FATAL], { followersInSync: 1 }, age).findings).toHaveLength(ids.length);
+      expect(withLogs([FATAL], { followersInSync: 3 - ids.length }, age).findings).toEqual([]);
+      expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);
+    });
+
+    it('reports the fatal entry of a log that does not show its writer', () => {
+      const health = judge(lastError, { ...factsOf([]), serverLogs: [logOf(null, FATAL)] }, NOW_MS);
+      expect(textsOf(health)).toEqual(['zk.log has stopped with an error']);
     });
 
     it.each([0, 1, 5])('neither passes nor blames them for %i warnings', (length) => {

@@ -1,24 +1,15 @@
 import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { isVoter } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import {
-  isAwaited,
-  isServing,
-  isSilent,
-  isUnseen,
-  missedUnseen,
-  type StatusFact,
-  status,
-  unanswered,
-} from '../../facts/status.ts';
+import { isAwaited, isServing, isSilent, isUnseen, status, unanswered } from '../../facts/status.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { say } from './say.ts';
+import { endedLogs, possiblyOut } from './unseen-members.ts';
 
 /** A warning counts if it was last logged this long before the end of the log. */
 const RECENT_MS = 600_000;
@@ -45,10 +36,10 @@ export const lastError = defineRule({
       serverLogs: logs,
     } = facts;
     const out = members.filter((each) => !isAwaited(each) && !isUnseen(each) && !isServing(each));
-    const unseen = members.filter((each) => isUnseen(each) && isMissed(each, facts.status) !== false);
+    const unseen = possiblyOut(facts.status);
     if (logs === null || (out.length + unseen.length === 0 && !logs.some(({ isPasted }) => isPasted)))
       return { isUnused: true };
-    const errors = unseen.flatMap((each) => endOfUnseen(each, logs, facts.status) ?? []);
+    const errors: LoggedError[] = [];
     // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
     const gaps = unanswered('srvr', unseen);
     const killed: MemberView[] = [];
@@ -76,6 +67,8 @@ export const lastError = defineRule({
         unmatched.flatMap((log) => errorIn(log) ?? []),
       ),
     );
+    const ended = endedLogs(logs, facts.status).filter((log) => !unmatched.includes(log));
+    errors.push(...ended.flatMap((log) => errorIn(log) ?? []));
     // Members that fail for the same known reason are one finding.
     const groups = grouped(
       errors,
@@ -88,25 +81,6 @@ export const lastError = defineRule({
 interface LoggedError {
   readonly log: MemberLogFact;
   readonly complaint: Complaint;
-}
-
-/** Whether the leader misses a voter that may be this unseen member; null if its count says nothing about it. */
-function isMissed(member: MemberView, fact: StatusFact): boolean | null {
-  const missed = isVoter(member) ? missedUnseen(fact) : null;
-  return missed === null || missed < 0 ? null : missed > 0;
-}
-
-/** Returns the fatal error of an unseen member. It may serve despite its warnings, or long after its log was copied. */
-function endOfUnseen(
-  member: MemberView,
-  logs: readonly MemberLogFact[],
-  fact: StatusFact,
-): LoggedError | null {
-  const log = newestLogOf(logs, member.id);
-  if (!log?.trouble?.fatal) return null;
-  // A stale log has no lag if it is too old to be judged as of its last entry.
-  const isOutdated = log.isStale === true && log.lagMs === 0;
-  return isOutdated && isMissed(member, fact) !== true ? null : { log, complaint: log.trouble.fatal };
 }
 
 /** If as many logs show one cause as members lack a log, it does not matter who wrote which. */

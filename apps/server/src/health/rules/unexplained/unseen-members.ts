@@ -1,0 +1,36 @@
+import type { MemberView } from '@vivarium/contract';
+import { isVoter } from '@vivarium/timeline';
+import { type MemberLogFact, newestLogOf } from '../../facts/server-logs.ts';
+import { isUnreachable, isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
+
+/** Returns the members that are not polled, unless the leader's count of followers shows that they serve. */
+export function possiblyOut(fact: StatusFact): MemberView[] {
+  return fact.members.filter((each) => isUnseen(each) && isMissed(each, fact) !== false);
+}
+
+/** Returns the logs that show the end of such a member. Warnings do not count, because it may serve despite them. */
+export function endedLogs(logs: readonly MemberLogFact[], fact: StatusFact): MemberLogFact[] {
+  // In the output of Docker Compose, other origins are other programs.
+  const unmatched = logs.filter((log) => log.member === null && !log.origin && !isOutdated(log));
+  const current = possiblyOut(fact).flatMap((member) => {
+    const log = newestLogOf(logs, member.id);
+    if (log === undefined) return unmatched;
+    return !isOutdated(log) || isMissed(member, fact) === true ? log : [];
+  });
+  return [...new Set(current)].filter(({ trouble }) => trouble?.fatal);
+}
+
+/** A stale log has no lag if it is too old to be judged as of its last entry. */
+function isOutdated({ isStale, lagMs }: MemberLogFact): boolean {
+  return isStale === true && lagMs === 0;
+}
+
+/** Whether the leader misses an unseen member; null if its count leaves that open. */
+function isMissed(member: MemberView, fact: StatusFact): boolean | null {
+  const missed = missedUnseen(fact);
+  if (missed === null || !isVoter(member)) return null;
+  const voters = fact.members.filter(isVoter);
+  if (missed >= voters.filter(isUnseen).length) return true;
+  // Unreachable voters were taken to be out, but they may serve.
+  return missed + voters.filter(isUnreachable).length === 0 ? false : null;
+}
