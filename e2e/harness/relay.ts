@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 
 /** On a narrow link, connections take turns in pieces of this size, as packets do. */
@@ -12,8 +12,12 @@ const BURST_MS = 250;
 type Target = number | ((n: number) => number);
 
 interface RelayOptions {
+  /** Where the relay listens; by default at a free port of 127.0.0.1. */
+  readonly at?: { readonly host: string; readonly port: number };
   /** The rate that the replies of all connections share. The rest waits in the server, as with a slow tunnel. */
   readonly bytesPerSecond?: number;
+  /** Lets the rest wait in the relay instead, so that the server is never slowed down. */
+  readonly isBuffered?: boolean;
   /** Passes the bytes of a client on to the server in the relay's place, and may hold back or drop some. */
   readonly passRequests?: ((client: Socket, server: Socket) => void) | undefined;
 }
@@ -42,7 +46,7 @@ export class Relay {
 
   static async before(target: Target, options: RelayOptions = {}): Promise<Relay> {
     const relay = new Relay(target, options);
-    await once(relay.#listener.listen(0, '127.0.0.1'), 'listening');
+    await once(relay.#listener.listen(options.at ?? { host: '127.0.0.1', port: 0 }), 'listening');
     relay.#port = (relay.#listener.address() as AddressInfo).port;
     return relay;
   }
@@ -52,7 +56,7 @@ export class Relay {
   }
 
   get address(): string {
-    return `127.0.0.1:${this.#port}`;
+    return `${this.#options.at?.host ?? '127.0.0.1'}:${this.#port}`;
   }
 
   /** Closes every connection. */
@@ -96,13 +100,13 @@ export class Relay {
   }
 
   #join(client: Socket): void {
-    const { bytesPerSecond, passRequests } = this.#options;
+    const { bytesPerSecond, isBuffered, passRequests } = this.#options;
     const port = typeof this.target === 'number' ? this.target : this.target(this.connections);
     const server = connect({ host: '127.0.0.1', port, noDelay: true });
-    const replies =
-      bytesPerSecond === undefined ? server : Readable.from(this.#paced(server, bytesPerSecond));
+    const sent = isBuffered ? server.pipe(new PassThrough({ writableHighWaterMark: 2 ** 30 })) : server;
+    const replies = bytesPerSecond === undefined ? sent : Readable.from(this.#paced(sent, bytesPerSecond));
     this.connections += 1;
-    for (const stream of new Set([server, replies])) {
+    for (const stream of new Set([server, sent, replies])) {
       stream.on('error', () => client.destroy());
       client.on('close', () => stream.destroy());
     }

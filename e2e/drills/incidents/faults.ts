@@ -1,8 +1,7 @@
-import { once } from 'node:events';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { freePort, run } from '../../harness/index.ts';
+import { run } from '../../harness/index.ts';
+import { Relay } from '../../harness/relay.ts';
 import type { DrillMember } from '../drill-member.ts';
 import type { Scene } from '../scene.ts';
 import { openShop } from '../shop.ts';
@@ -101,39 +100,20 @@ export function listenForPeersAt(scene: Scene, member: DrillMember, host: string
   return preload(scene, member, { [`LISTEN_${quorum}`]: host, [`LISTEN_${election}`]: host });
 }
 
-export interface LeaderLink {
-  /** Rate at which the member receives what the leader sends. The leader itself is never slowed down. */
-  bytesPerSecond: number;
-}
-
-/** Puts a relay between a member and the quorum ports of the others. */
-export async function relayToLeader(scene: Scene, member: DrillMember): Promise<LeaderLink> {
-  const link = { bytesPerSecond: Number.POSITIVE_INFINITY };
+/** Limits the rate at which a member receives what its leader sends. The leader itself is never slowed down. */
+export async function narrowLinkToLeader(
+  scene: Scene,
+  member: DrillMember,
+  bytesPerSecond: number,
+): Promise<void> {
   const env: Record<string, string> = {};
   for (const { ports } of scene.members.filter((each) => each !== member)) {
-    const port = await freePort();
-    const relay = createServer((follower) => {
-      const leader = connect(ports.quorum, '127.0.0.1');
-      const end = (): Socket[] => [follower.destroy(), leader.destroy()];
-      for (const socket of [follower, leader]) socket.on('error', end).on('close', end);
-      scene.atEnd(end);
-      follower.pipe(leader);
-      let delivered = Promise.resolve();
-      leader.on('data', (bytes: Buffer) => {
-        const deliver = async (): Promise<void> => {
-          const ms = (1_000 * bytes.length) / link.bytesPerSecond;
-          if (ms >= 1 && !follower.destroyed) await scene.wait(ms);
-          if (!follower.destroyed) follower.write(bytes);
-        };
-        delivered = delivered.then(deliver).catch(() => undefined);
-      });
-    }).listen(port, '127.0.0.1');
-    await once(relay, 'listening');
-    scene.atEnd(() => void relay.close());
-    env[`DIAL_${ports.quorum}`] = `${port}`;
+    const relay = await Relay.before(ports.quorum, { bytesPerSecond, isBuffered: true });
+    relay.onJoin = (follower, leader) => leader.on('close', () => follower.destroy());
+    scene.atEnd(() => relay.close());
+    env[`DIAL_${ports.quorum}`] = `${relay.port}`;
   }
   await preload(scene, member, env);
-  return link;
 }
 
 /** Starts a member through a line of shell, such as `ulimit -n 64; exec`, which the command `java` follows. */

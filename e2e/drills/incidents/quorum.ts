@@ -5,9 +5,9 @@ import { CULPRIT, openShop, startWithShop } from '../shop.ts';
 import {
   listenForPeersAt,
   makeObserver,
+  narrowLinkToLeader,
   OF_MEMBER_OUT,
   OF_OUTAGE,
-  relayToLeader,
   seedBlobs,
   startWithFollower,
 } from './faults.ts';
@@ -67,11 +67,10 @@ export const quorumDrills: readonly Drill[] = [
     async stage(scene) {
       scene.configure({ initLimit: '5' });
       seedBlobs(scene, 2_000);
-      const link = await relayToLeader(scene, scene.member(1));
+      await narrowLinkToLeader(scene, scene.member(1), 1_000_000);
       const member = await startWithFollower(scene);
       await member.kill();
       member.wipe();
-      link.bytesPerSecond = 1_000_000;
       await scene.start([member], () => member.status());
       await scene.wait(12_000);
       return { subjects: [member.address] };

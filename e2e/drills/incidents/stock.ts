@@ -1,8 +1,7 @@
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { connect, createServer, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { freePort, installAdminServer } from '../../harness/index.ts';
+import { Relay } from '../../harness/relay.ts';
 import type { DoctorReport } from '../doctor.ts';
 import type { Drill } from '../drill.ts';
 import type { Scene } from '../scene.ts';
@@ -20,22 +19,6 @@ async function useDefaults(scene: Scene): Promise<number> {
     'admin.serverPort': `${port}`,
   });
   return port;
-}
-
-/** Forwards connections from `host:port` to a port of 127.0.0.1, each after a delay. */
-async function relay(scene: Scene, host: string, port: number, to: number, delayMs = 0): Promise<void> {
-  const server = createServer((near) => {
-    near.on('error', () => near.destroy());
-    scene.atEnd(() => near.destroy());
-    const forward = (): void => {
-      const far = connect(to, '127.0.0.1');
-      const end = (): Socket[] => [near.destroy(), far.destroy()];
-      near.on('close', end).pipe(far).on('error', end).pipe(near);
-    };
-    scene.wait(delayMs).then(forward, () => near.destroy());
-  }).listen(port, host);
-  await once(server, 'listening');
-  scene.atEnd(() => void server.close());
 }
 
 /** Returns the checks that did not run for a reason, or with a setting, that matches. */
@@ -58,15 +41,19 @@ export const stockDrills: readonly Drill[] = [
     setsNoTime: true,
     problemsIn: uncheckedBy(/(?<!hash) is blocked|needs more answers/),
     async stage(scene) {
-      const [own, slow] = [await useDefaults(scene), await freePort()];
+      const slow = await Relay.before(await useDefaults(scene));
+      slow.latencyMs = 6_000;
+      scene.atEnd(() => slow.close());
       await startWithShop(scene);
       await scene.clients[0]?.set('/shop/config', '{}', { times: 1_000 });
       await scene.wait(2_000);
       await scene.kill();
       for (const member of scene.members) member.wipe();
       await scene.start();
-      await relay(scene, '127.0.0.1', slow, own, 6_000);
-      return { subjects: [], connection: ['--connect', scene.member(1).address, '--admin-port', `${slow}`] };
+      return {
+        subjects: [],
+        connection: ['--connect', scene.member(1).address, '--admin-port', `${slow.port}`],
+      };
     },
   },
   {
@@ -83,8 +70,9 @@ export const stockDrills: readonly Drill[] = [
         const host = `127.0.0.${10 + member.id}`;
         member.config['admin.serverAddress'] = host;
         scene.configure({ [`server.${member.id}`]: member.peerAddress(host) });
-        await relay(scene, host, member.ports.client, member.ports.client);
-        addresses.push(`${host}:${member.ports.client}`);
+        const relay = await Relay.before(member.ports.client, { at: { host, port: member.ports.client } });
+        scene.atEnd(() => relay.close());
+        addresses.push(relay.address);
       }
       await scene.start();
       await openShop(scene);
