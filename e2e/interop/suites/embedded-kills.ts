@@ -50,11 +50,11 @@ async function killOneUnderLoad(
     await round.writeUntilKilled(process);
     await process.recover();
     rounds.push(round);
-    // Verify through a different member each time, including the observer.
+    // Verify through a different member each time. With the last check, that includes the observer.
     await report.check(`${name}, kill ${index + 1}`, () => round.verify(process.port(index)));
   }
   await report.check(`${name}: everything once more, by other members, after the last kill`, async () => {
-    for (const [index, round] of rounds.entries()) await round.verify(process.port(index + 1));
+    for (const [index, round] of rounds.entries()) await round.verify(process.port(index + 2));
   });
   return rounds;
 }

@@ -8,8 +8,8 @@ import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps
 const PROJECTS = ['fuzz', 'servers', 'sim'];
 const CI_STAGES = [...PROJECTS, 'browser'];
 const STAGES = [...CI_STAGES, 'release', 'release-browser'];
-/** These tests wait for timeouts more often than those of `npm test`. */
-const WORKERS = `--maxWorkers=${availableParallelism() + 2}`;
+/** These tests wait for timeouts more often than those of `npm test`. The harness has ports for 11 workers. */
+const WORKERS = `--maxWorkers=${Math.min(availableParallelism() + 2, 11)}`;
 
 const named = process.argv.slice(2);
 const unknown = named.find((name) => !STAGES.includes(name));
