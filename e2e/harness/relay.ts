@@ -27,6 +27,8 @@ export class Relay {
   target: Target;
   /** Delay of everything that the server sends, ms. As on a long link, the delays of several replies overlap. */
   latencyMs = 0;
+  /** See the option of this name. A change applies to new connections. */
+  bytesPerSecond: number | undefined;
   /** Number of connections forwarded so far. */
   connections = 0;
   /** Called with both sockets of each forwarded connection, before any data flows. */
@@ -41,6 +43,7 @@ export class Relay {
 
   private constructor(target: Target, options: RelayOptions) {
     this.target = target;
+    this.bytesPerSecond = options.bytesPerSecond;
     this.#options = options;
   }
 
@@ -100,7 +103,8 @@ export class Relay {
   }
 
   #join(client: Socket): void {
-    const { bytesPerSecond, isBuffered, passRequests } = this.#options;
+    const { bytesPerSecond } = this;
+    const { isBuffered, passRequests } = this.#options;
     const port = typeof this.target === 'number' ? this.target : this.target(this.connections);
     const server = connect({ host: '127.0.0.1', port, noDelay: true });
     const sent = isBuffered ? server.pipe(new PassThrough({ writableHighWaterMark: 2 ** 30 })) : server;

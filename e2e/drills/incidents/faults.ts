@@ -100,20 +100,19 @@ export function listenForPeersAt(scene: Scene, member: DrillMember, host: string
   return preload(scene, member, { [`LISTEN_${quorum}`]: host, [`LISTEN_${election}`]: host });
 }
 
-/** Limits the rate at which a member receives what its leader sends. The leader itself is never slowed down. */
-export async function narrowLinkToLeader(
-  scene: Scene,
-  member: DrillMember,
-  bytesPerSecond: number,
-): Promise<void> {
+/** Puts relays between a member and the quorum ports of the others. They never slow the leader down. */
+export async function relaysToLeader(scene: Scene, member: DrillMember): Promise<Relay[]> {
+  const relays: Relay[] = [];
   const env: Record<string, string> = {};
   for (const { ports } of scene.members.filter((each) => each !== member)) {
-    const relay = await Relay.before(ports.quorum, { bytesPerSecond, isBuffered: true });
+    const relay = await Relay.before(ports.quorum, { isBuffered: true });
     relay.onJoin = (follower, leader) => leader.on('close', () => follower.destroy());
     scene.atEnd(() => relay.close());
     env[`DIAL_${ports.quorum}`] = `${relay.port}`;
+    relays.push(relay);
   }
   await preload(scene, member, env);
+  return relays;
 }
 
 /** Starts a member through a line of shell, such as `ulimit -n 64; exec`, which the command `java` follows. */

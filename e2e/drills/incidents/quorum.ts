@@ -5,9 +5,9 @@ import { CULPRIT, openShop, startWithShop } from '../shop.ts';
 import {
   listenForPeersAt,
   makeObserver,
-  narrowLinkToLeader,
   OF_MEMBER_OUT,
   OF_OUTAGE,
+  relaysToLeader,
   seedBlobs,
   startWithFollower,
 } from './faults.ts';
@@ -67,10 +67,11 @@ export const quorumDrills: readonly Drill[] = [
     async stage(scene) {
       scene.configure({ initLimit: '5' });
       seedBlobs(scene, 2_000);
-      await narrowLinkToLeader(scene, scene.member(1), 1_000_000);
+      const relays = await relaysToLeader(scene, scene.member(1));
       const member = await startWithFollower(scene);
       await member.kill();
       member.wipe();
+      for (const relay of relays) relay.bytesPerSecond = 1_000_000;
       await scene.start([member], () => member.status());
       await scene.wait(12_000);
       return { subjects: [member.address] };
