@@ -133,7 +133,6 @@ export const LISTED_TESTS = {
     'packages/scenarios/test/demo.test.ts',
     'packages/scenarios/test/large.test.ts',
     'packages/scenarios/test/scenario.test.ts',
-    'packages/testing/test/testing-cluster.test.ts',
     'packages/tooling/test/build.test.ts',
     'packages/tooling/test/scripts.test.ts',
   ],
