@@ -8,11 +8,15 @@ import { startWithShop } from '../shop.ts';
 const STORE_PASSWORD = 'drill-only';
 
 async function serveExpiredCertificate(scene: Scene): Promise<Staged> {
-  const store = join(scene.dir, 'server.p12');
+  // Apache loads its stores for each connection. With PKCS12 and the JDK's trust store, a busy machine falls behind.
+  const store = join(scene.dir, 'server.jks');
   const pem = join(scene.dir, 'server.pem');
   const create = '-genkeypair -keyalg EC -dname CN=zk -ext san=ip:127.0.0.1 -startdate -40d -validity 30';
-  for (const args of [create.split(' '), ['-exportcert', '-rfc', '-file', pem]]) {
-    const entry = ['-keystore', store, '-storepass', STORE_PASSWORD, '-alias', 'zk'];
+  for (const args of [
+    [...create.split(' '), '-keypass', STORE_PASSWORD],
+    ['-exportcert', '-rfc', '-file', pem],
+  ]) {
+    const entry = ['-keystore', store, '-storetype', 'JKS', '-storepass', STORE_PASSWORD, '-alias', 'zk'];
     const { code, stdout } = await run('keytool', [...entry, ...args]);
     if (code !== 0) throw new Error(`keytool failed: ${stdout}`);
   }
@@ -24,6 +28,7 @@ async function serveExpiredCertificate(scene: Scene): Promise<Staged> {
     'ssl.clientAuth': 'none',
     'ssl.keyStore.location': store,
     'ssl.keyStore.password': STORE_PASSWORD,
+    'ssl.trustStore.location': pem,
   });
   await scene.start();
   const address = `127.0.0.1:${port}`;
