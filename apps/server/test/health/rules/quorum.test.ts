@@ -116,27 +116,9 @@ describe('last-error', () => {
       expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);
     });
 
-    const textsFor = (...serverLogs: object[]) =>
-      textsOf(judge(lastError, { ...factsOf([]), serverLogs }, NOW_MS));
-
-    it.each([{}, { origin: 'host' }, { isStale: true, lagMs: 0, untilMs: null }])(
-      'reports the fatal entry of a log that does not show its writer: %j',
-      (more) => {
-        expect(textsFor({ ...logOf(null, FATAL), ...more })).toEqual(['zk.log has stopped with an error']);
-      },
-    );
-
-    it('ignores the log of another container, and one from before the start of a serving member', () => {
-      const started = [
-        entry(8, 'INFO', 'Reading configuration from: zoo.cfg'),
-        entry(9, 'INFO', 'Peer state changed: leading - broadcast'),
-      ];
-      expect(
-        textsFor({ ...logOf(null, FATAL), origin: 'kafka' }, logOf(member(1), ...started.slice(1))),
-      ).toEqual([]);
-      expect(textsFor({ ...logOf(null, FATAL), path: 'previous.log' }, logOf(member(1), ...started))).toEqual(
-        [],
-      );
+    it('neither passes nor blames them for a log that does not show its writer', () => {
+      const health = judge(lastError, { ...factsOf([]), serverLogs: [logOf(null, FATAL)] }, NOW_MS);
+      expect(health).toMatchObject({ findings: [], unchecked: [{ gaps: [{ code: 'notPolled' }] }] });
     });
 
     it.each([0, 1, 5])('neither passes nor blames them for %i warnings', (length) => {

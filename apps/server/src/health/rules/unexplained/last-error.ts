@@ -67,8 +67,7 @@ export const lastError = defineRule({
         unmatched.flatMap((log) => errorIn(log) ?? []),
       ),
     );
-    const ended = endedLogs(logs, facts.status).filter((log) => !unmatched.includes(log));
-    errors.push(...ended.flatMap((log) => errorIn(log) ?? []));
+    errors.push(...endedLogs(logs, facts.status).flatMap((log) => errorIn(log) ?? []));
     // Members that fail for the same known reason are one finding.
     const groups = grouped(
       errors,

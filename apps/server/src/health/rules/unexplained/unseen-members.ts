@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import { isVoter } from '@vivarium/timeline';
 import { type MemberLogFact, newestLogOf } from '../../facts/server-logs.ts';
-import { isServing, isUnreachable, isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
+import { isUnreachable, isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
 
 /** Returns the members that are not polled, unless the leader's count of followers shows that they serve. */
 export function possiblyOut(fact: StatusFact): MemberView[] {
@@ -10,29 +10,15 @@ export function possiblyOut(fact: StatusFact): MemberView[] {
 
 /** Returns the logs that show the end of such a member. Warnings do not count, because it may serve despite them. */
 export function endedLogs(logs: readonly MemberLogFact[], fact: StatusFact): MemberLogFact[] {
-  const unmatched = logs.filter(
-    (log) => log.member === null && !isOutdated(log) && !hasOtherWriter(log, logs),
-  );
-  const current = possiblyOut(fact).flatMap((member) => {
+  return possiblyOut(fact).flatMap((member) => {
     const log = newestLogOf(logs, member.id);
-    if (log === undefined) return unmatched;
-    return !isOutdated(log) || isMissed(member, fact) === true ? log : [];
+    return log?.trouble?.fatal && (!isOutdated(log) || isMissed(member, fact) === true) ? log : [];
   });
-  return [...new Set(current)].filter(({ trouble }) => trouble?.fatal);
 }
 
-/** Whether a log may be that of another program in Docker Compose, or of a failed start of a member that serves. */
-function hasOtherWriter(log: MemberLogFact, logs: readonly MemberLogFact[]): boolean {
-  if (log.origin && logs.some((other) => other !== log && other.path === log.path)) return true;
-  const starts = logs.flatMap(({ member, trouble }) =>
-    member && isServing(member) ? (trouble?.starts ?? []) : [],
-  );
-  return starts.some(({ at }) => at > (log.untilMs ?? at));
-}
-
-/** A stale log has no lag if it is too old to be judged as of its last entry. A JVM that cannot start logs no time. */
-function isOutdated({ isStale, lagMs, untilMs }: MemberLogFact): boolean {
-  return isStale === true && lagMs === 0 && untilMs !== null;
+/** A stale log has no lag if it is undated, or too old to be judged as of its last entry. */
+function isOutdated({ isStale, lagMs }: MemberLogFact): boolean {
+  return isStale === true && lagMs === 0;
 }
 
 /** Whether the leader misses an unseen member; null if its count leaves that open. */
