@@ -12,7 +12,7 @@ const BURST_MS = 250;
 type Target = number | ((n: number) => number);
 
 interface RelayOptions {
-  /** Where the relay listens; by default at a free port of 127.0.0.1. */
+  /** The listening address; by default a free port of 127.0.0.1. */
   readonly at?: { readonly host: string; readonly port: number };
   /** The rate that the replies of all connections share. The rest waits in the server, as with a slow tunnel. */
   readonly bytesPerSecond?: number;

@@ -20,13 +20,13 @@ it('Fifo returns items in the same order as an array', () => {
           }
         } else {
           const taken = Array.from({ length: each.take }, () => fifo.shift());
-          expect(taken.join()).toBe(Array.from({ length: each.take }, () => model.shift()).join());
+          expect(taken).toEqual(Array.from({ length: each.take }, () => model.shift()));
         }
         expect(fifo.size).toBe(model.length);
         expect(fifo.peek()).toBe(model[0]);
       }
-      expect([...fifo].join()).toBe(model.join());
-      expect(fifo.drain().join()).toBe(model.join());
+      expect([...fifo]).toEqual(model);
+      expect(fifo.drain()).toEqual(model);
       expect(fifo.size).toBe(0);
     }),
     { numRuns: 20 },
