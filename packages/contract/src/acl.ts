@@ -33,7 +33,8 @@ export const authBody = Type.Object(
 );
 export type AuthBody = Static<typeof authBody>;
 
-export const identityQuery = Type.Object({ path: Type.Optional(znodePath) }, closed);
+/** Not closed, because released versions of the route ignore other parameters. */
+export const identityQuery = Type.Object({ path: Type.Optional(znodePath) });
 
 /** Identities of the dashboard's session, as reported by ZooKeeper. Null if the server is older than 3.7. */
 export const identityView = Type.Object(
