@@ -48,6 +48,8 @@ export interface PageSocketOptions {
   readonly shown: (change: Change) => Change;
   /** Whether the user may see this job. */
   readonly seesJob: (job: JobView) => boolean;
+  /** Returns a job without the parts that the user may not see. */
+  readonly shownJob: (job: JobView) => JobView;
   /** Called when the page starts to show the drawing of the znode tree (the "plant") on the Overview. */
   readonly onPlant?: () => void;
   /** Called when the page starts to show the outline: the Overview's summary of the largest subtrees. */
@@ -246,7 +248,7 @@ export class PageSocket implements Subscriber {
     const message = hub.reset(now);
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
-    message.jobs = message.jobs.filter(this.#options.seesJob);
+    message.jobs = message.jobs.filter(this.#options.seesJob).map(this.#options.shownJob);
     this.#seq = message.seq;
     this.#throttle.sent(message.nowMs);
     this.#send(message);
@@ -256,12 +258,14 @@ export class PageSocket implements Subscriber {
   }
 
   #sendBatch(changes: readonly Change[]): void {
-    const { hub, hide, shown, socket } = this.#options;
+    const { hub, hide, shown, shownJob, socket } = this.#options;
     if (socket.bufferedAmount > 0) {
       this.#hold(changes);
       return;
     }
-    const mine = changes.map(shown);
+    const mine = changes.map((change) =>
+      change.kind === 'job' ? { ...change, job: shownJob(change.job) } : shown(change),
+    );
     if (hide() === null) this.#sendText(batchBytes(this.#seq, hub.nowMs, mine));
     else this.#send({ type: 'batch', seq: this.#seq, nowMs: hub.nowMs, changes: mine });
   }

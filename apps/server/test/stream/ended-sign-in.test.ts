@@ -33,6 +33,7 @@ it.each([0, 1, 2, 3, 4, 5])(
       isWelcome: exists,
       may: exists,
       seesJob: () => true,
+      shownJob: (job) => job,
       hide: () => null,
       shown: (change) => change,
     });

@@ -56,6 +56,7 @@ class Page {
       isWelcome: () => true,
       may: () => true,
       seesJob: () => true,
+      shownJob: (job) => job,
       hide: () => null,
       shown: (change) => change,
       onPlant: () => undefined,

@@ -11,7 +11,15 @@ import type { Approvals } from '../../writes/guard/approvals.ts';
 import { permits, proven, type Standing } from '../../writes/guard/lock-out.ts';
 import type { UndoStore } from '../../writes/guard/undo-store.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
-import { type JobAccessDeps, mayManageJob, maySeeJob, maySeeZnodes } from '../../writes/jobs/job-access.ts';
+import {
+  type JobAccessDeps,
+  jobShownTo,
+  mayManageJob,
+  maySeeJob,
+  maySeeRows,
+  maySeeSearchOf,
+  maySeeZnodes,
+} from '../../writes/jobs/job-access.ts';
 import { permitMoments } from '../../writes/jobs/job-moment.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
@@ -32,7 +40,10 @@ interface JobReadingDeps extends MaskDeps {
 const jobReading = (deps: JobReadingDeps) =>
   ({
     'GET /api/jobs': ({ principal }) => ({
-      jobs: deps.jobs.list().filter((job) => maySeeJob(deps, principal, job)),
+      jobs: deps.jobs
+        .list()
+        .filter((job) => maySeeJob(deps, principal, job))
+        .map((job) => jobShownTo(deps, principal, job)),
     }),
     'GET /api/jobs/one': ({ principal, query }) => ({ job: visibleJob(deps, principal, query.id) }),
     'GET /api/jobs/items': async ({ principal, query: { id, from = '0' } }) => {
@@ -69,7 +80,7 @@ const jobReading = (deps: JobReadingDeps) =>
     },
     'POST /api/jobs/cancel': ({ principal, body: { id } }) => {
       managedJob(deps, principal, id);
-      return { job: deps.jobs.cancel(id) };
+      return { job: jobShownTo(deps, principal, deps.jobs.cancel(id)) };
     },
   }) satisfies SomeHandlers<'jobs'>;
 
@@ -88,7 +99,9 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
   implement('jobs', {
     ...jobReading(deps),
     'GET /api/jobs/plan': async ({ principal, query }) => {
-      const { kind, query: moment } = readableJob(deps, principal, query.id);
+      const job = readableJob(deps, principal, query.id);
+      if (!maySeeRows(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
+      const { kind, query: moment } = job;
       if (isReadOnlyJob(kind)) permitMoments(deps.may, principal, deps.jobs.spec(query.id)?.body);
       // Somebody who approves the restore of a backup sees its paths, even without the right to read backups.
       const isClosed =
@@ -110,11 +123,12 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     'POST /api/jobs/approve': async (request) => {
       const { id, alone = null } = request.body;
       await deps.approvals.approve(id, authorOf(request), alone);
-      return { job: deps.jobs.view(id) };
+      return { job: jobShownTo(deps, request.principal, deps.jobs.view(id)) };
     },
     'POST /api/jobs/resume': async (request) => {
       const { id, guard } = request.body;
       const { kind, query, canResume } = managedJob(deps, request.principal, id);
+      permitSearchOf(deps, request.principal, id);
       const scope = kind === 'undo' && canResume ? undoScope(await deps.undo.read(query ?? '')) : undefined;
       return { job: await deps.jobs.resume(id, authorOf(request, guard), scope) };
     },
@@ -128,7 +142,12 @@ function sinceOf({ jobs }: JobReadingDeps, id: string): Since {
 export function visibleJob(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
   if (!maySeeJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
-  return job;
+  return jobShownTo(deps, principal, job);
+}
+
+/** Checks that the user may become the author of a job with the search text of this one. @throws NOT_FOUND, NO_RIGHT */
+export function permitSearchOf(deps: JobAccessDeps, principal: Principal, id: string): void {
+  if (!maySeeSearchOf(deps, principal, deps.jobs.view(id))) throw refuse('NO_RIGHT', { about: 'audit' });
 }
 
 /** Returns a job whose plan and results the user may see. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */

@@ -7,7 +7,7 @@ import type { Hub, PageState } from '../../stream/hub.ts';
 import { PageSocket, type PageSocketOptions } from '../../stream/page-socket.ts';
 import { SocketCount } from '../../stream/socket-count.ts';
 import { hideIds } from '../../tree/hide-ids.ts';
-import { type JobAccessDeps, maySeeJob } from '../../writes/jobs/job-access.ts';
+import { type JobAccessDeps, jobShownTo, maySeeJob } from '../../writes/jobs/job-access.ts';
 import type { GuardViewDeps } from '../guard-for.ts';
 import { noSession } from '../session/no-session.ts';
 import { shownTo } from '../shown-to.ts';
@@ -58,6 +58,7 @@ function routesOf(deps: JobStreamDeps, ofSource: (principal: Principal) => Sourc
         person: principal.person?.name,
         hide: () => (deps.may(principal, 'operate') ? null : hide),
         seesJob: (job) => maySeeJob(deps, principal, job),
+        shownJob: (job) => jobShownTo(deps, principal, job),
         may: (right) => deps.may(principal, right),
       });
     },

@@ -1,4 +1,4 @@
-import { isReadOnlyJob, type JobView, writtenPaths } from '@vivarium/contract';
+import { isReadOnlyJob, type JobKind, type JobView, type SearchBody, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { idOf, type MayHere, type Principal } from '../../base/principal.ts';
 import type { JobRunner } from './job-runner.ts';
@@ -9,17 +9,41 @@ export interface JobAccessDeps {
   readonly rules: () => EnsembleRules;
 }
 
+/**
+ * Who may see another person's job, besides those with the right `audit`.
+ * - `editors`: everybody who may write where it works.
+ * - `searchers`: its `query` is the text of a search, which may be a masked value, so masks hide the job too.
+ * - `editorsWithoutText`: it has such a text, but editors must be able to approve and cancel it.
+ */
+const AUDIENCE: { readonly [Kind in JobKind]: 'editors' | 'searchers' | 'editorsWithoutText' } = {
+  acl: 'editors',
+  aclPlan: 'editors',
+  cleanup: 'editors',
+  cleanupPlan: 'editors',
+  compare: 'editors',
+  copy: 'editors',
+  copyPlan: 'editors',
+  delete: 'editors',
+  deletePlan: 'editors',
+  export: 'editors',
+  import: 'editors',
+  importPlan: 'editors',
+  move: 'editors',
+  replace: 'editorsWithoutText',
+  replacePlan: 'searchers',
+  restore: 'editors',
+  restorePlan: 'editors',
+  search: 'searchers',
+  sizes: 'editors',
+  undo: 'editors',
+};
+
 /** Whether somebody may cancel or resume a job: its author, or somebody who may write where it works. */
-export function mayManageJob(
-  { jobs, may, rules }: JobAccessDeps,
-  principal: Principal,
-  job: JobView,
-): boolean {
+export function mayManageJob(deps: JobAccessDeps, principal: Principal, job: JobView): boolean {
+  const { jobs, may } = deps;
   if (isReadOnlyJob(job.kind) && hasOthersLogin(jobs, principal, job)) return false;
   if (job.who === principal.who) return true;
-  // The text of a search may be a masked value.
-  const isSearch = job.kind === 'search' || job.kind === 'replacePlan';
-  if (isSearch && rules().hidesBelow('/') && !may(principal, 'reveal')) return false;
+  if (AUDIENCE[job.kind] === 'searchers' && hasMasksFor(deps, principal)) return false;
   const written = writtenPaths(jobs.spec(job.id) ?? job);
   const paths = written.length === 0 ? [job.target ?? job.path] : written;
   return paths.every((path) => may(principal, 'edit', path));
@@ -30,6 +54,29 @@ export function maySeeJob(deps: JobAccessDeps, principal: Principal, job: JobVie
   if (isReadOnlyJob(job.kind) && hasOthersLogin(deps.jobs, principal, job))
     return isAskedToApprove(deps, principal, job);
   return deps.may(principal, 'audit') || mayManageJob(deps, principal, job);
+}
+
+/** Whether somebody may see the search that a job has its text from; true if it has none. */
+export function maySeeSearchOf(deps: JobAccessDeps, principal: Principal, job: JobView): boolean {
+  const { jobs, may } = deps;
+  if (AUDIENCE[job.kind] === 'editors' || job.who === principal.who || may(principal, 'audit')) return true;
+  // The replace of an earlier release does not say where its search began.
+  const { under = '/' } = (jobs.spec(job.id)?.body ?? {}) as Partial<SearchBody>;
+  return !hasMasksFor(deps, principal) && may(principal, 'edit', under);
+}
+
+/** Returns a job as a user gets it, in an answer or on the stream. */
+export function jobShownTo(deps: JobAccessDeps, principal: Principal, job: JobView): JobView {
+  return maySeeSearchOf(deps, principal, job) ? job : { ...job, query: null };
+}
+
+/** Whether somebody may read the rows of a visible job. Those of a replace show its text in the unmasked values. */
+export function maySeeRows(deps: JobAccessDeps, principal: Principal, job: JobView): boolean {
+  return maySeeSearchOf(deps, principal, job) || isAskedToApprove(deps, principal, job);
+}
+
+function hasMasksFor({ may, rules }: JobAccessDeps, principal: Principal): boolean {
+  return rules().hidesBelow('/') && !may(principal, 'reveal');
 }
 
 /** Shows data that a shell's own logins have read only to their owner and to the job's approvers. */

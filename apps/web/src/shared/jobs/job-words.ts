@@ -36,6 +36,8 @@ function ownTitle({ kind, path, target, query }: JobView, t: TranslateJob): stri
   }
   if ((kind === 'import' || kind === 'importPlan') && isFolderFormat(query))
     return t(`${query}.${kind}`, { target: visible(target ?? path) });
+  if ((kind === 'replace' || kind === 'replacePlan') && query === null)
+    return t(`withheld.${kind}`, { path: visible(path) });
   if (kind === 'export' && query === 'zip') return t('zip.export', { path: visible(path) });
   if (kind === 'move' && target !== null && parentOf(target) === parentOf(path))
     return t('rename', { path: visible(path), name: visible(nameOf(target)) });

@@ -19,6 +19,8 @@ const AROUND = 30;
 export interface Replacing extends TextReplacement {
   /** The znodes whose values the search has found. */
   readonly paths: readonly string[];
+  /** Where the search began, which decides who may see its text. */
+  readonly under?: string;
 }
 
 /** Plans replacing a text in the current values of the znodes that a search has found. */

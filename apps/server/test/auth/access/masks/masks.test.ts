@@ -316,6 +316,38 @@ describe('a guess of a masked value', () => {
     expect((await editor.post('/api/bulk/replace', { plan: plan.id, guard })).status).toBe(403);
   });
 
+  it('is in no job or stream message of an editor, when an admin replaces it', async () => {
+    const [admin, editor] = [team.as('admin'), team.as('editor')];
+    const query = 'rotated-password';
+    await team.zk.create('/rotated', query);
+    const open = await Page.open('editor');
+    const reset = await until('the stream begins', () => open.messages.find((each) => each.type === 'reset'));
+    const search = await admin.run('/api/bulk/search', {
+      under: '/rotated',
+      query,
+      in: ['data'],
+      as: 'text',
+      matchCase: true,
+    });
+    const plan = await admin.run('/api/bulk/replace-plan', { search: search.id, replacement: 'x' });
+    const job = await admin.run('/api/bulk/replace', { plan: plan.id, guard });
+    expect([job.query, (await editor.job(job.id)).query]).toEqual([query, null]);
+    const resumed = await Page.open('editor', { stream: reset.stream, seq: reset.seq });
+    for (const page of [open, resumed, await Page.open('editor')]) {
+      await until('the job is on the stream', () => JSON.stringify(page.messages).includes(job.id));
+      expect(JSON.stringify(page.messages)).not.toContain(`"query":"${query}"`);
+    }
+    const answers = [await editor.get('/api/jobs'), await editor.get('/api/audit')];
+    for (const { id } of [search, plan, job]) {
+      for (const route of ['one', 'items', 'plan'])
+        answers.push(await editor.get(`/api/jobs/${route}?id=${id}`));
+      for (const route of ['cancel', 'approve'])
+        answers.push(await editor.post(`/api/jobs/${route}`, { id }));
+      expect((await editor.post('/api/jobs/resume', { id })).status).toBe(403);
+    }
+    expect(answers.map(({ text }) => text).join()).not.toContain(query);
+  });
+
   it('is compared for an admin, and that is recorded', async () => {
     const admin = team.as('admin');
     expect(await admin.items((await planOf(admin, MARKER)).id)).toEqual([]);
