@@ -93,6 +93,9 @@ export type JobPlan = Static<typeof jobPlan>;
  * is left alone, and counts as `changedSince`. Except in a clean-up it also counts as `failed`, and is a `failed` item
  * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED.
  *
+ * A write whose reply was lost, and whose result the job could not find afterwards, is also counted and listed as
+ * `inDoubt`. The undo has a step for it.
+ *
  * Every plan counts `undoable`: 1 if all of its job can be undone. If that is 0, another count says why:
  * - undoTooLarge: the undo record would exceed UNDO_BYTES_MAX, so none is stored.
  * - changesTooLarge: the same, except in an import that does not overwrite.
@@ -121,7 +124,8 @@ export const jobView = Type.Object(
     /**
      * For a search or a replace, the search text; for a restore, the zxid or backup; for an undo, the undo id; for a
      * comparison, the other path; for a copy from another ensemble, the name of that ensemble; for an export or import of
-     * files, `zip` or `folder`. See also `SELECTION_QUERY` and `COMPARISON_QUERY`.
+     * files, `zip` or `folder`. See also `SELECTION_QUERY` and `COMPARISON_QUERY`. A replace has null for users who may
+     * not see its search.
      */
     query: orNull(Type.String()),
     startedAtMs: wallMs,

@@ -9,6 +9,6 @@ export { type Line, lineText, type Part } from './line.ts';
 export { type OptionSet, type OptionSpec, type ParsedOptions, parseOptions } from './options.ts';
 export { type Outcome, type Plan, Shell, type ShellOptions } from './shell.ts';
 export { ShellError } from './shell-error.ts';
-export type { Expecting, TreeWriter } from './tree-writer.ts';
+export { BATCHES_AT_ONCE, type Expecting, type TreeWriter } from './tree-writer.ts';
 export type { ShellEvent } from './watch-lines.ts';
 export { quoteWord, splitWords } from './words.ts';

@@ -5,7 +5,7 @@ import { countsPath, limitsPath, QUOTA_ROOT } from './quota.ts';
 import { subtree, visit } from './visit.ts';
 
 /** Maximum number of delete batches that `deleteall` has in flight, as in Apache's client. */
-const BATCHES_AT_ONCE = 10;
+export const BATCHES_AT_ONCE = 10;
 
 /** The version that a write expects. Without one, or with -1, any version matches. */
 export interface Expecting {

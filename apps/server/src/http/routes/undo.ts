@@ -67,13 +67,16 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       if (step === undefined) throw refuse('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
       const reveals = permitUndo(deps, steps, author);
-      // A stopped job may not have sent the write of its only step. An undo job counts that step as needing no change.
-      const wasStopped = deps.jobs
+      // The only write of a job may not have been applied. An undo job counts its step as needing no change.
+      const isInDoubt = deps.jobs
         .list()
-        .some((job) => job.id === id && ['interrupted', 'failed'].includes(job.state));
+        .some(
+          (job) =>
+            job.id === id && (step.write?.isUnconfirmed || ['interrupted', 'failed'].includes(job.state)),
+        );
       const session = deps.shells.loginsFor(id, author);
       const { quotas, writer } = session ?? deps;
-      if (steps.length + lost > 1 || needsJob(step) || wasStopped) {
+      if (steps.length + lost > 1 || needsJob(step) || isInDoubt) {
         const job = await deps.jobs.start(spec, undefined, session);
         deps.shells.noteUndo(id, job.id, author);
         return { job: job.id };

@@ -7,6 +7,7 @@ import type { MayHere } from '../../base/principal.ts';
 import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import { mayHaveBeenApplied } from './lost-reply.ts';
 import type { SafeMode } from './safe-mode.ts';
 
 /** Right that a write needs: `edit` for znodes, `maintain` for quotas, `operate` for the ensemble itself. */
@@ -134,7 +135,9 @@ async function prepare<T>({ before, write }: PlannedWrite<T>, seq: number): Prom
     if (before !== undefined) await before(seq);
     return write;
   } catch (error) {
-    return () => Promise.reject(diskFault(error) ?? error);
+    // A check that has lost its reply leaves no doubt, because the write is not sent.
+    const refusal = error instanceof ZooKeeperError ? new ZooKeeperError(error.code, error.path) : error;
+    return () => Promise.reject(diskFault(error) ?? refusal);
   }
 }
 
@@ -152,6 +155,7 @@ async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck 
 function outcomeOf(written: Written<unknown>): string {
   if (written.ok) return 'ok';
   const { error } = written;
-  if (error instanceof ZooKeeperError) return error.outcomeUnknown ? 'UNKNOWN_OUTCOME' : error.codeName;
+  if (mayHaveBeenApplied(error)) return 'UNKNOWN_OUTCOME';
+  if (error instanceof ZooKeeperError) return error.codeName;
   return error instanceof FaultError ? error.fault.code : 'refused';
 }

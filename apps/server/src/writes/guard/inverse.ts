@@ -9,7 +9,7 @@ const hex = Type.String();
 /** Size of the data that a job wrote, which its undo stores in turn. */
 const sentBytes = Type.Optional(Type.Integer());
 
-/** What a znode's history shows about the write that a step undoes. The undo itself needs none of it. */
+/** What a znode's history shows about the write that a step undoes. An undo also works without it. */
 const writeFacts = Type.Partial(
   Type.Object({
     who: Type.String(),
@@ -76,6 +76,7 @@ export const inverse = Type.Union([
     path: Type.String(),
     write,
     version: Type.Literal(0),
+    aversion: Type.Optional(Type.Integer()),
     czxid: Type.Null(),
     madeAfter: hex,
     dataSha256: Type.String(),

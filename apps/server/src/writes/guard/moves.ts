@@ -48,9 +48,7 @@ export class Moves {
   async load({ audit, isUndone, wallMs }: MovesDeps, mayHaveMasks: boolean): Promise<void> {
     const stored = await this.#file.read();
     if (stored === null && !mayHaveMasks) return;
-    const moves = stored?.moves ?? [];
-    if (stored === null)
-      for await (const [id, job] of auditedJobs(audit)) moves.push(...moveOf(id, job, moves));
+    const moves = stored?.moves ?? (await auditedMoves(audit));
     const isOpen = moves.some(({ untilMs }) => untilMs === null);
     this.#moves = moves
       .filter(({ id }) => !isUndone(id))
@@ -101,6 +99,17 @@ export class Moves {
     this.#onChange();
     await this.#file.save({ moves: this.#moves });
   }
+}
+
+/** Finds the move that a job has made; null if it has made none, or if its audit records have been deleted. */
+export async function auditedMove(audit: AuditLog, id: string): Promise<Pick<Move, 'from' | 'to'> | null> {
+  return (await auditedMoves(audit)).find((each) => each.id === id) ?? null;
+}
+
+async function auditedMoves(audit: AuditLog): Promise<Move[]> {
+  const moves: Move[] = [];
+  for await (const [id, job] of auditedJobs(audit)) moves.push(...moveOf(id, job, moves));
+  return moves;
 }
 
 /** Returns the move that a job makes, if any. The undo of a move is a move in the other direction. */

@@ -264,10 +264,18 @@ export class UndoStore {
   }
 }
 
-/** A resumed job stores again the steps whose writes it had not sent. */
+/**
+ * A resumed job stores again the steps whose writes it had not sent. A delete that is repeated stores its znode each
+ * time, and only the newest of these steps counts. `steps` are newest first.
+ */
 function withoutDuplicates(steps: Inverse[]): Inverse[] {
   if (new Set(steps.map(({ path }) => path)).size === steps.length) return steps;
-  return [...new Map(steps.map((step) => [keyOf(step), step])).values()];
+  const newest = new Map<string, Inverse>();
+  for (const step of steps) {
+    const key = step.op === 'create' ? step.path : keyOf(step);
+    if (!newest.has(key)) newest.set(key, step);
+  }
+  return [...newest.values()];
 }
 
 function keyOf({ write: _, ...step }: Inverse): string {

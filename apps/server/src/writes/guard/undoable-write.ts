@@ -1,8 +1,8 @@
-import { ZooKeeperError } from '@vivarium/client';
 import { nullIfSystemError } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
 import type { GuardedWrites, PlannedWrite } from './guarded-writes.ts';
 import { type Inverse, withFacts } from './inverse.ts';
+import { mayHaveBeenApplied } from './lost-reply.ts';
 import type { UndoStore } from './undo-store.ts';
 
 /**
@@ -25,9 +25,8 @@ export async function undoableWrite<T>(
   try {
     return await writes.run({ ...planned, before }, author);
   } catch (error) {
-    const isUnheard = error instanceof ZooKeeperError && error.outcomeUnknown;
     // The user needs the write's error, even if the file cannot be deleted.
-    if (id !== null && !isUnheard) await undo.forget(id).catch(nullIfSystemError);
+    if (id !== null && !mayHaveBeenApplied(error)) await undo.forget(id).catch(nullIfSystemError);
     throw error;
   }
 }

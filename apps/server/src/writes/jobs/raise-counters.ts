@@ -35,16 +35,20 @@ export function lookUpIn(job: Job, { client, kindOf }: Pick<Tools, 'client' | 'k
  * (Apache's PrepRequestProcessor, since 3.4). A resumed job continues from the counters that it reads.
  *
  * If the server refuses these writes, the parent counts as failed, so a move keeps its source. No undo lowers a counter.
+ *
+ * @returns the parents that have failed
  */
 export async function raiseCounters(
   job: Job,
   tools: Writer,
   ledger: UndoLedger,
   planned: readonly CounterStep[],
-): Promise<void> {
+): Promise<string[]> {
   const lookUp = lookUpIn(job, tools);
   const due = (await inParallel(planned, WRITES_AT_ONCE, (step) => shortfallOf(step, lookUp))).flat();
+  const failed: string[] = [];
   const fail = (path: string, detail: string): void => {
+    failed.push(path);
     job.add('failed');
     job.item('counterFailed', path, { detail });
   };
@@ -70,6 +74,7 @@ export async function raiseCounters(
     // Publishes the counts.
     job.advance(0);
   }
+  return failed;
 }
 
 /** Returns how far a planned counter is behind now; nothing if it has caught up or must stay. */

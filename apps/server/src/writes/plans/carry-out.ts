@@ -15,11 +15,18 @@ import { TreeMaker } from './tree-maker.ts';
 
 const READS_IN_FLIGHT = 256;
 
+export type Spared = ReadonlySet<string> | 'all';
+
 export interface RunOptions {
   /** Most steps per second. Default: no limit. */
   readonly perSecond?: number;
-  /** Whether to leave out all deletes, because they might remove the only copy of a znode. */
-  readonly sparesDeletes?: boolean;
+  /** Whether nobody has reviewed the plan, so that its subtree is deleted even if it has changed. */
+  readonly isUnseen?: boolean;
+  /**
+   * Chooses the deletes to leave out, because they might remove the only copy of a znode. It gets the znodes that the
+   * job has not created whole. Default: all deletes, once anything has been left undone.
+   */
+  readonly spared?: (unfinished: readonly string[]) => Promise<Spared>;
   /** Is told each step whose znode is now as planned. */
   readonly onSettled?: (step: WriteStep) => void;
 }
@@ -69,8 +76,7 @@ class Run {
   #hasCreates = false;
   #isDeleting = false;
   #prepared: Promise<void> | undefined;
-  /** Set if a create was left undone. The deletes of the plan would then remove the only copy. */
-  #sparesDeletes: boolean;
+  #spared: Spared = new Set();
   #dueMs = 0;
 
   constructor(
@@ -85,9 +91,8 @@ class Run {
     this.#maker = maker;
     this.#steps = steps;
     this.#options = options;
-    this.#sparesDeletes = options.sparesDeletes ?? false;
     this.#outcome = new Outcome(job, job.spec.kind as WritingJob, options.onSettled ?? (() => undefined));
-    this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome);
+    this.#runner = new StepRunner(job, tools, ledger, maker, this.#outcome, options.isUnseen);
     this.#hasDeleted = steps.isResumed && ledger.mayHaveDeleted;
     this.#batch = new StepBatch(options.perSecond);
   }
@@ -151,11 +156,21 @@ class Run {
       this.#prepared ??= this.#prepareDeletes(steps);
       await this.#prepared;
       this.#isDeleting = true;
-      this.#sparesDeletes ||= this.#hasCreates && this.#outcome.hasProblems;
+      this.#spared = await this.#chooseSpared();
     }
-    if (this.#sparesDeletes) for (const { path } of steps) this.#outcome.spare(path);
-    else if (steps.length === 1 || (await this.#isIntact(steps)))
-      for (const step of steps) await this.#queue(step);
+    const spared = this.#spared;
+    const isChecked = steps.length > 1 && spared !== 'all' && !this.#options.isUnseen;
+    if (isChecked && !(await this.#isIntact(steps))) return;
+    for (const step of steps) {
+      if (spared === 'all' || spared.has(step.path)) this.#outcome.spare(step.path);
+      else await this.#queue(step);
+    }
+  }
+
+  async #chooseSpared(): Promise<Spared> {
+    const { spared } = this.#options;
+    if (spared !== undefined) return spared([...this.#runner.uncreated, ...this.#maker.refused]);
+    return this.#hasCreates && this.#outcome.hasProblems ? 'all' : new Set();
   }
 
   /** Whether all znodes of a subtree are as planned. If not, reports all of them as left alone. */

@@ -54,6 +54,7 @@ function hasData({ data }: LiveNode, stored: string | null, mayCompare: boolean)
 }
 
 function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us: Standing): Verdict {
+  if (now.stat.czxid === step.survivor) return { is: 'same' };
   const isSame =
     now.made.kind !== 'ephemeral' &&
     hasData(now, step.data, mayCompare) &&
@@ -90,7 +91,8 @@ function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: S
 function judgeDelete({ expects, unheard }: DeleteStep, now: LiveNode): Verdict {
   if (unheard !== undefined) {
     if (now.data === undefined) return failed('NOAUTH');
-    return isUnheard(unheard, now.data, now.stat) ? { is: 'due' } : { is: 'same' };
+    if (!isUnheard(unheard, now.data, now.stat)) return { is: 'same' };
+    return now.stat.aversion > (unheard.aversion ?? Infinity) ? changed('BADVERSION') : { is: 'due' };
   }
   // The job itself deletes the children of a znode that had any. An unfinished znode lacks its last ACL version.
   const own = expects.numChildren === 0 ? expects : withoutChildren(expects);

@@ -5,9 +5,11 @@ import { refuse } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
-import type { JobWritten } from '../jobs/job-writes.ts';
+import { WRITES_AT_ONCE } from '../jobs/job-writes.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/works/tools.ts';
+import type { JobWritten } from '../jobs/write-tracker.ts';
+import { BusySubtree, racingDelete } from './busy-subtree.ts';
 import { EmptiedParents } from './emptied-parents.ts';
 import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
 import type { Live, LiveNode } from './live-node.ts';
@@ -52,20 +54,32 @@ export class StepRunner {
   readonly #outcome: Outcome;
   readonly #newParents = new NewParents();
   readonly #emptied: EmptiedParents;
+  readonly #busy: BusySubtree | null;
   /** Znodes below which nothing may be created, and the obstacle for their children. */
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
   readonly #occupied = new Set<string>();
   /** Parents of the znodes that could not be created and are still missing. */
   readonly incomplete = new Set<string>();
+  /** Znodes that could not be created as planned. */
+  readonly uncreated = new Set<string>();
 
-  constructor(job: Job, tools: Tools, ledger: UndoLedger, maker: TreeMaker, outcome: Outcome) {
+  /** @param isUnseen whether deletes are repeated for znodes that have changed */
+  constructor(
+    job: Job,
+    tools: Tools,
+    ledger: UndoLedger,
+    maker: TreeMaker,
+    outcome: Outcome,
+    isUnseen = false,
+  ) {
     this.#job = job;
     this.#tools = tools;
     this.#ledger = ledger;
     this.#maker = maker;
     this.#outcome = outcome;
     this.#emptied = new EmptiedParents(ledger);
+    this.#busy = isUnseen ? new BusySubtree(job, (path) => maker.children(path)) : null;
   }
 
   /** Reads what the undo needs if a server removes one of these znodes before its turn. */
@@ -82,6 +96,8 @@ export class StepRunner {
   async run(steps: readonly WriteStep[]): Promise<void> {
     await this.#write(await this.#judge(steps));
     await this.#emptied.store();
+    const again = (await this.#busy?.takeSteps()) ?? [];
+    while (again.length > 0) await this.run(again.splice(0, WRITES_AT_ONCE));
   }
 
   async #judge(steps: readonly WriteStep[]): Promise<Judged[]> {
@@ -192,7 +208,11 @@ export class StepRunner {
   }
 
   async #delete(all: readonly Due<DeleteStep>[]): Promise<void> {
-    const writes = all.map(({ step, now }) => deleteWrite(step.path, now, step.expects.numChildren === 0));
+    const writes = all.map(({ step, now }) =>
+      this.#busy?.isRewritten(step.path)
+        ? racingDelete(step.path, now)
+        : deleteWrite(step.path, now, step.expects.numChildren === 0),
+    );
     const results = await this.#maker.send(writes);
     for (const [at, { step, now }] of all.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
@@ -220,12 +240,14 @@ export class StepRunner {
   }
 
   #obstruct(step: WriteStep, now: Live, obstacle: Obstacle): void {
+    if (this.#busy?.retry(step.path, obstacle)) return;
     // An import that does not overwrite asks only that the znode exists.
     if (isCheck(step) && now !== null && !overwrites(this.#job.spec))
       this.#outcome.leaveOut({ op: 'none', what: 'kept', path: step.path, detail: 'change' });
     else this.#outcome.obstruct(step.path, obstacle);
     if (step.op === 'delete' && obstacle.is === 'failed') this.#occupied.add(parentOf(step.path));
     if (step.op !== 'create') return;
+    this.uncreated.add(step.path);
     if (now === null) this.incomplete.add(parentOf(step.path));
     if (!this.#mayEnter(step, now))
       this.#closed.set(step.path, obstacle.is === 'changed' ? changed('PARENT_CHANGED') : failed('NONODE'));

@@ -38,7 +38,7 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
     write: async (client) => (await client.create(path, data, options)).stat,
     // The czxid may have to be read after a multi, which another ACL could forbid.
     operation: kind === 'persistent' && isOpenAcl(acl) ? operation : undefined,
-    back: (lastZxid) => Object.assign(unheardCreate(path, data, lastZxid, sent), { sentBytes }),
+    back: (lastZxid) => Object.assign(unheardCreate(path, data, lastZxid, sent), { sentBytes, aversion }),
     undo: ({ czxid }) => ({
       op: 'delete',
       path,
@@ -149,13 +149,17 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
     intent: { op: 'delete', path, expectsVersion: version, oldSha256, newSha256: null },
     expects: { czxid, aversion, ...(isLeaf ? { cversion } : {}) },
     oldBytes: stat.dataLength,
-    // Only a single delete refuses to remove a chroot.
-    operation: path === '/' ? undefined : operation,
-    write: (client) => client.delete(path, { version }).then(() => stat),
+    operation,
+    write: (client) => sendDelete(client, path, version).then(() => stat),
     back: () => inverse,
     undo: () => inverse,
     checkOutcome: async (client) => ((await client.exists(path))?.czxid === czxid ? null : { value: stat }),
   };
+}
+
+/** Sends one delete. A client removes the znode of its own chroot only in a multi. */
+export function sendDelete(client: ZooKeeper, path: string, version: number): Promise<unknown> {
+  return path === '/' ? client.multi().delete(path, version).commit() : client.delete(path, { version });
 }
 
 /** Returns the undo step for a delete; null if the znode is ephemeral, or if its data or its whole ACL is unknown. */

@@ -39,6 +39,8 @@ export interface CreateStep extends Common, Parenthood {
   readonly parent?: Expected | undefined;
   /** For a copy: the path of the original, whose mask also covers `data`. */
   readonly from?: string | undefined;
+  /** For the undo of a delete that may not have been applied: the czxid of the znode that it was sent for. */
+  readonly survivor?: number | undefined;
   readonly isMissingParent?: true;
   readonly inheritsAcl?: true;
 }

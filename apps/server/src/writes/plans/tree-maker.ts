@@ -4,13 +4,14 @@ import type { AclView } from '@vivarium/contract';
 import { ErrorCode, Perms, type Stat } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { clientTree } from '../../tree/client-tree.ts';
-import { inBulk, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
+import { inBulk, namesOf, orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Standing } from '../guard/lock-out.ts';
 import type { UndoLedger } from '../guard/undo-ledger.ts';
 import type { Job } from '../jobs/job.ts';
-import { type JobWrite, type JobWritten, WRITES_AT_ONCE, writeAll } from '../jobs/job-writes.ts';
+import { type JobWrite, WRITES_AT_ONCE, writeAll } from '../jobs/job-writes.ts';
 import { raiseCounters } from '../jobs/raise-counters.ts';
 import type { Tools } from '../jobs/works/tools.ts';
+import type { JobWritten } from '../jobs/write-tracker.ts';
 import { hasAuth } from './acl-rules.ts';
 import { cheapStat, type Live, type LiveNode, readDoomed, readLive } from './live-node.ts';
 import type { ChangeStep, CounterStep, CreateStep, Parenthood, WriteStep } from './step.ts';
@@ -32,6 +33,8 @@ interface Unfinished extends AclTarget {
 export class TreeMaker {
   /** Whether the connection's limit of reads has delayed one of this job's. */
   isRateLimited = false;
+  /** Znodes whose sequence counter or final ACL the servers have refused. */
+  readonly refused = new Set<string>();
   readonly #tree: TreeReader;
   readonly #job: Job;
   readonly #tools: Tools;
@@ -120,6 +123,11 @@ export class TreeMaker {
     return this.#job.patiently(() => cheapStat(this.#tree, path, bytes));
   }
 
+  /** Returns the names of a znode's children; none if it is missing or unreadable. */
+  async children(path: string): Promise<readonly string[]> {
+    return orNull(await this.#job.patiently(() => namesOf(this.#tree, path))) ?? [];
+  }
+
   readAcl(path: string): Promise<Live> {
     return this.#read(path, false);
   }
@@ -173,7 +181,8 @@ export class TreeMaker {
    * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
    */
   async finish(counters: readonly CounterStep[], isKept: (path: string) => boolean): Promise<void> {
-    await raiseCounters(this.#job, { ...this.#tools, client: this.client }, this.#ledger, counters);
+    const tools = { ...this.#tools, client: this.client };
+    for (const path of await raiseCounters(this.#job, tools, this.#ledger, counters)) this.refused.add(path);
     const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
     this.#unfinished.clear();
     while (left.length > 0) left.push(...(await this.#finishAll(left.splice(-WRITES_AT_ONCE))));
@@ -239,6 +248,7 @@ export class TreeMaker {
       const result = results[at] ?? { code: 'INTERNAL' };
       if ('value' in result || result.code === 'NONODE' || result.code === 'RECREATED') continue;
       if (result.code !== 'BADVERSION') {
+        this.refused.add(node.path);
         this.#job.add('failed');
         this.#job.item('failed', node.path, { detail: result.code });
         continue;

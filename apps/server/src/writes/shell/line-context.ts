@@ -4,6 +4,9 @@ import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
 
+/** A version that no znode has, unless it was written two billion times. */
+export const UNREACHED_VERSION = 2 ** 31 - 1;
+
 /** The dependencies of the writes of one shell line, and the place for their undo and their job. */
 export interface LineContext {
   readonly writes: GuardedWrites;

@@ -1,23 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ZooKeeperError } from '@vivarium/client';
 import type { JobItem, JobKind, JobView } from '@vivarium/contract';
-import { ErrorCode, parentOf } from '@vivarium/jute';
+import { ErrorCode } from '@vivarium/jute';
 import type { TreeWriter } from '@vivarium/shell';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import { checkDeleteIntent } from '../jobs/works/delete-plan.ts';
-import { storedPlanOf } from '../plans/plan-of-job.ts';
 import { type LineContext, Unconfirmed } from './line-context.ts';
+import { stepsLeftByZkCli } from './refused-deletes.ts';
 import { confirmLockOut } from './znode-writes.ts';
-
-/** How often a script's `deleteall` plans a subtree in which znodes come and go. */
-const ATTEMPTS = 3;
-
-/** A version that no znode has, unless it was written two billion times. */
-const UNREACHED_VERSION = 2 ** 31 - 1;
-
-/** The znodes that no server deletes. The parent of each is among them. */
-const UNDELETABLE: readonly string[] = ['/', '/zookeeper', '/zookeeper/config', '/zookeeper/quota'];
 
 /** The errors of ZooKeeper for the reasons why a job leaves a znode. */
 const ERRORS: Readonly<Record<string, number>> = {
@@ -42,7 +33,7 @@ interface Asked {
 export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll' | 'setAclBelow'> {
   const { consent, jobs } = context;
   return {
-    async deleteAll(path) {
+    async deleteAll(path, batch) {
       if (consent !== undefined) {
         if (path === '/') throw refuse('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
@@ -50,26 +41,27 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest });
         return true;
       }
-      for (let attempt = 1; ; attempt += 1) {
-        const plan = await planned(context, 'deletePlan', { path, isUnseen: true });
-        // Like zkCli.sh, delete nothing of a subtree that cannot be listed.
-        if (countOf(plan, 'hidden') > 0) {
-          const hidden = (await jobs.allItems(plan.id)).find(({ detail }) => detail === 'NOAUTH');
-          throw new ZooKeeperError(ErrorCode.noAuth, hidden?.path ?? path);
-        }
-        if (await mayStopHalfway(context, plan)) return false;
-        const job = await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest });
-        if (job.fault === null) return true;
-        if (job.fault.code !== 'SUBTREE_CHANGED' || attempt === ATTEMPTS) return false;
+      const plan = await planned(context, 'deletePlan', { path, isUnseen: true });
+      // Like zkCli.sh, delete nothing of a subtree that cannot be listed.
+      if (countOf(plan, 'hidden') > 0) {
+        const hidden = (await jobs.allItems(plan.id)).find(({ detail }) => detail === 'NOAUTH');
+        throw new ZooKeeperError(ErrorCode.noAuth, hidden?.path ?? path);
       }
+      const left = await stepsLeftByZkCli(context, plan, batch);
+      if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
+      const asked = { path, plan: plan.id, digest: plan.digest, isUnseen: true, left };
+      return (await carryOut(context, 'delete', asked)).fault === null;
     },
     async setAclBelow(path, acl, { version = -1 }, onRefused) {
       const asked = { path, acl, ...(version === -1 ? {} : { aversion: version }) };
       await confirmLockOut(context, acl);
-      const plan = await (consent === undefined ? planned : reviewed)(context, 'aclPlan', asked);
+      const plan =
+        consent === undefined
+          ? await planned(context, 'aclPlan', { ...asked, setsEqual: true })
+          : await reviewed(context, 'aclPlan', asked);
       const job = await carryOut(context, 'acl', { ...asked, plan: plan.id });
       if (consent !== undefined) return countOf(plan, 'change');
-      const left = await jobs.allItems(job.id);
+      const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
       const unlisted = (await jobs.allItems(plan.id)).find(
         ({ detail }) => detail === 'CHILDREN_UNREADABLE' || detail === 'NOAUTH',
       );
@@ -78,37 +70,6 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       return countOf(job, 'set') + countOf(job, 'same');
     },
   };
-}
-
-/**
- * Whether the servers may refuse one of a plan's deletes. zkCli.sh sends them as a transaction and then deletes nothing,
- * but a job would delete all the others.
- */
-async function mayStopHalfway(context: LineContext, plan: JobView): Promise<boolean> {
-  const { session, jobs } = context;
-  const { path, total } = plan;
-  const onServer = path === '/' ? session.chroot || path : session.chroot + path;
-  if (UNDELETABLE.includes(onServer)) return true;
-  // A single delete cannot stop halfway, so the server decides.
-  if (total === 1) return false;
-  // The permission to delete the top is in its parent's ACL, which the plan could not check if it is unreadable.
-  if ((await session.tree.acl(parentOf(path))) === 'NOAUTH' && (await isDenied(context, path))) return true;
-  if (countOf(plan, 'denied') === 0) return false;
-  // The ACLs forbid a delete. If the servers allow it anyway, they do not check ACLs for this session, as with skipACL.
-  for await (const step of (await storedPlanOf(jobs, plan.id)).plan.steps())
-    if (step.warnings?.includes('denied')) return isDenied(context, step.path);
-  return true;
-}
-
-/** Asks the servers with a delete that cannot succeed: they check the permission before the version. */
-async function isDenied({ session, signal }: LineContext, path: string): Promise<boolean> {
-  try {
-    await session.client().delete(path, { version: UNREACHED_VERSION, signal });
-    return false;
-  } catch (error) {
-    if (!(error instanceof ZooKeeperError)) throw error;
-    return error.code !== ErrorCode.badVersion;
-  }
 }
 
 /** Returns the preview that the user has confirmed. Without one, starts it. @throws Unconfirmed, PLAN_NOT_READY */

@@ -9,6 +9,7 @@ import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Inverse } from '../guard/inverse.ts';
+import { afterLostReply } from '../guard/lost-reply.ts';
 import type { UndoStore } from '../guard/undo-store.ts';
 import { undoableWrite, undoId } from '../guard/undoable-write.ts';
 
@@ -110,7 +111,8 @@ export class Quotas {
 
   /** Undoes a quota change by restoring the previous limits. @throws NOT_UNDOABLE if the quota has changed since */
   async undo({ path, limits, text, left }: QuotaInverse, author: Author): Promise<UndoOffer | undefined> {
-    const now = await this.read(path);
+    // The step of a quota does not say whether its write was confirmed.
+    const now = await afterLostReply(this.#client(), () => this.read(path));
     const own = now.at === path ? now.limits : null;
     const isThat = own === null || left === null ? own === left : formatLimits(own) === formatLimits(left);
     if (!isThat) throw refuse('NOT_UNDOABLE');

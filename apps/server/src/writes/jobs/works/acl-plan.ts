@@ -5,10 +5,17 @@ import type { Planning } from '../../plans/plan-draft.ts';
 import { StepChecks, warned } from '../../plans/step-checks.ts';
 import { readSubtree } from '../read-subtree.ts';
 
+/** The fields that the shell's `setAcl -R` adds to the body. */
+interface ShellOptions {
+  /** The version that `-v` expects of every ACL. */
+  readonly aversion?: number;
+  /** Whether an equal ACL is written too, which raises its version. */
+  readonly setsEqual?: boolean;
+}
+
 /** Plans setting the same ACL on every node of a subtree, because ACLs are not inherited. */
 export async function planAcls({ job, tools, draft }: Planning): Promise<void> {
-  // The shell's `setAcl -R -v` expects one version of every ACL.
-  const { path: top, acl: after, aversion } = job.spec.body as AclPlanBody & { readonly aversion?: number };
+  const { path: top, acl: after, aversion, setsEqual } = job.spec.body as AclPlanBody & ShellOptions;
   const { report } = draft;
   report.names('change', 'same', 'failed');
   const checks = await StepChecks.open(job, tools, top);
@@ -20,7 +27,7 @@ export async function planAcls({ job, tools, draft }: Planning): Promise<void> {
       const expects = { czxid: stat.czxid, aversion: stat.aversion };
       if (hasStat && stat.aversion !== (aversion ?? stat.aversion))
         draft.leaveOut('failed', path, 'BADVERSION');
-      else if (before !== null && !isMaskedAcl(before) && isSameAcl(before, after))
+      else if (!setsEqual && before !== null && !isMaskedAcl(before) && isSameAcl(before, after))
         draft.addSame(path, expects);
       else if (refusal !== null || !hasStat) draft.leaveOut('failed', path, refusal ?? 'NOAUTH');
       else {

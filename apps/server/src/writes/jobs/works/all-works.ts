@@ -10,6 +10,7 @@ import type { Work, Works } from '../job-runner.ts';
 import { planAcls } from './acl-plan.ts';
 import { planCleanup } from './cleanup-plan.ts';
 import { planCopy } from './copy-plan.ts';
+import { deleteAll } from './delete-all.ts';
 import { planDelete } from './delete-plan.ts';
 import { exportTree } from './export-tree.ts';
 import { exportZip } from './export-zip.ts';
@@ -67,7 +68,7 @@ export function allWorks(tools: Tools): Works {
     restorePlan: preview('restore'),
     acl: write,
     copy: write,
-    delete: write,
+    delete: async (job) => deleteAll(job, toolsOf(job, tools), await planFor(job, tools)),
     import: write,
     async move(job) {
       const steps = await planFor(job, tools);

@@ -9,11 +9,7 @@ import { contentOf } from '../../plans/step.ts';
 import { StepChecks } from '../../plans/step-checks.ts';
 import { readSubtree, STATS_ONLY, sizeOf, sourceNodeOf, type Walked } from '../read-subtree.ts';
 import { isTooFar, SequenceCounters } from '../sequence-counters.ts';
-
-interface DeletePlanning {
-  /** Whether nobody reviews the plan, as for a script's `deleteall`. The values may then change until the delete. */
-  readonly isUnseen?: boolean;
-}
+import type { ScriptedDelete } from './delete-all.ts';
 
 /** Plans deleting a subtree, children first. Nothing is deleted if any of its znodes has changed since. */
 export async function planDelete(planning: Planning): Promise<void> {
@@ -52,7 +48,7 @@ export async function planDelete(planning: Planning): Promise<void> {
   if (job.spec.kind !== 'delete') job.digest(found);
   else if (found !== (job.spec.body as DeleteTreeBody).digest) throw refuse('SUBTREE_CHANGED');
   const checks = await StepChecks.open(job, tools, job.spec.path);
-  const { isUnseen = false } = job.spec.body as DeletePlanning;
+  const { isUnseen = false } = job.spec.body as ScriptedDelete;
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>
     isUnseen ? { czxid: stat.czxid } : { numChildren: stat.numChildren, ...contentOf(stat) },
   );

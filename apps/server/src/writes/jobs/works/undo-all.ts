@@ -1,8 +1,11 @@
 import type { JobKind, UndoBody } from '@vivarium/contract';
+import { isWithin, movedPath, parentOrNull } from '@vivarium/jute';
 import { recordReveal } from '../../../auth/access/record-reveal.ts';
+import type { AuditLog } from '../../../storage/audit/audit-log.ts';
+import { auditedMove } from '../../guard/moves.ts';
 import { permitUndo } from '../../guard/permit-undo.ts';
 import { rebased } from '../../own-changes/rebase.ts';
-import { carryOut } from '../../plans/carry-out.ts';
+import { carryOut, type Spared } from '../../plans/carry-out.ts';
 import type { JobSteps } from '../../plans/plan-of-job.ts';
 import type { WriteStep } from '../../plans/step.ts';
 import type { Job } from '../job.ts';
@@ -23,17 +26,33 @@ export async function undoAll(job: Job, tools: Tools, steps: JobSteps): Promise<
     job.endsPartly();
   }
   // A lost step may be the one that brings back the source of a move.
-  const sparesDeletes = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
+  const sparesAll = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
+  const spared = async (unrestored: readonly string[]): Promise<Spared> =>
+    sparesAll ? 'all' : copiesOf(unrestored, id, here.audit);
   const all = record.steps.filter((each) => each.op !== 'setQuota');
   const keys = (await rebased(tools.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
   const settled = new Set<string>();
-  await carryOut(job, tools, steps, { sparesDeletes, onSettled: (step) => settled.add(keyOf(step)) });
+  await carryOut(job, tools, steps, { spared, onSettled: (step) => settled.add(keyOf(step)) });
   const left = new Set(all.filter((_, at) => !settled.has(keys[at] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);
   const again = all.filter((each) => left.has(each) || (each.op === 'create' && unfinished.has(each.path)));
   await tools.undo.markUndone(id, again);
   if (tools.undo.isUndone(id)) await tools.moves.forget(id);
+}
+
+/** Returns the copies that the move `id` has made of these znodes, with their ancestors. */
+async function copiesOf(originals: readonly string[], id: string, audit: AuditLog): Promise<Spared> {
+  const copies = new Set<string>();
+  if (originals.length === 0) return copies;
+  // The job itself is kept for a shorter time than its undo record.
+  const move = await auditedMove(audit, id);
+  if (move === null) return 'all';
+  for (const original of originals.filter((path) => isWithin(path, move.from))) {
+    let copy: string | null = movedPath(original, move.from, move.to);
+    for (; copy !== null && !copies.has(copy); copy = parentOrNull(copy)) copies.add(copy);
+  }
+  return copies;
 }
 
 function keyOf(step: WriteStep): string {
