@@ -21,6 +21,7 @@ import { dashboardKillsSuite } from './suites/dashboard-kills.ts';
 import { commonSetUpsSuite, podsSuite } from './suites/deployments/suites.ts';
 import { devServerSuite } from './suites/dev-server.ts';
 import { directoriesSuite } from './suites/directories.ts';
+import { disturbedJobsSuite } from './suites/disturbed-jobs.ts';
 import { documentedExamplesSuite } from './suites/documented-examples.ts';
 import { embeddedKillsSuite } from './suites/embedded-kills.ts';
 import { deploymentSuite } from './suites/ensemble-deployment.ts';
@@ -95,6 +96,7 @@ export const RELEASE_SUITES: readonly Suite[] = [
   deploymentSuite,
   devServerSuite,
   directoriesSuite,
+  disturbedJobsSuite,
   documentedExamplesSuite,
   drillsSuite,
   dubboOverrideSuite,

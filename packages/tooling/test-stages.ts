@@ -18,6 +18,7 @@ export const LISTED_TESTS = {
     'apps/server/test/backups/failed-reads.test.ts',
     'apps/server/test/backups/year.test.ts',
     'apps/server/test/tree/index-model.test.ts',
+    'apps/server/test/writes/faults/undo-after-faults.test.ts',
     'apps/server/test/writes/plans/failing-disk.test.ts',
     'apps/server/test/writes/plans/second-writer.test.ts',
     'packages/client/test/recipes/chaos.test.ts',

@@ -8,7 +8,7 @@ import {
   UPLOAD_TYPE,
 } from '@vivarium/contract';
 import { until } from '../../../e2e/harness/until.ts';
-import { enter, sessionStands, type TestDashboard } from './dashboard.ts';
+import { enter, type SignInTarget, sessionStands } from './dashboard.ts';
 import { type Sent, send } from './send.ts';
 
 /** A client of the dashboard's HTTP API. It has no socket, so it polls the state of jobs. */
@@ -22,7 +22,7 @@ export class Asker {
   }
 
   /** Signs in, and resolves once the dashboard can answer requests about znodes. */
-  static async enter(page: TestDashboard): Promise<Asker> {
+  static async enter(page: SignInTarget): Promise<Asker> {
     const cookie = await enter(page);
     await sessionStands(page.base, cookie);
     return new Asker(page.base, { cookie, origin: page.base });

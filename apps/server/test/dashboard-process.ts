@@ -7,10 +7,7 @@ import type { TestDashboard } from './dashboard.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../cli/bin/vivarium.js', import.meta.url));
 
-/**
- * Runs the built dashboard in its own process, so that a test can kill it. It connects to the ZooKeeper server that a
- * `TestDashboard` runs.
- */
+/** Runs the built dashboard in its own process, so that a test can kill it. */
 export class DashboardProcess {
   readonly asker: Asker;
   readonly #child: ChildProcess;
@@ -21,11 +18,10 @@ export class DashboardProcess {
   }
 
   /** Resolves when the dashboard has a session with the member. `dataDir` may be that of an earlier process. */
-  static async begin(member: TestDashboard, dataDir: string): Promise<DashboardProcess> {
-    const options = ['--connect', member.member, '--admin-port', '0', '--safe-mode', 'open'];
+  static async begin({ member }: Pick<TestDashboard, 'member'>, dataDir: string): Promise<DashboardProcess> {
+    const options = ['--connect', member, '--admin-port', '0', '--safe-mode', 'open'];
     const [child, url] = await startBuilt(dataDir, ...options);
-    const serving = { ...member.serving, newUrl: () => url };
-    const asker = await Asker.enter({ ...member, serving, base: new URL(url).origin });
+    const asker = await Asker.enter({ serving: { newUrl: () => url }, base: new URL(url).origin });
     return new DashboardProcess(child, asker);
   }
 

@@ -105,11 +105,13 @@ export async function sessionStands(base: string, cookie: string): Promise<void>
   await until('the dashboard has a session', async () => (await readRoot()).status !== 503);
 }
 
+export interface SignInTarget {
+  readonly serving: Pick<Serving, 'newUrl'>;
+  readonly base: string;
+}
+
 /** Signs in with a fresh token and returns the Cookie header. The session has the given rights, by default all. */
-export async function enter(
-  { serving, base }: Pick<TestDashboard, 'serving' | 'base'>,
-  rights?: ReadonlySet<Right>,
-): Promise<string> {
+export async function enter({ serving, base }: SignInTarget, rights?: ReadonlySet<Right>): Promise<string> {
   const token = new URL(serving.newUrl(rights)).searchParams.get('token');
   const response = await fetch(`${base}/enter?token=${token}`);
   const cookie = response.headers.get('set-cookie')?.split(';', 1)[0];

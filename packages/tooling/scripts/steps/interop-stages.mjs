@@ -28,6 +28,7 @@ const PLAIN_SUITES = [
   'everyday tasks',
   'dashboard-apache',
   'directories',
+  'disturbed jobs',
   'documented examples',
   'dubbo override',
   'ensemble deployment',

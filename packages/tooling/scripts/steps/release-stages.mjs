@@ -40,6 +40,13 @@ function secondWriter(runs) {
   };
 }
 
+function undoAfterFaults(runs) {
+  return {
+    ...vitest('apps/server/test/writes/faults/undo-after-faults'),
+    environment: (seed) => ({ VIVARIUM_FAULT_SEED: `${seed}`, VIVARIUM_FAULT_RUNS: `${runs}` }),
+  };
+}
+
 const SIMULATOR_STAGES = [
   // This has the pinned seeds, and stands in the gate for the next four stages.
   { name: 'simulator, all ensembles with fixed seeds', gate: command(SIM, '--swarm') },
@@ -88,6 +95,7 @@ const RANDOM_STAGES = [
     gate: secondWriter(20),
     long: { ...secondWriter(100), units: 5 },
   },
+  { name: 'undo after lost replies and kills', gate: undoAfterFaults(110), long: undoAfterFaults(500) },
   {
     name: 'bulk writes on a failing disk',
     ...repeated(2, {

@@ -46,16 +46,7 @@ afterAll(async () => {
 
 describe('a server with two ensembles', () => {
   const base = () => `http://127.0.0.1:${server.port}`;
-  const signIn = () =>
-    enter({
-      serving: {
-        url: '',
-        port: server.port,
-        newUrl: (rights) => server.newUrl(rights),
-        close: async () => undefined,
-      },
-      base: base(),
-    });
+  const signIn = () => enter({ serving: server, base: base() });
 
   it('writes to the one that the address names, and to the first one without a name', async () => {
     const headers = { cookie: await signIn(), origin: base() };

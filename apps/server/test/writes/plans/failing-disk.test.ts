@@ -70,7 +70,13 @@ async function prepare(kind: string, wanted: Tree): Promise<[string, object]> {
     const { czxid, version } = (await asker.get(`/api/tree/node?path=${HERE}`)).json<NodeView>().stat;
     return ['/api/tree/set', { path: HERE, data: btoa('edited'), czxid, version }];
   }
-  const scene = { asker, dataDir: dashboard.dataDir, here: HERE, there: THERE, wanted };
+  const scene = {
+    asker,
+    ensembleDir: join(dashboard.dataDir, 'ensembles', 'test'),
+    here: HERE,
+    there: THERE,
+    wanted,
+  };
   const [plan, route, request] = await (PREVIEWS[kind] as Preview)(scene);
   expect((await stored(plan.id)).counts).not.toContainEqual(['undoable', 0]);
   return [route, request];

@@ -1,7 +1,7 @@
 // Random trees, and the requests of each kind of job that writes.
 import { join } from 'node:path';
 import type { JobView, UploadResult } from '@vivarium/contract';
-import { parentOf } from '@vivarium/jute';
+import { nameOf, parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
 import { writeBackup } from '../../../../../packages/backups/test/written-backup.ts';
 import type { Asker } from '../../asker.ts';
@@ -12,7 +12,7 @@ export const NAMES = ['', '/a', '/b', '/c', '/a/x', '/a/y', '/b/x', '/a/x/deep']
 /** `here` is the subtree that a job changes or moves. `there` is the target of a copy, or the source of Apply. */
 interface Scene {
   readonly asker: Asker;
-  readonly dataDir: string;
+  readonly ensembleDir: string;
   readonly here: string;
   readonly there: string;
   /** The source tree of an import or a restore, with paths below `here`. */
@@ -50,12 +50,12 @@ export const PREVIEWS: Readonly<Record<string, Preview>> = {
       (await asker.post('/api/transfer/choose-differences', { id, paths, withAcls: true })).json(),
     );
   },
-  async restore({ asker, dataDir, here, wanted }) {
+  async restore({ asker, ensembleDir, here, wanted }) {
     const znodes = Object.entries(wanted).map(([path, { data, acl }]) => [
       path,
       { data, acl: entriesOf(acl) },
     ]);
-    const folder = join(dataDir, 'ensembles', 'test', 'backups');
+    const folder = join(ensembleDir, 'backups');
     const tree = { [parentOf(here)]: '', ...Object.fromEntries(znodes) };
     if (!backupIds.has(wanted)) backupIds.set(wanted, await writeBackup(folder, tree));
     const at = `backup:${backupIds.get(wanted)}`;
@@ -79,12 +79,12 @@ export const PREVIEWS: Readonly<Record<string, Preview>> = {
   },
   async delete({ asker, here }) {
     const plan = await asker.run('/api/bulk/delete-plan', { path: here });
-    return [plan, '/api/bulk/delete', { plan: plan.id, digest: plan.digest }];
+    return [plan, '/api/bulk/delete', { plan: plan.id, digest: plan.digest, typedName: nameOf(here) }];
   },
   async cleanup({ asker, here }) {
     const rule = { days: 0, anyDepth: true, anyChildless: true };
     const plan = await asker.run('/api/bulk/cleanup-plan', { path: here, rule });
-    return [plan, '/api/bulk/cleanup', { plan: plan.id, perSecond: 5_000 }];
+    return [plan, '/api/bulk/cleanup', { plan: plan.id, perSecond: 5_000, typedName: nameOf(here) }];
   },
 };
 

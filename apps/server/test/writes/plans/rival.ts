@@ -10,6 +10,8 @@ export class Rival {
   readonly wrote = new Map<string, Partial<Znode>>();
   /** The znodes that it has deleted and not created again. */
   readonly deleted = new Set<string>();
+  /** The number of its writes that have succeeded. */
+  writes = 0;
   readonly #zk: ZooKeeper;
   #count = 0;
 
@@ -52,6 +54,7 @@ export class Rival {
         await this.#zk.setData(path, data);
         this.wrote.set(path, { ...this.wrote.get(path), data });
       }
+      this.writes += 1;
     } catch (error) {
       if (!(error instanceof ZooKeeperError && ['NONODE', 'NODEEXISTS', 'NOTEMPTY'].includes(error.codeName)))
         throw error;

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView, PlanRow, UndoResult } from '@vivarium/contract';
 import { isWithin, OpCode, parentOf } from '@vivarium/jute';
@@ -118,7 +119,7 @@ async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo 
   const before = await readTree(zk, root);
   const [plan, route, request] = await (PREVIEWS[kind] as Preview)({
     asker,
-    dataDir: dashboard.dataDir,
+    ensembleDir: join(dashboard.dataDir, 'ensembles', 'test'),
     here,
     there,
     wanted: treeAt(here, wanted),

@@ -298,6 +298,12 @@ it('no longer takes a znode for null after a value was saved in it', async () =>
   });
 });
 
+it('does not edit an ACL whose hashes are hidden', async () => {
+  const acl = [{ scheme: 'digest', id: 'ann:x', perms: 31 }];
+  await bench.show(<AclPart node={{ ...nodeOf('old'), acl }} canWrite />);
+  expect(button('Edit ACL').disabled).toBe(true);
+});
+
 it('sets an ACL that locks everybody out only after a confirmation', async () => {
   bench.answers['/tree/acl'] = () => refusal('LOCKS_EVERYBODY');
   await bench.show(<AclPart node={nodeOf('old')} canWrite />);
