@@ -77,7 +77,7 @@ async function openBench(stack: CloseStack): Promise<Bench> {
   stack.defer(() => vivarium.discard());
   const api = await DashboardClient.enter(vivarium);
   await until('the dashboard has a session', async () => (await api.send('/api/tree/node?path=/')).ok);
-  const zk = stack.use(new ZooKeeper((await scene.leader()).address));
+  const zk = stack.use(new ZooKeeper((await scene.leader()).address, { requestDeadlineMs: 300_000 }));
   await zk.connect();
   const intercept = (hook: OnRequest): void => {
     onRequest = hook;

@@ -29,7 +29,7 @@ let zk: ZooKeeper;
 beforeAll(async () => {
   link = await FaultyLink.start(subject);
   dashboard = await DisturbedDashboard.start(link);
-  zk = new ZooKeeper(link.leaderAddress);
+  zk = new ZooKeeper(link.leaderAddress, { requestDeadlineMs: 300_000 });
   await zk.connect();
 });
 afterAll(async () => {
@@ -80,14 +80,16 @@ async function prepare(scenario: Scenario): Promise<{ route: string; body: objec
 function expectTrueCounts(job: JobView, changed: readonly string[], rival: Rival): void {
   const counted = WRITE_COUNTS.reduce((sum, name) => sum + countOf(job, name), 0);
   const surely = changed.filter((path) => !rival.touched.includes(path)).length;
+  // If the rival creates a znode again, deleteall deletes it twice.
+  const atMost = surely + rival.writes * (job.kind === 'delete' ? 2 : 1);
   const about = JSON.stringify(job);
   expect(counted + countOf(job, 'inDoubt'), about).toBeGreaterThanOrEqual(surely);
   if (job.state === 'interrupted') {
-    if (counted > surely + rival.writes) expect(job.isAtMost, about).toBe(true);
+    if (counted > atMost) expect(job.isAtMost, about).toBe(true);
     return;
   }
   // The undo of an ACL that was set in two writes has two steps.
-  if (job.kind !== 'undo') expect(counted, about).toBeLessThanOrEqual(surely + rival.writes);
+  if (job.kind !== 'undo') expect(counted, about).toBeLessThanOrEqual(atMost);
   expect(countOf(job, 'gone'), about).toBeLessThanOrEqual(rival.writes);
   if (rival.writes === 0)
     expect([job.state, job.fault, countOf(job, 'inDoubt')], about).toEqual(['done', null, 0]);
@@ -126,12 +128,16 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     const rival = new Rival(zk);
     const { route, body, writes } = await prepare(scenario);
     const inJob = scenario.disturbanceOf('job', writes);
-    const write = () => dashboard.asker.post(route, body).then(() => lastJob(root));
+    let answer = '';
+    const write = async (): Promise<void> => {
+      answer = (await dashboard.asker.post(route, body)).text;
+      await lastJob(root);
+    };
     if (await dashboard.disturb(inJob, rival, write)) await annotate(`job: ${JSON.stringify(inJob)}`);
     const job = await lastJob(root);
     if (job) expectTrueCounts(job, differences(before, await settledTree(root)), rival);
     // Only a fault among the first reads of a request may keep its job from starting.
-    else if (kind !== 'single' && rival.writes === 0) expect(inJob.afterRequests).not.toBeNull();
+    else if (kind !== 'single' && rival.writes === 0) expect(inJob.afterRequests, answer).not.toBeNull();
     if (job?.canResume && scenario.resumes) await dashboard.asker.run('/api/jobs/resume', { id: job.id });
 
     const after = await settledTree(root);

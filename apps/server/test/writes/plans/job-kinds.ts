@@ -64,7 +64,7 @@ export const PREVIEWS: Readonly<Record<string, Preview>> = {
       at,
       below: true,
     });
-    return [plan, route, { ...request, digest: plan.digest }];
+    return [plan, route, { ...request, digest: plan.digest, typedName: nameOf(here) }];
   },
   copy: ({ asker, here, there }) =>
     previewWith(asker, '/api/bulk/copy', { kind: 'copy', path: here, target: there }),
