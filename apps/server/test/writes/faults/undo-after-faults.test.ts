@@ -10,6 +10,7 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { subject } from '../../../../../e2e/interop/subject.ts';
 import { countOf } from '../../asker.ts';
+import type { Sent } from '../../send.ts';
 import { PREVIEWS } from '../plans/job-kinds.ts';
 import { Rival } from '../plans/rival.ts';
 import { plant, readTree, type Tree } from '../plans/trees.ts';
@@ -28,9 +29,11 @@ let zk: ZooKeeper;
 
 beforeAll(async () => {
   link = await FaultyLink.start(subject);
-  dashboard = await DisturbedDashboard.start(link);
   zk = new ZooKeeper(link.leaderAddress, { requestDeadlineMs: 300_000 });
   await zk.connect();
+  // The dashboard takes a tree whose top-level znodes are all gone for that of another ensemble.
+  await zk.create('/lasting');
+  dashboard = await DisturbedDashboard.start(link);
 });
 afterAll(async () => {
   await zk.close();
@@ -128,16 +131,18 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     const rival = new Rival(zk);
     const { route, body, writes } = await prepare(scenario);
     const inJob = scenario.disturbanceOf('job', writes);
-    let answer = '';
+    let answer: Sent | undefined;
     const write = async (): Promise<void> => {
-      answer = (await dashboard.asker.post(route, body)).text;
+      answer = await dashboard.asker.post(route, body);
       await lastJob(root);
     };
     if (await dashboard.disturb(inJob, rival, write)) await annotate(`job: ${JSON.stringify(inJob)}`);
+    // A request may be refused only for the fault, or because the rival has taken the target of a copy.
+    if (answer && answer.status !== 200) expect(answer.text).toMatch(/CONNECTIONLOSS|UNKNOWN_OUTCOME|NODEEXISTS/);
     const job = await lastJob(root);
     if (job) expectTrueCounts(job, differences(before, await settledTree(root)), rival);
     // Only a fault among the first reads of a request may keep its job from starting.
-    else if (kind !== 'single' && rival.writes === 0) expect(inJob.afterRequests, answer).not.toBeNull();
+    else if (kind !== 'single' && rival.writes === 0) expect(inJob.afterRequests).not.toBeNull();
     if (job?.canResume && scenario.resumes) await dashboard.asker.run('/api/jobs/resume', { id: job.id });
 
     const after = await settledTree(root);
