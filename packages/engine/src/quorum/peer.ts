@@ -318,11 +318,10 @@ export class Peer {
   }
 
   private dispatch(link: LinkId, packet: QuorumPacket): void {
-    const turn = this.running();
     if (this.learner?.link === link) {
-      this.learner.received(packet, turn);
+      this.learner.received(packet, this.running());
       if (this.learner.phase === 'serving') this.serve(this.learner.epoch);
-    } else this.leader?.received(link, packet, turn);
+    } else this.leader?.received(link, packet, this.running());
   }
 
   private notified(sid: number, notification: Notification): void {
@@ -394,6 +393,7 @@ export class Peer {
     if (this.dialler.link !== null) this.orders.close(this.dialler.link, reason);
     this.dialler.stop();
     if (this.leader !== null) this.orders.listen(false);
+    if (this.following !== null) this.election.leftLeader(this.learner !== null);
     this.leader?.end();
     this.leader = null;
     this.learner = null;

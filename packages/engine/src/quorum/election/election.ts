@@ -1,6 +1,7 @@
 import type { Zxid } from '@vivarium/jute';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 import { Ballot, type CastVote } from './ballot.ts';
+import { FailedLeaders } from './failed-leaders.ts';
 import { NOTIFICATION_VERSION, type Notification, type PeerState } from './notification.ts';
 import { beats, NEVER, type Vote } from './vote.ts';
 
@@ -54,7 +55,7 @@ export interface ElectionLinks {
 export interface ElectionOutcome extends Vote {
   readonly round: number;
   readonly state: Exclude<PeerState, 'looking'>;
-  /** How the election ended: by the votes of this round, or by joining an established leader. */
+  /** How the election ended: by the votes of this round, or by joining a member that leads already. */
   readonly by: 'round' | 'joined';
 }
 
@@ -69,12 +70,16 @@ export class Election {
   state: PeerState = 'looking';
   /** Our current vote during an election. */
   proposal: Vote;
+  private readonly failedLeaders = new FailedLeaders();
   private candidate: Candidate;
   private favourite: number | null = null;
   private readonly links: ElectionLinks;
   private readonly times: ElectionTimes;
   private readonly thisRound = new Ballot();
   private readonly settled = new Ballot();
+  /** Votes of the members whose last notification in this election said that they lead. */
+  private readonly leaders = new Map<number, CastVote>();
+  private startedMs = 0;
   private resendMs = 0;
   private resendAtMs = 0;
   /** When the wait for a better vote ends, monotonic ms; null while no quorum supports our vote. */
@@ -101,6 +106,8 @@ export class Election {
     this.round++;
     this.thisRound.clear();
     this.settled.clear();
+    this.leaders.clear();
+    this.startedMs = nowMs;
     this.resendMs = this.times.resendMinMs;
     this.resendAtMs = nowMs + this.resendMs;
     return this.propose(this.initialVote(), nowMs);
@@ -110,7 +117,7 @@ export class Election {
   tick(nowMs: number): ElectionOutcome | null {
     if (this.state !== 'looking') return null;
     if (this.finalAtMs !== null) {
-      if (nowMs >= this.finalAtMs || this.allHeardAgree()) return this.settleRound();
+      if (nowMs >= this.finalAtMs || this.allHeardAgree()) return this.settleRound(nowMs);
       for (const sid of this.candidate.verifier.voters) this.links.seek(sid);
     }
     if (nowMs >= this.resendAtMs && this.finalAtMs === null) {
@@ -137,6 +144,8 @@ export class Election {
       return null;
     }
     this.resendAtMs = nowMs + this.resendMs;
+    if (notification.state === 'leading' && notification.leader === sid) this.leaders.set(sid, notification);
+    else this.leaders.delete(sid);
     if (notification.state === 'looking' && notification.round < this.round) {
       this.answer(sid, this.cast(this.proposal, 'looking'));
       return null;
@@ -148,6 +157,7 @@ export class Election {
     if (!this.candidate.verifier.voters.has(notification.leader)) return null;
     if (notification.state === 'looking') return this.receiveLooking(sid, notification, nowMs);
     if (notification.state === 'observing') return null;
+    if (this.failedLeaders.isPassedOver(notification.leader, nowMs - this.startedMs)) return null;
     return this.receiveSettled(sid, notification);
   }
 
@@ -157,6 +167,13 @@ export class Election {
    */
   establish(epoch: number): void {
     this.standing = { ...this.standing, peerEpoch: epoch };
+    this.failedLeaders.clear();
+  }
+
+  /** Call when this member stops following. `wasConnected` is false if it never reached the leader. */
+  leftLeader(wasConnected: boolean): void {
+    if (wasConnected) this.failedLeaders.reached(this.standing.leader);
+    else this.failedLeaders.failed(this.standing.leader);
   }
 
   /** Accepts the leader that a new configuration designates, without an election. */
@@ -180,10 +197,10 @@ export class Election {
       this.round = notification.round;
       this.thisRound.clear();
       const initial = this.initialVote();
-      this.propose(this.isBetter(notification, initial) ? voteOf(notification) : initial, nowMs);
-    } else if (this.isBetter(notification, this.proposal)) {
+      this.propose(this.isBetter(notification, initial, nowMs) ? voteOf(notification) : initial, nowMs);
+    } else if (this.isBetter(notification, this.proposal, nowMs)) {
       this.propose(voteOf(notification), nowMs);
-    } else if (this.isBetter(this.proposal, notification)) {
+    } else if (this.isBetter(this.proposal, notification, nowMs)) {
       // The sender missed our better vote, because it still had a leader then. Resend the vote now instead of waiting
       // for the resend timer.
       this.answer(sid, this.cast(this.proposal, 'looking'));
@@ -237,7 +254,7 @@ export class Election {
       return null;
     }
     this.finalAtMs ??= nowMs + this.times.finalizeMs;
-    return this.allHeardAgree() ? this.settleRound() : null;
+    return this.allHeardAgree() ? this.settleRound(nowMs) : null;
   }
 
   /**
@@ -266,8 +283,28 @@ export class Election {
     return true;
   }
 
-  private settleRound(): ElectionOutcome {
-    return this.settle(this.cast(this.proposal, 'looking'), 'round');
+  private settleRound(nowMs: number): ElectionOutcome {
+    const waiting = this.waitingLeader(nowMs);
+    if (waiting === null) return this.settle(this.cast(this.proposal, 'looking'), 'round');
+    this.round = waiting.round;
+    return this.settle(waiting, 'joined');
+  }
+
+  /**
+   * Returns the vote of a member that leads already, with a history as new as that of this round's winner. We follow it
+   * instead of making a second leader. Otherwise voters that cannot follow could elect two leaders in turn for ever,
+   * each of which waits for the other as a follower. Discovery checks this leader like any other.
+   */
+  private waitingLeader(nowMs: number): CastVote | null {
+    const { proposal, standing } = this;
+    if (this.leaders.has(proposal.leader)) return null;
+    for (const [sid, vote] of this.leaders) {
+      const hasLeftIt = standing.leader === sid && standing.round === vote.round;
+      if (hasLeftIt || this.links.isUnreachable(sid) || !this.isEligible(sid, nowMs)) continue;
+      // With equal server ids, only the histories are compared.
+      if (!beats({ ...proposal, leader: sid }, vote)) return vote;
+    }
+    return null;
   }
 
   private settle(vote: CastVote, by: ElectionOutcome['by']): ElectionOutcome {
@@ -279,8 +316,12 @@ export class Election {
     return { ...voteOf(vote), round: vote.round, state: this.state as ElectionOutcome['state'], by };
   }
 
-  private isBetter(challenger: Vote, holder: Vote): boolean {
-    return this.inForce.weight(challenger.leader) > 0 && beats(challenger, holder);
+  private isBetter(challenger: Vote, holder: Vote, nowMs: number): boolean {
+    return this.isEligible(challenger.leader, nowMs) && beats(challenger, holder);
+  }
+
+  private isEligible(sid: number, nowMs: number): boolean {
+    return this.inForce.weight(sid) > 0 && !this.failedLeaders.isPassedOver(sid, nowMs - this.startedMs);
   }
 
   private get inForce(): QuorumVerifier {
