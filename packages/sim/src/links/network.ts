@@ -5,6 +5,13 @@ import { type Endpoint, type Medium, type Tap, Wire } from './wire.ts';
 /** Accepts a connection, or returns null if nobody listens. */
 export type Accept = (wire: Wire, from: string) => Endpoint | null;
 
+/** An attempt to connect to a port of another node. */
+export interface Route {
+  readonly from: string;
+  readonly to: string;
+  readonly port: string;
+}
+
 interface Node {
   readonly ports: Map<string, Accept>;
   /** True if the machine has no power. It then does not even refuse connections. */
@@ -17,6 +24,8 @@ export class Network implements Medium {
   readonly prng: Prng;
   /** Creates a `Tap`, which watches the traffic, for each new connection to a quorum port. */
   tapFor: ((from: string, to: string) => Tap) | null = null;
+  /** Selects the connections that are refused although their target listens. */
+  refuses: ((route: Route) => boolean) | null = null;
   private readonly baseUs: number;
   private readonly nodes = new Map<string, Node>();
   private readonly wires = new Set<Wire>();
@@ -59,7 +68,8 @@ export class Network implements Medium {
         return;
       }
       isDecided = true;
-      const endpoint = node.ports.get(port)?.(wire, from) ?? null;
+      const accept = this.refuses?.({ from, to, port }) ? undefined : node.ports.get(port);
+      const endpoint = accept?.(wire, from) ?? null;
       if (endpoint === null) wire.refuse('refused', true);
       else wire.accept(endpoint);
     };

@@ -23,6 +23,7 @@ export class Nemesis {
   private readonly stage: Stage;
   private readonly traps: Traps;
   private isOver = false;
+  private keptDown: MemberHost | null = null;
 
   constructor(world: World, prng: Prng) {
     this.world = world;
@@ -53,8 +54,18 @@ export class Nemesis {
     }
   }
 
+  /** Kills a member, and starts it again when `run` returns. */
+  whileDown(host: MemberHost, run: () => void): void {
+    this.keptDown = host;
+    host.crash('signal');
+    run();
+    this.keptDown = null;
+    host.start();
+  }
+
   /** Restarts a member whose process has ended. */
   memberEnded(host: MemberHost): void {
+    if (host === this.keptDown) return;
     this.later(this.prng.between(50, 4000), () => host.start());
     if (this.isOver) this.world.schedule.after(100 * MS, () => host.start());
   }

@@ -12,6 +12,7 @@ import { demandLiveness } from './liveness.ts';
 import { OnlineChecks } from './online-checks.ts';
 import { checkSessionEnds } from './session-ends.ts';
 import { type Settings, type SettingsOptions, settingsOf } from './settings.ts';
+import { chooseStrays, demandElections } from './stray-voters.ts';
 import type { InvariantId, Violation } from './violation.ts';
 import { World } from './world.ts';
 
@@ -24,7 +25,8 @@ const FAULTS_PER_MINUTE_MIN = 2;
 /**
  * - `passed`: no violation, with enough traffic and faults to be meaningful.
  * - `violation`: a safety invariant is violated.
- * - `stuck`: once all faults were healed, a client was not served or a member did not catch up in time (invariant I31).
+ * - `stuck`: once all faults were healed, a client was not served, a member did not catch up, or a quorum elected no
+ *   leader in time (invariant I31).
  * - `void`: inconclusive, because too little happened.
  */
 export type RunStatus = 'passed' | 'violation' | 'stuck' | 'void';
@@ -88,6 +90,11 @@ export function simulate(options: RunOptions): RunResult {
   operator?.stop();
   maintainer?.stop();
   demandLiveness(world);
+  const strays = chooseStrays(checks.ensemble.electorate.current, prng.fork());
+  if (strays.sids.length > 0 && world.violations.all.length === 0) {
+    demandElections(world, nemesis, strays, prng.fork());
+    demandLiveness(world);
+  }
   world.schedule.run(world.schedule.nowUs + SETTLE_US);
   const searches = checkAll(world, checks, hand);
   return resultOf(world, nemesis, searches, checks.judge.looks);

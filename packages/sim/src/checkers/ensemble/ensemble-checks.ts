@@ -37,7 +37,7 @@ export class EnsembleChecks {
   /** Number of elections that led to an established leader. */
   established = 0;
   private readonly judge: Judge;
-  private readonly electorate: Electorate;
+  readonly electorate: Electorate;
   private readonly broadcasts: Broadcasts;
   private readonly parts = new Map<number, Part>();
   private readonly leaderOf = new Map<number, number>();
