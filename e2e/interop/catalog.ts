@@ -57,6 +57,7 @@ import { serverVersionsSuite } from './suites/server-versions.ts';
 import { slowIndexSuite } from './suites/slow-index.ts';
 import { slowLinksSuite } from './suites/slow-links.ts';
 import { socksProxySuite } from './suites/socks-proxy.ts';
+import { strayVotersSuite } from './suites/stray-voters.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
 import { tlsSuite } from './suites/tls.ts';
 import { wipeSuite } from './suites/wipe.ts';
@@ -130,6 +131,7 @@ export const RELEASE_SUITES: readonly Suite[] = [
   slowLinksSuite,
   socksProxySuite,
   solrConfigsetSuite,
+  strayVotersSuite,
   subtreeReadingSuite,
   tlsSuite,
   verdictsSuite,

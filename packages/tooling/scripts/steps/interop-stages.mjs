@@ -75,6 +75,7 @@ export const INTEROP_STAGES = [
     gate: longForm('first read over a narrow link'),
   },
   { name: 'interop: cut follower', runsAlone: true, gate: longForm('cut follower') },
+  { name: 'elections beside voters that cannot follow', runsAlone: true, gate: longForm('stray voters') },
   ...forApplications("verdicts beside an application's own", 'verdicts', [
     'patroni',
     'kafka',
