@@ -2,18 +2,14 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { adminOf, hasTeamVariables, proxyOfFlag, yamlOfVariables } from '@vivarium/config';
 import { describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
-import of0dbebb1 from './deployment-0dbebb1.json' with { type: 'json' };
-import ofb4e6905 from './deployment-b4e6905.json' with { type: 'json' };
+// The names of all releases up to 7c90ea3. Add those of each release, and never remove an entry.
+import released from './deployment.json' with { type: 'json' };
 import { fieldNames, namesInSource } from './names.ts';
 
-const RELEASES = [
-  ['0dbebb1', of0dbebb1],
-  ['b4e6905', ofb4e6905],
-] as const;
 const CHART = new URL('../../apps/server/chart/', import.meta.url);
 const chartFile = (name: string): string => readFileSync(new URL(name, CHART), 'utf8');
 
-describe.each(RELEASES)('the variables of %s', (_, released) => {
+describe('the released variables', () => {
   it.each(Object.entries(released.variables))('%s still sets %s', async (variable, key) => {
     const env = { [variable]: 'sample' };
     expect(hasTeamVariables(env)).toBe(true);
@@ -35,7 +31,7 @@ describe.each(RELEASES)('the variables of %s', (_, released) => {
   });
 });
 
-describe.each(RELEASES)('the chart values of %s', (_, released) => {
+describe('the released chart values', () => {
   it('are still in values.yaml, or in its schema if they belong to the items of a list', () => {
     const values = parseDocument(chartFile('values.yaml'));
     const inSchema = fieldNames(JSON.parse(chartFile('values.schema.json')));
@@ -51,10 +47,10 @@ describe.each(RELEASES)('the chart values of %s', (_, released) => {
     // A template names a value in full, as a field of a variable that holds its parent, or in a list of keys.
     const isUsed = (name: string): boolean => {
       const path = name.split('[]')[0] ?? '';
-      const [parent] = path.split('.');
+      const [parent, ...fields] = path.split('.');
       const uses = [
         String.raw`\.Values\.${path}\b`,
-        String.raw`\$${parent} := \.Values\.${parent}\b[^]*\$${path}\b`,
+        String.raw`(\$\w+) := \.Values\.${parent}\b[^]*\1\.${fields.join('.')}\b`,
         String.raw`range \$key := list .*"${path}".*\s*.*get \$\.Values \$key`,
       ];
       return uses.some((use) => new RegExp(use).test(templates));

@@ -11,13 +11,10 @@ import { DashboardClient } from '../harness/dashboard-client.ts';
 import { freePort } from '../harness/free-port.ts';
 import { startServe, terminate, Vivarium } from '../harness/vivarium-up.ts';
 import { accepts, runVivarium } from './command-line.ts';
-import of0dbebb1 from './interface-0dbebb1.json' with { type: 'json' };
-import of32d2700 from './interface-32d2700.json' with { type: 'json' };
-// The public interfaces of the released commits. Later releases may only extend them, so never remove an entry.
+// The names of all releases up to 7c90ea3. Add those of each release, and never remove an entry.
+import names from './interface.json' with { type: 'json' };
+// The first release has further kinds of names, and marks the required fields of requests.
 import released from './interface-43779e6.json' with { type: 'json' };
-import of48787fe from './interface-48787fe.json' with { type: 'json' };
-import ofb4e6905 from './interface-b4e6905.json' with { type: 'json' };
-import ofcb1d5ac from './interface-cb1d5ac.json' with { type: 'json' };
 import { exportNames, fieldNames, namesInSource, type OpenApi, routeNames, type Schema } from './names.ts';
 
 const missing = (then: readonly string[], now: Iterable<string>): string[] => {
@@ -150,13 +147,7 @@ describe('of 43779e6', () => {
   });
 });
 
-describe.each([
-  ['48787fe', of48787fe],
-  ['32d2700', of32d2700],
-  ['cb1d5ac', ofcb1d5ac],
-  ['0dbebb1', of0dbebb1],
-  ['b4e6905', ofb4e6905],
-])('of %s', (_, names) => {
+describe('of all releases', () => {
   it.each(Object.entries(names.commands))(
     '"%s" still accepts its verbs and flags',
     async (command, words) => {

@@ -1,4 +1,4 @@
-// Lists what exists today, in the notation of interface-48787fe.json.
+// Lists what exists today, in the notation of interface.json.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/engine up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/engine up to 7c90ea3. Removing one from the package fails the type check.
 export type {
   AuthId,
   Caused,
@@ -57,6 +57,7 @@ export type {
   SnapshotSession,
   StorageAction,
   SubBody,
+  TailFile,
   TapPhase,
   TapPorts,
   Ticket,
@@ -130,12 +131,15 @@ export {
   snapshotFiles,
   snapshotName,
   TxnLogReader,
+  tailFiles,
+  tailName,
   treeDigest,
   ttlMsOf,
   txnName,
   txnPaths,
   UNSYNCED_LIMIT_BYTES,
   unfinishedCut,
+  writeTxn,
   zxidOfEntry,
   zxidOfLog,
   zxidOfSnapshot,

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/host up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/host up to 7c90ea3. Removing one from the package fails the type check.
 export type {
   ApacheStart,
   Chain,
@@ -43,6 +43,7 @@ export type {
   SnapshotFacts,
   StorageConfig,
   StoredZnode,
+  TailScan,
   TlsConfig,
   TrafficListener,
   TreeFacts,
@@ -60,7 +61,9 @@ export {
   EmbeddedEnsemble,
   FIRST_CLIENT_PORT,
   FULL_VERSION,
+  folderWarnings,
   inspectSnapshot,
+  lackedTails,
   lengthLimitOf,
   lineLogger,
   listFolder,
@@ -87,6 +90,7 @@ export {
   repairedState,
   StartError,
   scanFolder,
+  setAsideIn,
   snapshotChunks,
   startMemberThread,
   startServer,

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/jute up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/jute up to 7c90ea3. Removing one from the package fails the type check.
 export type {
   Acl,
   CheckVersionRequest,
@@ -122,7 +122,9 @@ export {
   Perms,
   parentOf,
   parentOrNull,
+  pathMatcher,
   pathRecord,
+  pathWordsOf,
   QUORUM_AUTH_MAGIC,
   QUORUM_LOGIN,
   QuorumAuthStatus,

@@ -1,9 +1,10 @@
-// Lists every export of @vivarium/platform up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/platform up to 7c90ea3. Removing one from the package fails the type check.
 export type { Scratch, Unlock } from '@vivarium/platform';
 export {
   allowedFileName,
   claimName,
   commandLineOf,
+  containerRuntime,
   DEFAULT_DATA_DIR,
   directWriteFlag,
   durabilityWarning,

@@ -1,8 +1,9 @@
-// Lists every export of @vivarium/shell up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/shell up to 7c90ea3. Removing one from the package fails the type check.
 export type {
   CommandRight,
   CommandUsage,
   Completions,
+  Expecting,
   Json,
   Line,
   Matcher,
@@ -14,6 +15,7 @@ export type {
   Plan,
   ShellEvent,
   ShellOptions,
+  TreeWriter,
 } from '@vivarium/shell';
 export {
   COMMAND_LIST,

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/values up to b4e6905. Removing one from the package fails the type check.
+// Lists every export of @vivarium/values up to 7c90ea3. Removing one from the package fails the type check.
 export type {
   Bytes,
   Check,
@@ -11,7 +11,9 @@ export type {
   Opened,
   Problem,
   ProtobufField,
+  ReplacedText,
   Step,
+  TextReplacement,
 } from '@vivarium/values';
 export {
   asciiOf,
@@ -42,6 +44,7 @@ export {
   languageOf,
   latin1,
   layOutJson,
+  layOutValidJson,
   layOutXml,
   lineBreakOf,
   mergeVersions,
@@ -55,9 +58,11 @@ export {
   ROWS_MAX,
   readProtobuf,
   replacement,
+  replaceText,
   STEPS,
   STEPS_MAX,
   UNPACKED_MAX,
   utf8,
   viewOf,
+  ZipWriter,
 } from '@vivarium/values';
