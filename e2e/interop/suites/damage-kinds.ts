@@ -113,6 +113,8 @@ export class Vandal {
 interface DamageKind {
   readonly name: string;
   readonly bases: readonly Base[];
+  /** Set if Apache starts on the damaged folder and writes more, before the folder is judged. */
+  readonly goesOn?: true;
   apply(v: Vandal): void;
 }
 
@@ -235,4 +237,14 @@ export const DAMAGE_KINDS: readonly DamageKind[] = [
     if (v.below(2)) renameSync(file, join(logs, basename(file)));
     else writeFileSync(join(v.dir, 'data', 'myid'), v.oneOf(['1 ', '\ufeff1', '']));
   }),
+  {
+    ...kind('power cut leaves a hole, and Apache goes on', PLAIN, (v) => {
+      for (const file of filesIn(v.dir, 'snapshot').slice(1)) rmSync(file);
+      v.edit(v.recent('log', 1), (log) => {
+        const { at, end } = v.oneOf(recordsOf(log));
+        log.fill(0, at, Math.min(log.length, end + v.below(512)));
+      });
+    }),
+    goesOn: true,
+  },
 ];

@@ -23,6 +23,7 @@ import {
   freePort,
   freshDirectory,
   installApacheVersion,
+  type ServerKind,
   serverCommand,
 } from '../../harness/index.ts';
 import { isRelease } from '../form.ts';
@@ -79,9 +80,9 @@ class Apache {
   }
 }
 
-async function startsAsProcess(dir: string, base: Base): Promise<boolean> {
+async function startsAsProcess(kind: ServerKind, dir: string, base: Base): Promise<boolean> {
   const { file, port } = await writeConfig(dir, base);
-  const command = serverCommand(`apache-${VERSION}`, file, FLAGS);
+  const command = serverCommand(kind, file, FLAGS);
   const server = new Conversation(command.file, command.args);
   let hasEnded = false;
   const ended = server.end().then(() => (hasEnded = true));
@@ -130,15 +131,34 @@ function digestsOf(dir: string): Map<number, bigint> {
   return digests;
 }
 
-/** Repairs a folder, and tests the copy. Returns false if the repair is refused. */
-async function repairs(apache: Apache, paths: string[], original: string, base: Base): Promise<boolean> {
+/** Starts our server as a process on a copy of a folder. */
+async function oursStarts(dir: string, base: Base): Promise<boolean> {
+  const copy = `${dir}-ours`;
+  cpSync(dir, copy, { recursive: true });
+  const starts = await startsAsProcess('vivarium', copy, base);
+  rmSync(copy, { recursive: true });
+  return starts;
+}
+
+interface Repaired {
+  readonly lastZxid: number;
+  readonly znodes: number;
+}
+
+/** Repairs a folder, and tests the copy. Returns null if the repair is refused. */
+async function repairs(
+  apache: Apache,
+  paths: string[],
+  original: string,
+  base: Base,
+): Promise<Repaired | null> {
   const dir = freshDirectory('repaired');
   const [to] = foldersOf(dir);
   let printed = '';
   try {
     await repairFiles({ paths, to, without: [], write: (text) => (printed += text) });
   } catch (error) {
-    if (error instanceof StartError && /^No tree can be built/.test(error.message)) return false;
+    if (error instanceof StartError && /^No tree can be built/.test(error.message)) return null;
     throw error;
   }
   const last = Number(/has the tree at (0x\w+)/.exec(printed)?.[1]);
@@ -147,15 +167,16 @@ async function repairs(apache: Apache, paths: string[], original: string, base: 
   if (digest !== undefined && !printed.includes('may not be exact'))
     assert.equal(treeDigest(tree), digest, `the copy is not the tree that Apache had\n${printed}`);
   const listed = [...printed.matchAll(/^(0x\w+) {2}/gm)].map(([, zxid]) => Number(zxid));
+  const stranded = Number(/keeps the (\d+) complete/.exec(printed)?.[1] ?? 0);
   assert.deepEqual(
-    listed.filter((zxid) => zxid <= last),
+    listed.slice(stranded).filter((zxid) => zxid <= last),
     [],
   );
   if (base === 'member') writeFileSync(join(to, 'myid'), '1');
   const answer = await apache.run('start', dir, base);
   assert.match(answer, new RegExp(`^serves .* Node count: ${tree.nodeCount}\\b`), printed);
   rmSync(dir, { recursive: true });
-  return true;
+  return { lastZxid: last, znodes: tree.nodeCount };
 }
 
 /** Returns the columns of the table in which the case counts. */
@@ -168,16 +189,22 @@ async function checkCase(
   const dir = freshDirectory(`damage-${number}`);
   const vandal = new Vandal(dir, new Prng(SEED * 1_000 + number));
   const base = vandal.oneOf(kind.bases);
-  const original = bases.get(base) ?? assert.fail();
+  let original = bases.get(base) ?? assert.fail();
   cpSync(original, dir, { recursive: true });
   vandal.age();
   kind.apply(vandal);
+  if (kind.goesOn) {
+    assert.match(await apache.run('fill', dir, base), /^serves/);
+    // Without the later snapshots, every start has to pass the damage.
+    for (const file of filesIn(dir, 'snapshot').slice(1)) rmSync(file);
+    original = dir;
+  }
   const hashes = hashesOf(dir);
   const paths = [[...new Set(foldersOf(dir))].join(',')];
   const { copies, findings, headline } = await checkFiles({ paths });
   const { starts, state } = copies[0] ?? assert.fail();
   for (const { file } of findings) assert(file?.startsWith(dir), `a finding names ${file}`);
-  const isRepaired = await repairs(apache, paths, original, base);
+  const repaired = await repairs(apache, paths, original, base);
   assert.deepEqual(hashesOf(dir), hashes, 'the opened files have changed');
   const { snapshotDirectory: snapshotFolder, logDirectory: logFolder } = storageFolders(...foldersOf(dir));
   const options = { limit: lengthLimitOf(MAX_BUFFER_DEFAULT), onRead: () => undefined };
@@ -186,16 +213,20 @@ async function checkCase(
   );
   // A start changes the folder, so keep it as it was, for a failure and for the process.
   cpSync(dir, `${dir}-before`, { recursive: true });
+  const isRefused = findings.some(({ rule }) => rule === 'vivarium-refuses');
+  if (starts) assert.equal(isRefused, !(await oursStarts(dir, base)), `${dir}\n${headline}`);
   const answer = await apache.run('start', dir, base);
   const both = `${dir}\nours: ${headline}\nApache: ${answer}`;
   assert.equal(starts, answer.startsWith('serves'), both);
   if (starts && base !== 'member') assert.equal(lastZxid, Number(/Zxid: (\w+)/.exec(answer)?.[1]), both);
+  if (kind.goesOn)
+    assert.deepEqual(repaired, { lastZxid, znodes: Number(/Node count: (\d+)/.exec(answer)?.[1]) }, both);
   if (CROSS_CHECKED.includes(number))
-    assert.equal(await startsAsProcess(`${dir}-before`, base), starts, both);
+    assert.equal(await startsAsProcess(`apache-${VERSION}`, `${dir}-before`, base), starts, both);
   for (const each of [dir, `${dir}-before`]) rmSync(each, { recursive: true });
   return [
     starts ? (state === 'lossy' ? 'starts with loss' : 'starts') : 'does not start',
-    isRepaired ? 'repaired' : 'no tree',
+    repaired ? 'repaired' : 'no tree',
   ];
 }
 

@@ -58,7 +58,9 @@ export { type LostRecord, lackedTails, type RepairedState, repairedState } from 
 export { setAsideIn } from './inspect/salvage.ts';
 export { lengthLimitOf, listFolder, MAX_BUFFER_DEFAULT, scanFolder } from './inspect/scan-folder.ts';
 export type { FolderScan, Run, ScannedFile, ScanOptions, TailScan, TxnMark } from './inspect/scan-types.ts';
+export { type ServerRefusal, serverRefusal } from './inspect/server-refusal.ts';
 export { type StoredZnode, storedZnodes, znodesOf } from './inspect/stored-znodes.ts';
+export { usableChains } from './inspect/usable-chains.ts';
 export type { EventListener, MemberEvent } from './server/event-feed.ts';
 export { type Logger, lineLogger, printable, stderrLogger } from './server/logger.ts';
 export type { RunningServer } from './server/running-server.ts';

@@ -115,6 +115,11 @@ export const en = {
     consequence:
       'The member drops them when it joins. That is harmless only if they were never acknowledged, as after the crash of a leader.',
   },
+  refusal: {
+    lead: (copy: string) => `Vivarium's server refuses ${copy}:`,
+    also: (names: Names) => `Unlike Apache's server, Vivarium's refuses ${list(names)}.`,
+    consequence: `Apache's server starts on these files. Vivarium's needs the data of another member, a backup, or a copy from "vivarium repair".`,
+  },
   setAside: {
     lead: (copy: string) => `${copy} may lack transactions that a start has set aside:`,
     leadPassed: (copy: string) => `${copy} has caught up since a start set transactions aside:`,
@@ -291,6 +296,9 @@ export const en = {
     failedTxn: 'needs a missing transaction',
     salvaged: (number: number) =>
       `It includes ${many(number, 'transaction', 'transactions')} from behind the damage, so it may be a tree that never existed.`,
+    skipped: (log: string, records: number) =>
+      `Like Apache's server, it skips the damaged end of ${log}, and goes on with the later logs.${records === 0 ? '' : ` A file set-aside-… in the copy keeps the ${many(records, 'complete transaction', 'complete transactions')} of that end.`}`,
+    unconfirmed: 'The tree may not be exact: no digest shows that the skipped transactions had no effect.',
     orphan: (path: string) =>
       `The ephemeral znode ${path} is left out, because the start of its session is missing.`,
     salvageable: (file: string) =>

@@ -3,14 +3,16 @@ import {
   type ApacheStart,
   apacheStart,
   type Chain,
-  chainsOf,
   type FolderScan,
   listFolder,
   passesThrough,
   type ScanOptions,
+  type ServerRefusal,
   scanFolder,
+  serverRefusal,
   type TreeFacts,
   treeOf,
+  usableChains,
 } from '@vivarium/host';
 import type { MemberFiles } from '../files/member-files.ts';
 
@@ -22,6 +24,8 @@ export interface Copy {
   readonly member: MemberFiles;
   readonly scan: FolderScan;
   readonly start: ApacheStart;
+  /** Set if Vivarium's server refuses a folder on which Apache's starts. */
+  readonly refusal: ServerRefusal | null;
   /** The longest history without a gap, and the tree at its end; null if the files yield no tree. */
   readonly chain: Chain | null;
   readonly tree: CountedTree | null;
@@ -44,6 +48,7 @@ export interface ExamineOptions {
 interface Scanned {
   readonly member: MemberFiles;
   readonly scan: FolderScan;
+  readonly start: ApacheStart;
   readonly chains: readonly Chain[];
 }
 
@@ -67,10 +72,16 @@ export async function examine(members: readonly MemberFiles[], options: ExamineO
     return { limit, onRead };
   };
   const scanning = stage(0, SCAN_SHARE, totalBytes);
+  const unmetered = { limit, onRead: () => signal.throwIfAborted() };
   const scanned: Scanned[] = [];
   for (const { member, folder } of listed) {
     const scan = await scanFolder(folder, scanning);
-    scanned.push({ member, scan, chains: scan.isLoneLog ? [] : chainsOf(scan) });
+    scanned.push({
+      member,
+      scan,
+      start: apacheStart(scan),
+      chains: scan.isLoneLog ? [] : await usableChains(scan, unmetered),
+    });
   }
   const lastOf = ({ chains: [best] }: Scanned): number => (best?.snapshot ? best.last : -1);
   const reference = scanned.reduce((most, each) => (lastOf(each) > lastOf(most) ? each : most));
@@ -78,21 +89,27 @@ export async function examine(members: readonly MemberFiles[], options: ExamineO
   const building = stage(
     SCAN_SHARE,
     1,
-    scanned.reduce((sum, { chains }) => sum + chainBytes(chains[0]), 0),
+    scanned.reduce((sum, each) => sum + chainBytes(each.chains[0]) * (isStartable(each) ? 2 : 1), 0),
   );
   const trees: (CountedTree | null)[] = [];
+  const refusals: Copy['refusal'][] = [];
   for (const [at, each] of scanned.entries()) {
     const zxids = (each === reference ? common : [common[at]]).filter((zxid) => typeof zxid === 'number');
     trees.push(await treeFacts(each.chains, zxids, building));
+    const folders = {
+      snapshotDirectory: each.member.snapshotFolder.path,
+      logDirectory: each.member.logFolder.path,
+    };
+    refusals.push(isStartable(each) ? await serverRefusal(folders, building) : null);
   }
   onProgress(totalBytes, totalBytes);
-  const copies = scanned.map(({ member, scan, chains }, at): Copy => {
+  const copies = scanned.map(({ member, scan, start, chains }, at): Copy => {
     const tree = trees[at] ?? null;
     const zxid = common[at] ?? -1;
     const [own, other] = [tree, trees[scanned.indexOf(reference)]].map((each) => each?.digests.get(zxid));
     const comparison = own === undefined || other === undefined ? null : { zxid, isSame: own === other };
     const chain = tree === null ? null : (chains[0] ?? null);
-    return { name: member.name, member, scan, start: apacheStart(scan), chain, tree, comparison };
+    return { name: member.name, member, scan, start, refusal: refusals[at] ?? null, chain, tree, comparison };
   });
   return { copies, reference: copies.find(({ member }) => member === reference.member) ?? null, limit };
 }
@@ -104,6 +121,10 @@ export function shownPath({ snapshotFolder, logFolder }: MemberFiles, path: stri
   return folder === undefined
     ? join(snapshotFolder.shown, '..', basename(path))
     : join(folder.shown, basename(path));
+}
+
+function isStartable({ member, start }: Scanned): boolean {
+  return member.kind === 'folder' && start.starts;
 }
 
 function list({ kind, snapshotFolder, logFolder, snapshots, logs }: MemberFiles) {

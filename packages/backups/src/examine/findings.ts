@@ -1,11 +1,11 @@
-import { basename } from 'node:path';
+import { basename, sep } from 'node:path';
 import { plain } from '@vivarium/base';
 import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import { type Effect, type Problem, type ProblemKind, setAsideIn } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
 import { type Copy, type Examined, shownPath } from './examine.ts';
 import { say } from './say.ts';
-import { forkOf, lackedOf, stopsOf } from './standing.ts';
+import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
 
 /** A finding with its text in the two parts of a headline. */
@@ -16,6 +16,8 @@ export interface Found extends Omit<FileFinding, 'text'> {
 }
 
 type Row = FileFinding['evidence'][number];
+
+export const REFUSAL_RULE = 'vivarium-refuses';
 
 /** A file with damage all over would yield thousands. */
 const PROBLEMS_MAX = 20;
@@ -76,6 +78,7 @@ export function findingsOf(examined: Examined): Found[] {
         .map((problem) => ofProblem(copy, problem, examined.limit)),
       ...ofTails(copy),
       ...ofTree(copy, examined),
+      ...ofRefusal(copy),
     ]),
   );
 }
@@ -138,6 +141,31 @@ function rowsOf(problem: Problem, limit: number): Row[] {
 type Labels = {
   [Key in keyof FileTexts['rows'] as FileTexts['rows'][Key] extends string ? Key : never]: string;
 };
+
+function ofRefusal(copy: Copy): Found[] {
+  const { name, member, refusal } = copy;
+  if (refusal === null) return [];
+  const file = shownPath(member, refusal.file);
+  const message = refusal.message
+    .replace(member.logFolder.path + sep, '')
+    .replace(member.snapshotFolder.path + sep, '');
+  // Most folders are meant for Apache's server, so this is urgent only if that loses data.
+  const effect = isLossy(copy) ? 'loses' : 'risks';
+  return [
+    {
+      rule: REFUSAL_RULE,
+      effect,
+      level: LEVELS[effect],
+      copy: name,
+      file,
+      byte: refusal.byte,
+      lead: say((t) => t.refusal.lead(name)),
+      rest: plain(message),
+      evidence: [fileRow(file)],
+      consequence: say((t) => t.refusal.consequence),
+    },
+  ];
+}
 
 function ofTails(copy: Copy): Found[] {
   const lacked = lackedOf(copy);

@@ -28,12 +28,14 @@ export const lackedOf = ({ scan }: Copy): TailScan[] => lackedTails(scan);
 
 /** Returns the names of the files that have readable transactions which the copy's tree lacks. */
 export function salvageableOf(copy: Copy): string[] {
-  const { scan, tree } = copy;
+  const { scan, tree, chain } = copy;
   const last = tree?.lastZxid ?? Number.POSITIVE_INFINITY;
   const broken = scan.logs.find(({ parts }) =>
     parts.some((part) => part.kind === 'run' && part.last.zxid > last),
   );
-  return [...(broken === undefined ? [] : [broken]), ...lackedOf(copy)].map(({ name }) => name);
+  const skipped = (chain?.skipped ?? []).flatMap(({ stranded }) => stranded.map(({ log }) => log));
+  const files = new Set([...skipped, ...(broken === undefined ? [] : [broken]), ...lackedOf(copy)]);
+  return [...files].map(({ name }) => name);
 }
 
 /** Whether a problem shows a trace of transactions after `zxid`. */

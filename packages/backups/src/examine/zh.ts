@@ -95,6 +95,12 @@ export const zh: FileTexts = {
     rest: (copy, zxid) => `${copy} 在 ${hex(zxid)} 之后的事务在另一方中找不到`,
     consequence: '该成员加入集群时会丢弃这些事务。只有它们从未被确认（例如 leader 崩溃之后），才没有损失。',
   },
+  refusal: {
+    lead: (copy) => `Vivarium 的服务器拒绝用 ${copy} 启动：`,
+    also: (names) => `与 Apache 不同，Vivarium 的服务器拒绝用 ${list(names)} 启动。`,
+    consequence:
+      'Apache 的服务器可以用这些文件启动。Vivarium 的服务器则需要其他成员的数据、备份，或“vivarium repair”生成的副本。',
+  },
   setAside: {
     lead: (copy) => `${copy} 可能缺少启动时另存的事务：`,
     leadPassed: (copy) => `${copy} 启动时另存过事务，之后已追上集群：`,
@@ -247,6 +253,9 @@ export const zh: FileTexts = {
     setAside: '启动时已另存',
     failedTxn: '依赖缺失的事务',
     salvaged: (number) => `副本包含损坏处之后的 ${count(number)} 个事务，因此这棵树可能从未存在过。`,
+    skipped: (log, records) =>
+      `与 Apache 的服务器一样，副本跳过 ${log} 损坏的末尾，继续应用之后的日志。${records === 0 ? '' : `末尾的 ${count(records)} 个完整事务保存在副本的 set-aside-… 文件中。`}`,
+    unconfirmed: '这棵树可能不准确：没有摘要能证明被跳过的事务从未生效。',
     orphan: (path) => `临时节点 ${path} 已略去，因为其会话的创建记录已丢失。`,
     salvageable: (file) => `要保留损坏处之后的事务，请给“vivarium repair”加上 --salvage ${file}。`,
     notSalvageable: (file, others) =>

@@ -107,6 +107,8 @@ export class Repair {
       const files = join(folder, 'version-2');
       await mkdir(files);
       await this.#state.write(files);
+      // Inside version-2, the server would report them as transactions that its tree lacks.
+      await this.#state.skipped?.keep(folder);
       const { myid } = this.#copy.member;
       if (myid !== null) await writeFile(join(folder, 'myid'), `${myid}\n`, { flush: true });
       const lost = openSync(join(folder, LOST_FILE), 'wx');
@@ -153,13 +155,15 @@ export class Repair {
   }
 
   #changes(): LocalText[] {
-    const { snapshot, zxid, lastZxid, epochs, endedSessions, isExact, salvaged } = this.#state;
+    const { snapshot, zxid, lastZxid, epochs, endedSessions, isExact, salvaged, skipped } = this.#state;
     const folded = oversizedIn(this.#copy).filter(
       (each) => each <= lastZxid && !this.#without.includes(each),
     );
     return [
       say((t) => t.repair.built(snapshot)),
       ...(salvaged ? [say((t) => t.repair.salvaged(salvaged))] : []),
+      ...(skipped?.ends ?? []).map(({ log, records }) => say((t) => t.repair.skipped(log, records))),
+      ...(skipped?.isConfirmed === false ? [say((t) => t.repair.unconfirmed)] : []),
       ...folded.map((each) => say((t) => t.repair.folded(each))),
       ...endedSessions.map((session) => say((t) => t.repair.ended(session))),
       ...(isExact ? [] : [say((t) => t.repair.inexact)]),

@@ -3,7 +3,7 @@ import type { LogFlaw, LogScan, Run } from './scan-types.ts';
 import { epochIn, highestBetween, missingUpTo } from './zxid-order.ts';
 
 /** After these flaws Apache goes on with the next log, as if this one had ended. */
-const ENDS_FILE: readonly LogFlaw['kind'][] = ['torn', 'hole', 'short'];
+export const ENDS_FILE: readonly LogFlaw['kind'][] = ['torn', 'hole', 'short'];
 
 export function problemOf(log: LogScan, flaw: LogFlaw): Problem {
   return { ...flaw, kind: `log-${flaw.kind}`, file: log.path, effect: 'none' };

@@ -1,12 +1,13 @@
 import path from 'node:path';
 import { committedEvent, EPOCH_FILES, NO_LISTENER, readEntry, snapshotName } from '@vivarium/engine';
 import { ByteReader, isEpoch, JuteError, makeZxid, type Zxid } from '@vivarium/jute';
+import { copyTail } from '../storage/log-tails.ts';
 import { writeSynced } from '../storage/write-synced.ts';
 import { writeTree } from '../storage/write-tree.ts';
 import { numberIn } from './apache-start.ts';
-import { type Chain, exactFrom } from './chain.ts';
+import { type Chain, exactFrom, type Link, linksOf, type SkippedEnd } from './chain.ts';
 import { type ChainTree, type HeavySession, treeOf } from './chain-tree.ts';
-import { applySalvaged, type Link, linksOf, planSalvage, setAsideIn } from './salvage.ts';
+import { applySalvaged, planSalvage, setAsideIn } from './salvage.ts';
 import { readRun } from './scan-log.ts';
 import type { FolderScan, LogScan, Run, ScanOptions, TailScan, TxnMark } from './scan-types.ts';
 import { markAt } from './txn-shape.ts';
@@ -34,6 +35,14 @@ export interface RepairedState {
   readonly orphans?: readonly string[];
   /** False if the tree contains parts of later transactions, or does not fit its digest. */
   readonly isExact: boolean;
+  /** Set if the tree skips damaged ends of logs, as Apache does, with the number of complete records in each. */
+  readonly skipped?: {
+    readonly ends: readonly { readonly log: string; readonly records: number }[];
+    /** Whether a later digest shows that the server had this very tree. */
+    readonly isConfirmed: boolean;
+    /** Copies the ends that have such records into a folder, as files `set-aside-…`. */
+    keep(folder: string): Promise<void>;
+  };
   /** A znode whose data no server can load with this limit. */
   readonly oversized: { readonly path: string; readonly bytes: number } | null;
   /** Lost records that cannot be read, and lost zxids that no log contains. */
@@ -71,7 +80,9 @@ export async function repairedState(
     for (const znode of tree.ephemeralsOf(id)) tree.delete(znode, lastZxid as Zxid, NO_LISTENER);
     sessions.delete(id);
   }
-  const used = new Set(plan.links.map(({ run }) => run));
+  const { skipped: ends = [] } = chain;
+  const skipped = ends.length === 0 ? undefined : skippedOf(ends, built);
+  const used = new Set([...plan.links, ...ends.flatMap(({ stranded }) => stranded)].map(({ run }) => run));
   const runs = scan.logs.flatMap(linksOf).filter(({ run }) => !used.has(run));
   const later = runs.filter(({ run }) => run.last.zxid > reached);
   const tails = lackedTails(scan).filter((tail) => tail !== source);
@@ -82,7 +93,11 @@ export async function repairedState(
       : missingAfter(reached, plan.links, []);
   const isExact = exactFrom(chain) <= reached && built.fitsDigest !== false;
   const isAltered =
-    heavy.size > 0 || !isExact || lastZxid > reached || without.some((each) => each <= reached);
+    heavy.size > 0 ||
+    !isExact ||
+    skipped?.isConfirmed === false ||
+    lastZxid > reached ||
+    without.some((each) => each <= reached);
   const hasLost = later.length + damaged.length + missing.length + tails.length > 0;
   const highest = [...later.map(({ run }) => run.last.zxid), ...missing.map(({ upTo }) => upTo)];
   const { zxid, epochs } = numbering(scan, lastZxid, highest, { isAltered, hasLost });
@@ -94,10 +109,12 @@ export async function repairedState(
     endedSessions: [...heavy.values()],
     ...(salvaged && { salvaged: salvaged.applied, orphans: salvaged.orphans }),
     isExact,
+    ...(skipped && { skipped }),
     oversized: oversizedIn(built, options.limit),
-    damaged,
+    damaged: [...ends.map(({ log, byte }) => ({ file: log.path, byte })), ...damaged],
     missing,
     async forEachLost(visit) {
+      for (const { stranded, after } of ends) await forEachLost(stranded, after, options, visit);
       await forEachLost(plan.links, reached, options, (txn) => {
         if (salvaged?.failed.has(txn.zxid)) visit({ ...txn, cause: 'failed' });
       });
@@ -112,6 +129,22 @@ export async function repairedState(
       if (epochs === null) return;
       for (const name of ['current', 'accepted'] as const)
         await writeSynced(path.join(folder, EPOCH_FILES[name]), String(epochs[name]));
+    },
+  };
+}
+
+function skippedOf(ends: readonly SkippedEnd[], { fitsDigest }: ChainTree): RepairedState['skipped'] {
+  return {
+    ends: ends.map(({ log, after, stranded }) => ({
+      log: log.name,
+      records: setAsideIn({ ...log, after, parts: stranded.map(({ run }) => run) }).records,
+    })),
+    isConfirmed: fitsDigest === true,
+    async keep(folder) {
+      for (const { log, byte: offset, after, stranded } of ends) {
+        const end = stranded.at(-1)?.run.endByte;
+        if (end !== undefined) await copyTail(log.path, { offset, end, after: after as Zxid }, folder);
+      }
     },
   };
 }

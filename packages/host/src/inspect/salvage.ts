@@ -8,24 +8,18 @@ import {
   type SessionId,
   type Zxid,
 } from '@vivarium/jute';
-import { type Chain, chainsOf, passesThrough } from './chain.ts';
+import { type Chain, chainsOf, type Link, linksOf, passesThrough } from './chain.ts';
 import type { ChainTree } from './chain-tree.ts';
 import { numberAt } from './file-window.ts';
 import { readRun } from './scan-log.ts';
 import type { FolderScan, LogScan, Run, ScanOptions, TailScan } from './scan-types.ts';
 import { ZXID_OFFSET } from './txn-shape.ts';
 
-export type Link = Chain['links'][number];
-
 /** A history that goes on behind damage: a chain up to `after`, and then whatever can be read. */
 interface Salvage {
   readonly chain: Chain;
   readonly after: number;
   readonly links: readonly Link[];
-}
-
-export function linksOf(log: LogScan): Link[] {
-  return log.parts.flatMap((run) => (run.kind === 'run' ? { log, run } : []));
 }
 
 /** Returns the number of a tail's records that the server did not have after its start, and the highest zxid. */
@@ -45,8 +39,10 @@ export function planSalvage(scan: FolderScan, source: LogScan | TailScan): Salva
   const reached = chains[0]?.last ?? 0;
   const after = 'after' in source ? source.after : Math.min(reached, lastBeforeDamage(source));
   // Later logs that a chain reaches belong to another history, which a start began after it had dropped these records.
-  const later =
-    'after' in source ? [] : scan.logs.filter(({ zxid }) => zxid > Math.max(source.zxid, reached));
+  // So does a log that gives their zxids to other transactions.
+  const isReplaced =
+    'after' in source || scan.logs.some(({ zxid }) => zxid > source.zxid && zxid === after + 1);
+  const later = isReplaced ? [] : scan.logs.filter(({ zxid }) => zxid > Math.max(source.zxid, reached));
   const links = [source, ...later].flatMap(linksOf).filter(({ run }) => run.last.zxid > after);
   const chain =
     chains.find((each) => passesThrough(each, after)) ??

@@ -8,6 +8,8 @@ import { writeSynced } from './write-synced.ts';
 
 type EpochName = keyof Epochs;
 
+const fileOf = (directory: string, name: EpochName): string => path.join(directory, EPOCH_FILES[name]);
+
 /**
  * Writes the acceptedEpoch and currentEpoch files: decimal text, replaced atomically.
  *
@@ -76,26 +78,25 @@ export class EpochFiles {
  * deletes the temporary files. Throws StorageError.
  */
 export async function settleEpochs(directory: string, lastZxid: Zxid | null): Promise<Epochs> {
-  const fileOf = (name: EpochName): string => path.join(directory, EPOCH_FILES[name]);
-  const texts = {
-    current: await readText(fileOf('current')),
-    accepted: await readText(fileOf('accepted')),
-    claimed: await readText(fileOf('current') + EPOCH_TEMPORARY),
-  };
-  const { epochs, store } = settledOrRefused(texts, lastZxid, directory);
+  const { epochs, store } = await planEpochs(directory, lastZxid);
   const files = new EpochFiles(directory, epochs.current);
   for (const name of store) await files.store(name, epochs[name]);
   for (const name of ['current', 'accepted'] as const) {
-    await rm(fileOf(name) + EPOCH_TEMPORARY, { force: true });
+    await rm(fileOf(directory, name) + EPOCH_TEMPORARY, { force: true });
   }
   return epochs;
 }
 
-function settledOrRefused(
-  texts: Parameters<typeof settledEpochs>[0],
-  lastZxid: Zxid | null,
+/** Reads the epoch files, and returns what `settleEpochs` has to do. Throws StorageError. */
+export async function planEpochs(
   directory: string,
-): ReturnType<typeof settledEpochs> {
+  lastZxid: Zxid | null,
+): Promise<ReturnType<typeof settledEpochs>> {
+  const texts = {
+    current: await readText(fileOf(directory, 'current')),
+    accepted: await readText(fileOf(directory, 'accepted')),
+    claimed: await readText(fileOf(directory, 'current') + EPOCH_TEMPORARY),
+  };
   try {
     return settledEpochs(texts, lastZxid);
   } catch (error) {

@@ -33,11 +33,22 @@ export async function saveTail(
   after: Zxid,
 ): Promise<Pick<SavedTail, 'name' | 'bytes'> | null> {
   const file = path.join(directory, log);
-  const { size, mode } = await stat(file);
+  const { size } = await stat(file);
   const end = await FileWindow.over(file, (window) => window.dataEnd(size));
   if (end <= offset) return null;
   // On a nearly full disk, the copy may need the space of the padding.
   await truncate(file, end);
+  return { name: await copyTail(file, { offset, end, after }, directory), bytes: end - offset };
+}
+
+/** Durably copies the bytes of a log from `offset` to `end` into a directory. Returns the name of the copy. */
+export async function copyTail(
+  file: string,
+  { offset, end, after }: { readonly offset: number; readonly end: number; readonly after: Zxid },
+  directory: string,
+): Promise<string> {
+  const log = path.basename(file);
+  const { mode } = await stat(file);
   const temporary = path.join(directory, TEMPORARY_NAME);
   const hash = createHash('sha256');
   const handle = await open(temporary, 'w', mode & 0o666);
@@ -53,7 +64,7 @@ export async function saveTail(
   const name = tailName(after, zxidOfLog(log) ?? ZERO_ZXID, offset, hash.digest('hex').slice(0, HASH_DIGITS));
   await rename(temporary, path.join(directory, name));
   await syncDirectory(directory);
-  return { name, bytes: end - offset };
+  return name;
 }
 
 /** Says what a start has set aside. */

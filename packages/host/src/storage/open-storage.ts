@@ -6,7 +6,7 @@ import { openDataDirectory } from './data-directory.ts';
 import { settleEpochs } from './epoch-files.ts';
 import { type DiskReport, LogStore, type LogStoreOptions } from './log-store.ts';
 import type { SavedTail } from './log-tails.ts';
-import { type Recovered, recoverDirectory } from './recover-directory.ts';
+import { heldZxid, type Recovered, recoverDirectory } from './recover-directory.ts';
 import { setReplacedAside } from './restored-tree.ts';
 import { settleDirectory } from './settle-directory.ts';
 import { noteStop } from './stop-note.ts';
@@ -62,8 +62,8 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
       });
     await setReplacedAside(directory);
     const recovered = await read();
-    const { lastZxid, snapshot } = recovered;
-    const held = snapshot === null && lastZxid === ZERO_ZXID ? null : lastZxid;
+    const { lastZxid } = recovered;
+    const held = heldZxid(recovered);
     const epochs = options.hasEpochs === true ? await settleEpochs(directory.snapshotDirectory, held) : null;
     const tails = await settleDirectory(directory, recovered);
     const recover = async (): Promise<Recovered> => {

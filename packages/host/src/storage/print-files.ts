@@ -11,7 +11,7 @@ import {
   zxidOfLog,
 } from '@vivarium/engine';
 import { ByteReader, hex64, OpCode } from '@vivarium/jute';
-import { linksOf } from '../inspect/salvage.ts';
+import { linksOf } from '../inspect/chain.ts';
 import { readRun, scanLog, scanTail, WITHOUT_LIMIT } from '../inspect/scan-log.ts';
 import type { LogScan } from '../inspect/scan-types.ts';
 import { readChunks } from './read-file.ts';

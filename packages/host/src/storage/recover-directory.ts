@@ -28,6 +28,8 @@ export interface RecoverOptions {
   readonly hashSeed?: number;
   /** Stop replaying after this zxid, to preview a truncation. If this is set, do not use `logs` in the result. */
   readonly until?: Zxid;
+  /** Called with the size of each piece of a log that was read. It may throw to end the recovery. */
+  readonly onRead?: (bytes: number) => void;
 }
 
 /** A log file that was read. */
@@ -103,7 +105,7 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
   const logs: RecoveredLog[] = [];
   for (const { name } of logsAfter(plan.logs, from)) {
     const file = path.join(folders.logDirectory, name);
-    const end = await replayLog(accept, file);
+    const end = await replayLog(accept, file, options);
     if (beyond === null) replay.endLog(file, end);
     logs.push({ name, ...end });
   }
@@ -126,6 +128,11 @@ export async function recoverDirectory(folders: StorageFolders, options: Recover
     logs,
     notes: [...notesOn(unread, logs), ...(until === all ? noteOnLoss(stoppedAt, replay.lastZxid) : [])],
   };
+}
+
+/** Returns the last zxid; null if there is neither a snapshot nor a transaction. */
+export function heldZxid({ snapshot, lastZxid }: Recovered): Zxid | null {
+  return snapshot === null && lastZxid === ZERO_ZXID ? null : lastZxid;
 }
 
 async function readNewest(
@@ -182,9 +189,10 @@ function noteOnLoss(stoppedAt: Zxid | null, reached: Zxid): string[] {
 
 type Accept = (entry: Uint8Array, file: string, offset: number) => void;
 
-async function replayLog(accept: Accept, file: string): Promise<LogFileEnd> {
+async function replayLog(accept: Accept, file: string, { onRead }: RecoverOptions): Promise<LogFileEnd> {
   const reader = new TxnLogReader(file);
   await readChunks(file, (chunk) => {
+    onRead?.(chunk.length);
     reader.push(chunk, (entry, offset) => accept(entry, file, offset));
   });
   return reader.finish();

@@ -210,7 +210,7 @@ function starting(situation: Situation, commandOf: RepairCommand): Route {
   );
   const isInDoubt =
     problems.some(({ effect }) => effect === 'risks') ||
-    copies.some(({ tree }) => tree?.fitsDigest === false);
+    copies.some(({ tree, refusal }) => tree?.fitsDigest === false || refusal !== null);
   const strays = problems.filter(({ kind }) => kind === 'stray-file');
   const salvages = copies.flatMap((copy) =>
     lackedOf(copy).map(({ name }) =>
@@ -288,7 +288,7 @@ function repairing(situation: Situation, source: Copy, commandOf: RepairCommand)
   const { copies, isEnsemble } = situation;
   const last = source.tree?.lastZxid ?? 0;
   const endsSession = hasHoarded(source);
-  const leavesOut = withoutOf(source).length > 0;
+  const leavesOut = withoutOf(source).length > 0 || (source.chain?.skipped ?? []).length > 0;
   const hasLoss = (isEnsemble ? copies : [source]).some((copy) => mayHaveMore(copy.start, last));
   return {
     needsRepair: true,

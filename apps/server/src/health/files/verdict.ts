@@ -7,6 +7,7 @@ import {
   findingsOf,
   fitCopies,
   newestOf,
+  REFUSAL_RULE,
   type RepairCommand,
   say,
   ZxidAxis,
@@ -46,11 +47,14 @@ function headlineOf(
   const broken = copies.filter(({ start }) => !start.starts).map(({ name }) => name);
   if (worst !== undefined && worst.level !== 'advice') {
     const isOneOfMany = broken.length > 1;
+    const refused = copies.filter(({ refusal }) => refusal !== null).map(({ name }) => name);
+    const addsRefusal = refused.length > 0 && worst.rule !== REFUSAL_RULE;
     return {
       lead: isOneOfMany ? say((t) => t.headline.broken(broken)) : worst.lead,
       rest: say((t, language) => {
         const cause = worst.rest[language];
-        return (isOneOfMany ? t.headline.at(worst.copy, cause) : cause) + t.stop;
+        const rest = (isOneOfMany ? t.headline.at(worst.copy, cause) : cause) + t.stop;
+        return addsRefusal ? t.sentence(rest, t.refusal.also(refused)) : rest;
       }),
     };
   }
