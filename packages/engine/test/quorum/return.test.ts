@@ -58,6 +58,22 @@ describe('members that join late or return', () => {
     }
   });
 
+  it('ZB3 a leader whose followers return after their ACKEPOCH was lost does not wait for initLimit', () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const three = cluster(3, seed);
+      three.runUntil(() => three.events.some(({ event }) => event.type === 'epochProposed'), PROMPT_MS);
+      for (const sid of [1, 2]) {
+        three.crash(sid);
+        three.seat(sid).disk.accepted = 1;
+      }
+      for (const sid of [1, 2]) three.restart(sid);
+      expect(
+        three.runUntil(() => allServe(three), PROMPT_MS),
+        `seed ${seed}`,
+      ).toBe(true);
+    }
+  });
+
   it('EL10 isolated members serve again soon after their links are restored, however long they were isolated', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const five = cluster(5, seed);

@@ -1,6 +1,8 @@
 import type { Reason } from '@vivarium/timeline';
+import type { LinkId } from '../../ports/input.ts';
 import type { LeaderPhase } from '../quorum-view.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
+import type { LearnerHandler } from '../zab/learner-handler.ts';
 import type { Notification } from './notification.ts';
 
 /** How long a leader waits before giving up when no quorum seems possible, ms. Followers may still be connecting. */
@@ -12,7 +14,8 @@ const ASK_EVERY_MS = 500;
 /** The parts of the local leader that `Dissent` uses. */
 interface Leading {
   readonly phase: LeaderPhase;
-  traffic(): readonly { readonly sid: number }[];
+  readonly handlers: ReadonlyMap<LinkId, Pick<LearnerHandler, 'sid' | 'phase'>>;
+  readonly epochAcks: ReadonlySet<number>;
   giveUp(reason: Reason): void;
 }
 
@@ -73,7 +76,7 @@ export class Dissent {
   /** Makes a newly elected leader give up if it can no longer gather a quorum of followers. */
   judge(leader: Leading, nowMs: number): void {
     if (leader.phase === 'broadcast') return;
-    const learners = new Set(leader.traffic().map(({ sid }) => sid));
+    const learners = countingLearners(leader);
     if (leader.phase === 'discovery') this.ask(learners, nowMs);
     if (this.isHopeless(learners, leader.phase !== 'discovery', nowMs))
       leader.giveUp({ code: 'noQuorumSupport' });
@@ -109,4 +112,15 @@ export class Dissent {
     this.sinceMs ??= nowMs;
     return nowMs - this.sinceMs >= GRACE_MS;
   }
+}
+
+/**
+ * Returns the connected learners that can still give a leader its quorum. A learner acknowledges an epoch only once. If
+ * that ACKEPOCH was lost with its link, it can only wait for a quorum of others, or for a new epoch.
+ */
+function countingLearners({ phase, handlers, epochAcks }: Leading): Set<number> {
+  const counting = [...handlers.values()].filter(
+    (learner) => phase !== 'acknowledging' || learner.phase !== 'ready' || epochAcks.has(learner.sid),
+  );
+  return new Set(counting.map(({ sid }) => sid));
 }

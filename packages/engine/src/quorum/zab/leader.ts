@@ -52,7 +52,7 @@ export class Leader {
   epoch = 0;
   readonly handlers = new Map<LinkId, LearnerHandler>();
   private readonly acceptedEpochs = new Map<number, number>();
-  private readonly epochAcks = new Set<number>();
+  readonly epochAcks = new Set<number>();
   private readonly newLeaderAcks = new Set<number>();
   /** Connection over which each learner was last synchronized, by sid. ACKs from its other connections are ignored. */
   private readonly ackers = new Map<number, LearnerHandler>();
