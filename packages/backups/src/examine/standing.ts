@@ -28,14 +28,20 @@ export const lackedOf = ({ scan }: Copy): TailScan[] => lackedTails(scan);
 
 /** Returns the names of the files that have readable transactions which the copy's tree lacks. */
 export function salvageableOf(copy: Copy): string[] {
-  const { scan, tree, chain } = copy;
+  const { scan, tree } = copy;
   const last = tree?.lastZxid ?? Number.POSITIVE_INFINITY;
-  const broken = scan.logs.find(({ parts }) =>
-    parts.some((part) => part.kind === 'run' && part.last.zxid > last),
-  );
-  const skipped = (chain?.skipped ?? []).flatMap(({ stranded }) => stranded.map(({ log }) => log));
-  const files = new Set([...skipped, ...(broken === undefined ? [] : [broken]), ...lackedOf(copy)]);
+  const skipped = (copy.chain?.skipped ?? []).filter(({ stranded }) => stranded.length > 0);
+  const broken = scan.logs
+    .filter((log) => !skipped.some((end) => end.log === log))
+    .find(({ parts }) => parts.some((part) => part.kind === 'run' && part.last.zxid > last));
+  const doubtful = skipped.filter(({ after }) => !hasGoneOnFrom(copy, after)).map(({ log }) => log);
+  const files = new Set([...doubtful, ...(broken === undefined ? [] : [broken]), ...lackedOf(copy)]);
   return [...files].map(({ name }) => name);
+}
+
+/** Whether the digest, or a later log with the next zxid, proves that the server dropped what it had logged after `zxid`. */
+function hasGoneOnFrom({ tree, chain }: Copy, zxid: number): boolean {
+  return tree?.fitsDigest === true || (chain?.links ?? []).some(({ run }) => run.first.zxid === zxid + 1);
 }
 
 /** Whether a problem shows a trace of transactions after `zxid`. */
