@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { NO_NODE, Prng } from '@vivarium/engine';
 import { FILE_HEADER_BYTES, makeZxid } from '@vivarium/jute';
 import { expect, it, onTestFinished } from 'vitest';
-import { examine, findingsOf, locateFiles, Repair } from '../src/index.ts';
+import { examine, findingsOf, findPoint, locateFiles, Repair } from '../src/index.ts';
 import { LOG, recovered, writeMember } from './folders.ts';
 
 const OPTIONS = { limit: 1 << 20, onRead: () => undefined, onProgress: () => undefined };
@@ -64,12 +64,20 @@ it.each(SEEDS)(
 
     const prepared = await Repair.prepare(copy, [], OPTIONS);
     const repair = prepared instanceof Repair ? prepared : expect.fail(prepared.en);
-    expect((await repair.plan()).lostCount).toBe(stranded);
+    const { lostCount, changes } = await repair.plan();
+    expect(lostCount).toBe(stranded);
+    // On a standalone server, a salvage would give up the later log for records that were never acknowledged.
+    expect(changes.some(({ en }) => en.includes('--salvage'))).toBe(!isStandalone);
     await repair.write(to);
     const { tree } = await recovered(to);
     const paths = [`${OLD}${kept}`, `${OLD}${kept + 2}`, `/n${kept + 1}`, `/n${kept + later}`];
     expect(paths.map((path) => tree.find(path) !== NO_NODE)).toEqual([true, false, true, true]);
     const setAside = readdirSync(to).filter((name) => name.startsWith('set-aside-'));
     expect(setAside.map((name) => readFileSync(join(to, name)).equals(end))).toEqual([true]);
+
+    const restore = (source: string) =>
+      findPoint({ source, wanted: null, signal: new AbortController().signal });
+    await expect(restore(dir)).rejects.toThrow('"vivarium repair" keeps the transactions of later logs');
+    expect((await restore(`${to},${to}`)).state.tree.nodeCount).toBe(tree.nodeCount);
   },
 );

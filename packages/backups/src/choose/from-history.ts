@@ -109,8 +109,14 @@ export class Recording {
     );
   }
 
-  #accept({ lastGood, cause, count }: Omit<Loss, 'isTorn'>, choice: Choice): string {
+  #accept({ lastGood, cause, count, isSkippable }: Omit<Loss, 'isTorn'>, choice: Choice): string {
     const lost = count === null ? 'Transactions' : `${many(count, 'transaction')} or more`;
+    if (isSkippable)
+      return accepted(
+        choice,
+        `In ${this.shown}, ${cause}. A restore stops there, at zxid ${hex64(lastGood)}, but "vivarium repair" keeps the transactions of later logs, as Apache's server does.`,
+        "Restore from the repaired copy, or from another member's folder.",
+      );
     return accepted(
       choice,
       `In ${this.shown}, ${cause}. ${lost} after zxid ${hex64(lastGood)} cannot be restored.`,

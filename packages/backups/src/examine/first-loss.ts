@@ -1,6 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { apacheStart, chainsOf, type Problem, type ScannedFile, scanFolder } from '@vivarium/host';
+import {
+  apacheStart,
+  chainsOf,
+  type Problem,
+  type ScannedFile,
+  scanFolder,
+  usableChains,
+} from '@vivarium/host';
 import type { HistoryFiles, StoredFile } from '@vivarium/observe';
 import { en } from './en.ts';
 import { hidesLater } from './standing.ts';
@@ -19,6 +26,8 @@ export interface Loss {
   readonly count: number | null;
   /** True for an incomplete last record, which was never acknowledged. */
   readonly isTorn: boolean;
+  /** True if `vivarium repair` skips the damage, and so reaches a later tree. */
+  readonly isSkippable?: boolean;
 }
 
 /**
@@ -45,7 +54,8 @@ export async function firstLoss(
     logs: await sized(files.logs.slice(firstLog, endLog)),
     ...{ misplaced: [], texts: {}, isLoneLog: false },
   };
-  const scan = await scanFolder(listed, { limit: NO_LIMIT, onRead: () => signal.throwIfAborted() });
+  const options = { limit: NO_LIMIT, onRead: () => signal.throwIfAborted() };
+  const scan = await scanFolder(listed, options);
   const lastGood = chainsOf(scan)[0]?.last ?? fromZxid;
   if (lastGood >= until) return null;
   const { problems, lastZxid } = apacheStart(scan);
@@ -53,11 +63,13 @@ export async function firstLoss(
   const cause = hiding.find(({ effect }) => effect !== 'drops') ?? hiding[0];
   if (cause === undefined) return null;
   const upTo = Math.max(lastZxid, ...hiding.map(({ missing }) => missing?.upTo ?? 0));
+  const [repaired] = await usableChains(scan, options);
   return {
     lastGood,
     cause: en.problems[cause.kind][1](basename(cause.file), cause),
     count: upTo > lastGood ? countOf({ after: lastGood, upTo }) : null,
     isTorn: cause.effect === 'drops' && lastZxid <= lastGood,
+    isSkippable: repaired !== undefined && repaired.last > lastGood,
   };
 }
 
