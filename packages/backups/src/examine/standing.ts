@@ -30,10 +30,18 @@ export const lackedOf = ({ scan }: Copy): TailScan[] => lackedTails(scan);
 export function salvageableOf(copy: Copy): string[] {
   const { scan, tree } = copy;
   const last = tree?.lastZxid ?? Number.POSITIVE_INFINITY;
-  const broken = scan.logs.find(({ parts }) =>
-    parts.some((part) => part.kind === 'run' && part.last.zxid > last),
-  );
-  return [...(broken === undefined ? [] : [broken]), ...lackedOf(copy)].map(({ name }) => name);
+  const skipped = (copy.chain?.skipped ?? []).filter(({ stranded }) => stranded.length > 0);
+  const broken = scan.logs
+    .filter((log) => !skipped.some((end) => end.log === log))
+    .find(({ parts }) => parts.some((part) => part.kind === 'run' && part.last.zxid > last));
+  const doubtful = skipped.filter(({ after }) => !hasGoneOnFrom(copy, after)).map(({ log }) => log);
+  const files = new Set([...doubtful, ...(broken === undefined ? [] : [broken]), ...lackedOf(copy)]);
+  return [...files].map(({ name }) => name);
+}
+
+/** Whether the digest, or a later log with the next zxid, proves that the server dropped what it had logged after `zxid`. */
+function hasGoneOnFrom({ tree, chain }: Copy, zxid: number): boolean {
+  return tree?.fitsDigest === true || (chain?.links ?? []).some(({ run }) => run.first.zxid === zxid + 1);
 }
 
 /** Whether a problem shows a trace of transactions after `zxid`. */
