@@ -2,7 +2,7 @@
 # Commands of the container:
 #   zkServer.sh start-foreground  a server, with the variables and folders of the official image "zookeeper"
 #   member N                      the server N of docker-compose.yml, with the zoo.cfg beside this file
-#   dashboard HOST:PORT,…         the page of these servers
+#   dashboard HOST:PORT,… [FLAGS] the page of these servers, with the flags of "vivarium up"
 # Any other command runs as it is, after zoo.cfg and myid are written: zkCli.sh, vivarium, sh.
 # The image also has this file as /docker-entrypoint.sh.
 set -euf
@@ -21,7 +21,7 @@ fail() {
 }
 
 usage() {
-  fail "usage: member N | dashboard HOST:PORT,… | vivarium serve | zkServer.sh start-foreground"
+  fail "usage: member N | dashboard HOST:PORT,… [FLAGS] | vivarium serve | zkServer.sh start-foreground"
 }
 
 # If this is root, gives the folders to the user of the image and runs this script again as that user.
@@ -125,7 +125,10 @@ case "${1:-}" in
     [ $# -ge 2 ] || usage
     leave_root "$@"
     need_writable "$data"
-    exec node "$bin/vivarium.js" up --connect "$2" --data "$data" --port 8080 --host 0.0.0.0 --published-on-loopback
+    servers=$2
+    shift 2
+    # Of a repeated flag, the last value counts.
+    exec node "$bin/vivarium.js" up --connect "$servers" --data "$data" --port 8080 --host 0.0.0.0 --published-on-loopback "$@"
     ;;
   vivarium)
     leave_root "$@"

@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from './sources.ts';
 
@@ -18,6 +19,21 @@ function idWith(variables: Readonly<Record<string, string>>): string | null {
   expect(spawnSync('sh', [ENTRYPOINT, 'true'], { env }).status).toBe(0);
   const file = join(folder, 'myid');
   return existsSync(file) ? readFileSync(file, 'utf8').trim() : null;
+}
+
+/** Runs the entry point as the image's user, with a line of shell in place of each of `programs`. */
+function runWith(
+  programs: Readonly<Record<string, string>>,
+  words: readonly string[],
+  variables: NodeJS.ProcessEnv = {},
+): SpawnSyncReturns<string> {
+  // The temporary folder of the tests may be in /dev/shm, where programs cannot run.
+  const folder = mkdtempSync('/tmp/entrypoint-');
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, line] of Object.entries({ id: 'echo 1000', ...programs }))
+    writeFileSync(join(folder, name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  const env = { PATH: `${folder}:${process.env.PATH}`, ZOO_DATA_DIR: folder, ...variables };
+  return spawnSync('sh', [ENTRYPOINT, ...words], { env, encoding: 'utf8' });
 }
 
 describe("the image's entry point", { tags: ['needs-posix'] }, () => {
@@ -53,19 +69,20 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
     [{ VIVARIUM_SERVER_TRUSTED_PROXIES_0: '127.0.0.1' }, ''],
     [{ VIVARIUM_ADMIN_PASSWORD_FILE: '' }, ''],
   ])('gives "vivarium serve" with %j the address "%s"', (variables, address) => {
-    // The temporary folder of the tests may be in /dev/shm, where programs cannot run.
-    const folder = mkdtempSync('/tmp/entrypoint-');
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const programs = { id: 'echo 1000', vivarium: 'echo "$VIVARIUM_SERVER_LISTEN"' };
-    for (const [name, line] of Object.entries(programs))
-      writeFileSync(join(folder, name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
-    const env = {
-      PATH: `${folder}:${process.env.PATH}`,
-      VIVARIUM_ADMIN_PASSWORD_FILE: 'admin',
-      ...variables,
-    };
-    expect(spawnSync('sh', [ENTRYPOINT, 'vivarium', 'serve'], { env, encoding: 'utf8' }).stdout).toBe(
-      `${address}\n`,
+    const programs = { vivarium: 'echo "$VIVARIUM_SERVER_LISTEN"' };
+    const env = { VIVARIUM_ADMIN_PASSWORD_FILE: 'admin', ...variables };
+    expect(runWith(programs, ['vivarium', 'serve'], env).stdout).toBe(`${address}\n`);
+  });
+
+  it('passes all words after the address of "dashboard" on unchanged, and last, so that they replace its defaults', () => {
+    const word = fc.oneof(fc.constantFrom('--safe-mode', 'locked', '--port', '02:00 UTC', '*'), fc.string());
+    fc.assert(
+      fc.property(fc.array(word, { minLength: 1 }), (words) => {
+        const { stdout } = runWith({ node: `printf '%s\\n' "$@"` }, ['dashboard', 'zk1:2181', ...words]);
+        expect(stdout).toContain('\nup\n--connect\nzk1:2181\n');
+        expect(stdout.split('\n').slice(-words.length - 1, -1)).toEqual(words);
+      }),
+      { numRuns: 20 },
     );
   });
 
