@@ -29,6 +29,8 @@ service:
   type: ClusterIP
   port: 8080
   nodePort: null
+  # kubernetes.io/ws declares the page's WebSocket to a gateway that passes none by default.
+  appProtocol: ""
   loadBalancerSourceRanges: []
   annotations: {}
 
@@ -46,6 +48,9 @@ ingress:
 #   - { name: public, namespace: gateways, sectionName: https }
 httpRoute:
   parentRefs: []
+  # 0s turns off the gateway's timeout for requests, which exports exceed.
+  # "" leaves the field out, as GKE requires; null does not.
+  timeout: 0s
   annotations: {}
 
 # The volume for accounts, the audit log, undo records and history. `helm uninstall` keeps it.

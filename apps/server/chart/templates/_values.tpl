@@ -33,9 +33,9 @@
 {{- define "vivarium.warnings" }}
 {{- $sections := dict
   "admin" (list "user" "passwordSecret")
-  "service" (list "type" "port" "nodePort" "loadBalancerSourceRanges" "annotations")
+  "service" (list "type" "port" "nodePort" "appProtocol" "loadBalancerSourceRanges" "annotations")
   "ingress" (list "enabled" "className" "tlsSecret" "annotations")
-  "httpRoute" (list "parentRefs" "annotations")
+  "httpRoute" (list "parentRefs" "timeout" "annotations")
   "storage" (list "size" "className") }}
 {{- $others := list
   "global" "enabled" "image" "imagePullSecrets" "publicUrl" "trustedProxies" "ensembles" "env" "secrets"

@@ -16,8 +16,10 @@ spec:
   rules:
     - matches:
         - path: { type: PathPrefix, value: {{ trimSuffix "/" $url.path | default "/" | quote }} }
-      # Exports and the page's WebSocket last longer than a gateway's default timeout.
-      timeouts: { request: 0s }
+      {{- /* After `helm upgrade --reuse-values` the key can be missing, so only an empty text removes the field. */}}
+      {{- with ternary $route.timeout "0s" (hasKey $route "timeout") }}
+      timeouts: { request: {{ quote . }} }
+      {{- end }}
       backendRefs:
         - { name: {{ .Release.Name }}, port: {{ (.Values.service | default dict).port | default 8080 }} }
 {{- end }}

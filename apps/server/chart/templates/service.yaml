@@ -19,6 +19,9 @@ spec:
     - name: http
       port: {{ $service.port | default 8080 }}
       targetPort: http
+      {{- with $service.appProtocol }}
+      appProtocol: {{ quote . }}
+      {{- end }}
       {{- with $service.nodePort }}
       nodePort: {{ . }}
       {{- end }}

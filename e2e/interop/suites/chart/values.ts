@@ -40,8 +40,13 @@ export async function checkValues(report: SuiteReport, proxied: object): Promise
   const defaults = await render();
   const httpRoute = { parentRefs: [{ name: 'public', namespace: 'gateways' }] };
   const routed = await render({ ...proxied, service, httpRoute });
+  const fitted = await render({
+    ...proxied,
+    service: { appProtocol: 'kubernetes.io/ws' },
+    httpRoute: { ...httpRoute, timeout: '' },
+  });
   await report.check('the rendered resources fit their schemas', () =>
-    checkManifests(defaults + full + routed),
+    checkManifests(defaults + full + routed + fitted),
   );
   await report.check('a gateway gets an HTTPRoute to the service instead of the ingress', async () => {
     expect(resourcesOf(routed, 'Ingress')).toEqual([]);
@@ -51,6 +56,23 @@ export async function checkValues(report: SuiteReport, proxied: object): Promise
     ]);
     await expect(render({ httpRoute })).rejects.toThrow(/publicUrl/);
   });
+  await report.check(
+    "the route's timeout can be changed or left out, and the port can declare WebSockets",
+    async () => {
+      const withTimeout = (timeout: unknown) => render({ ...proxied, httpRoute: { ...httpRoute, timeout } });
+      // Helm removes a key that is null, which leaves the values of a chart without that key.
+      const routes = [routed, await withTimeout(null), await withTimeout('1h'), fitted];
+      expect(routes.map((each) => resourcesOf(each, 'HTTPRoute')[0].spec.rules[0].timeouts)).toEqual([
+        { request: '0s' },
+        { request: '0s' },
+        { request: '1h' },
+        undefined,
+      ]);
+      await expect(withTimeout(60)).rejects.toThrow(/timeout/);
+      const ports = [routed, fitted].map((each) => resourcesOf(each, 'Service')[0].spec.ports[0]);
+      expect(ports.map(({ appProtocol }) => appProtocol)).toEqual([undefined, 'kubernetes.io/ws']);
+    },
+  );
   await report.check('the values for scheduling, annotations and the service take effect', async () => {
     expect(resourcesOf(full, 'Deployment')[0].spec.template).toMatchObject({
       metadata: { annotations: marks, labels: marks },
@@ -83,7 +105,7 @@ export async function checkValues(report: SuiteReport, proxied: object): Promise
     }
   });
   await report.check('Helm names the values that the chart does not know', async () => {
-    expect(defaults + full).not.toContain('Warning');
+    expect(defaults + full + fitted).not.toContain('Warning');
     expect(await render({ nodeSelectr: {}, storage: { sise: '1Gi' } })).toMatch(
       /Warning.*"nodeSelectr".*\n.*Warning.*"storage.sise"/,
     );
