@@ -1,8 +1,11 @@
 #!/usr/bin/env node
+require('./node-version.js').requireNode('running');
+
 // libuv reads its thread pool size once, at the first asynchronous file operation, and loading an ES module is one. So
 // this file is CommonJS and sets the size first: four threads per embedded member, and eight for everything else.
 const MEMBERS_MAX = 5;
-process.env.UV_THREADPOOL_SIZE ??= String(4 * MEMBERS_MAX + 8);
+if (process.env.UV_THREADPOOL_SIZE === undefined)
+  process.env.UV_THREADPOOL_SIZE = String(4 * MEMBERS_MAX + 8);
 
 const { existsSync, readdirSync, statSync } = require('node:fs');
 const { join } = require('node:path');

@@ -35,7 +35,8 @@ function run(script: string, env: NodeJS.ProcessEnv = {}) {
 
 beforeEach(() => {
   clone = longFolder();
-  cpSync(join(root, SCRIPTS), join(clone, SCRIPTS), { recursive: true });
+  for (const folder of [SCRIPTS, 'apps/cli/bin'])
+    cpSync(join(root, folder), join(clone, folder), { recursive: true });
   put(`${SCRIPTS}/steps/install.mjs`, 'export const ensureInstalled = () => {};');
   put(`${SCRIPTS}/steps/pack.mjs`, tool('pack', 'apps/cli/dist/packed/main.js'));
   put(

@@ -51,7 +51,8 @@ function script(name: string, system: System | 'linux', more: NodeJS.ProcessEnv 
 /** Copies the scripts beside test runners that only write a report. */
 beforeEach(() => {
   clone = longFolder();
-  cpSync(join(root, SCRIPTS), join(clone, SCRIPTS), { recursive: true });
+  for (const folder of [SCRIPTS, 'apps/cli/bin'])
+    cpSync(join(root, folder), join(clone, folder), { recursive: true });
   const report = (place: string, value: object): string =>
     `process.getBuiltinModule('fs').writeFileSync(${place}, '${JSON.stringify(value)}');`;
   put('e2e/browser/write.spec.ts', '@journey');

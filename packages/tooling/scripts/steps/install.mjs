@@ -1,18 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { requireNode } from '../../../../apps/cli/bin/node-version.js';
 import { npm, root } from './run.mjs';
-
-const FLOOR = [20, 19];
-
-function requireNode() {
-  const [major, minor] = process.versions.node.split('.').map(Number);
-  if (major > FLOOR[0] || (major === FLOOR[0] && minor >= FLOOR[1])) return;
-  console.error(
-    `vivarium: Node ${FLOOR.join('.')} or newer is needed, this is ${process.versions.node}. ` +
-      'Install a newer Node.js (nodejs.org) and run the same command again.',
-  );
-  process.exit(1);
-}
 
 /** Returns the packages of a lockfile by their folders; none if the file is missing. */
 function packagesIn(file) {
@@ -25,7 +14,7 @@ function packagesIn(file) {
  * @param withTools false to leave out the packages that only checks and tests need
  */
 export async function ensureInstalled({ withTools = true } = {}) {
-  requireNode();
+  requireNode(withTools ? 'testing or packaging' : 'building');
   const locked = packagesIn('package-lock.json');
   // npm writes this file at the end of each successful installation.
   const installed = packagesIn('node_modules/.package-lock.json');
