@@ -25,7 +25,10 @@ export type ConnectionStep = Static<typeof connectionStep>;
 export const problemKind = Type.Union([
   Type.Literal('noAddress'),
   Type.Literal('noNameServer'),
-  /** If the address is the loopback of the dashboard's own container, `about` is docker, podman or kubernetes. */
+  /**
+   * If the address is the loopback of the dashboard's own container, `about` is docker, podman or kubernetes. It is
+   * pagePort if the address is the dashboard's machine, and the page has the default port of the AdminServer.
+   */
   Type.Literal('refused'),
   Type.Literal('noAnswer'),
   Type.Literal('noRoute'),

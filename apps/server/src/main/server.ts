@@ -13,6 +13,7 @@ import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { Front } from '../http/front/front.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
+import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
 import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
@@ -122,6 +123,7 @@ export class DashboardServer {
    */
   async listen(port: number, host = '127.0.0.1'): Promise<void> {
     this.#port = await this.#front.listen(host, port);
+    this.#stack.defer(notePagePort(this.#port));
   }
 
   /** Starts serving the dashboard of an ensemble. Its members need not be running yet. */

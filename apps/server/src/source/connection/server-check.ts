@@ -11,11 +11,10 @@ import {
   type Route,
   startTls,
 } from '@vivarium/client';
-import { isLoopback } from '@vivarium/config';
 import type { ConnectionStep, ProblemKind, ReachStep } from '@vivarium/contract';
 import { readAnswer } from '@vivarium/observe';
-import { containerRuntime } from '@vivarium/platform';
 import type { EnsembleClients } from './ensemble-clients.ts';
+import { refusalCause } from './refusal-cause.ts';
 import { checkSession } from './session-check.ts';
 import { speaksTls } from './speaks-tls.ts';
 
@@ -232,12 +231,10 @@ class Greeting {
       (await speaksTls(this.#server, this.#route))
     )
       this.#steps.failed('srvr', 'wantsTls');
-    else this.#steps.failed(isOfTls ? 'tls' : this.#step, kind, this.#ownContainer(kind) ?? about, asked);
+    else this.#steps.failed(isOfTls ? 'tls' : this.#step, kind, this.#localCause(kind) ?? about, asked);
   }
 
-  /** Returns the container's runtime if the refused address is the container's own loopback. */
-  #ownContainer(kind: ProblemKind): string | null {
-    const isOwn = kind === 'refused' && this.#route.proxy === undefined && isLoopback(this.#server.host);
-    return isOwn ? containerRuntime() : null;
+  #localCause(kind: ProblemKind): string | null {
+    return kind === 'refused' && this.#route.proxy === undefined ? refusalCause(this.#server) : null;
   }
 }

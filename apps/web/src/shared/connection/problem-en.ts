@@ -11,12 +11,15 @@ export const en = {
   noNameServer: ({ server }) => `No DNS server answers the query for ${server}.`,
   'fix.noNameServer': 'Check the DNS of the machine that Vivarium runs on.',
   refused: ({ server }) => `Nothing is listening at ${server}.`,
-  'fix.refused': ({ about }) =>
-    about === 'kubernetes'
-      ? 'That address is Vivarium’s own pod. Type the name of ZooKeeper’s service instead.'
-      : about === 'docker' || about === 'podman'
-        ? `That address is Vivarium’s own container. For a server on the container’s host, type ${HOST_NAMES[about]} instead${about === 'docker' ? `; on Linux, that needs ${ADD_HOST}` : ''}. For one in another container, join its network, and type its name.`
-        : 'Check the port, and that ZooKeeper runs there.',
+  'fix.refused': ({ about }) => {
+    if (about === 'kubernetes')
+      return 'That address is Vivarium’s own pod. Type the name of ZooKeeper’s service instead.';
+    if (about === 'docker' || about === 'podman')
+      return `That address is Vivarium’s own container. For a server on the container’s host, type ${HOST_NAMES[about]} instead${about === 'docker' ? `; on Linux, that needs ${ADD_HOST}` : ''}. For one in another container, join its network, and type its name.`;
+    if (about === 'pagePort')
+      return 'Check the port, and that ZooKeeper runs there. Vivarium holds port 8080, and a standalone ZooKeeper 3.5 to 3.9 exits if its AdminServer cannot have that port. If yours did, give Vivarium another port, as with --port 8180, and start ZooKeeper again.';
+    return 'Check the port, and that ZooKeeper runs there.';
+  },
   noAnswer: ({ server }) => `${server} does not answer.`,
   'fix.noAnswer': 'Check the address and the firewall.',
   noRoute: ({ server }) => `There is no route to ${server}.`,

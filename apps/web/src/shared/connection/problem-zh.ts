@@ -7,12 +7,14 @@ export const zh: Record<keyof typeof en, Message> = {
   noNameServer: ({ server }) => `查询 ${server} 时没有 DNS 服务器应答。`,
   'fix.noNameServer': '请检查运行 Vivarium 的机器的 DNS。',
   refused: ({ server }) => `${server} 没有服务在监听。`,
-  'fix.refused': ({ about }) =>
-    about === 'kubernetes'
-      ? '这个地址指向 Vivarium 自己的 Pod。请改填 ZooKeeper 的 Service 名称。'
-      : about === 'docker' || about === 'podman'
-        ? `这个地址指向 Vivarium 自己的容器。服务器在宿主机上时，请改填 ${HOST_NAMES[about]}${about === 'docker' ? `（在 Linux 上需要 ${ADD_HOST}）` : ''}；在其他容器里时，请加入它的网络并填写容器名。`
-        : '请检查端口，并确认 ZooKeeper 已在那里运行。',
+  'fix.refused': ({ about }) => {
+    if (about === 'kubernetes') return '这个地址指向 Vivarium 自己的 Pod。请改填 ZooKeeper 的 Service 名称。';
+    if (about === 'docker' || about === 'podman')
+      return `这个地址指向 Vivarium 自己的容器。服务器在宿主机上时，请改填 ${HOST_NAMES[about]}${about === 'docker' ? `（在 Linux 上需要 ${ADD_HOST}）` : ''}；在其他容器里时，请加入它的网络并填写容器名。`;
+    if (about === 'pagePort')
+      return '请检查端口，并确认 ZooKeeper 已在那里运行。Vivarium 占用了 8080 端口，而单机模式的 ZooKeeper 3.5 至 3.9 在 AdminServer 无法绑定该端口时会退出。如果是这种情况，请给 Vivarium 换一个端口（例如 --port 8180），再启动 ZooKeeper。';
+    return '请检查端口，并确认 ZooKeeper 已在那里运行。';
+  },
   noAnswer: ({ server }) => `${server} 没有应答。`,
   'fix.noAnswer': '请检查地址和防火墙。',
   noRoute: ({ server }) => `没有到 ${server} 的路由。`,
