@@ -1,4 +1,5 @@
 # Three voters, an observer and the dashboard: docker compose up --build, then open the URL in the dashboard's log.
+# For the demo's clients: docker compose exec dashboard vivarium demo --connect zk1,zk2,zk3
 # The page and the client ports are published on the loopback address of this machine only.
 x-member: &member
   image: vivarium
@@ -36,7 +37,7 @@ services:
     volumes: ["zk4-data:/data", "zk4-log:/datalog"]
   dashboard:
     <<: *member
-    command: ["dashboard", "zk1:2181,zk2:2181,zk3:2181,zk4:2181"]
+    command: ["dashboard", "zk1:2181,zk2:2181,zk3:2181,zk4:2181", "--probe", "--tap"]
     ports: ["127.0.0.1:8080:8080"]
     volumes: ["dashboard-data:/data"]
     depends_on: [zk1, zk2, zk3, zk4]

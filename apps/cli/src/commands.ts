@@ -1,6 +1,7 @@
 import { BACKUP_HELP } from './backup-help.ts';
 import { CLI_USAGE } from './cli/cli-arguments.ts';
 import { COMPARE_HELP } from './compare-help.ts';
+import { DEMO_HELP } from './demo-help.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { OPEN_HELP } from './open-help.ts';
@@ -104,6 +105,11 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     summary: 'run the commands of zkCli.sh',
     help: CLI_USAGE,
     run: async (args) => (await import('./cli/cli-command.ts')).cliCommand(args),
+  },
+  demo: {
+    summary: 'run the demo clients on an ensemble for trials',
+    help: DEMO_HELP,
+    run: async (args) => (await import('./demo.ts')).demoCommand(args),
   },
   log: { summary: 'print a transaction log', help: LOG_HELP, run: logCommand },
   snapshot: { summary: 'print a snapshot', help: SNAPSHOT_HELP, run: snapshotCommand },

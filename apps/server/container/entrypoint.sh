@@ -119,6 +119,8 @@ case "${1:-}" in
     leave_root "$@"
     need_writable "$data" "$datalog"
     printf '%s' "$2" >"$data/myid"
+    # "zkServer.sh status" looks there.
+    if [ ! -e "$conf/zoo.cfg" ] && [ -w "$conf" ]; then ln -s "$here/zoo.cfg" "$conf/zoo.cfg"; fi
     exec "$bin/zkServer.sh" start-foreground "$here/zoo.cfg"
     ;;
   dashboard)

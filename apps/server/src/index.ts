@@ -4,6 +4,7 @@ export { ApiTokens, isTokenName } from './auth/login/api-tokens.ts';
 export { PASSWORD_MIN } from './auth/login/passwords.ts';
 export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backups/restore/restore-folder.ts';
 export { RIGHTS } from './base/principal.ts';
+export { createDemo } from './features/demo/create-demo.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
 export type { StatusReport } from './health/report/status-report.ts';
 export { type BackupList, listBackups } from './main/backup-list.ts';

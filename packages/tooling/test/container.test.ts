@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { WORDS } from '../../contract/src/limits.ts';
 import { root, text } from './sources.ts';
 
 interface Service {
@@ -30,6 +31,10 @@ describe('the containers', () => {
     expect(members.map(([service, command]) => [command[1], service])).toEqual(
       lines.map(([, id, host]) => [id, host]),
     );
+  });
+
+  it('allow exactly the four-letter commands that the dashboard sends', () => {
+    expect(text('apps/server/container/zoo.cfg')).toContain(`\n4lw.commands.whitelist=${WORDS.join(', ')}\n`);
   });
 
   it('publish ports only on the loopback address', () => {

@@ -22,7 +22,7 @@ const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: st
   ['VIVARIUM_PROXY_PASSWORD', 'none', 'Password of the user in `--proxy socks5://USER@HOST:PORT`.'],
   ['VIVARIUM_CLI_HISTORY', '`~/.vivarium_cli_history`', 'File in which `vivarium cli` keeps its history.'],
   ['NO_COLOR', 'not set', 'If it is set, `vivarium up` and `vivarium open` print no colours.'],
-  ['KUBERNETES_SERVICE_HOST', 'set in a pod', 'In the image, it adapts the advice on a refused `localhost`.'],
+  ['KUBERNETES_SERVICE_HOST', 'set in a pod', 'In the image, it adapts the advice on `localhost` and logs.'],
   ['UV_THREADPOOL_SIZE', '28', 'Number of threads that Node.js uses for file operations.'],
   ['CLIENT_JVMFLAGS', 'none', "Settings of Apache's client for `vivarium cli`, as `-Dkey=value`."],
   ['SERVER_JVMFLAGS', 'none', 'System properties for `vivarium server`, as `-Dkey=value`.'],

@@ -8,22 +8,18 @@ import type {
   ScenarioId,
   ScenarioView,
 } from '@vivarium/contract';
-import { DEMO_WRITES_PER_SECOND_MAX } from '@vivarium/contract';
-import { Demo, demoProgram, EnsembleStage, largeProgram, WriteBudget } from '@vivarium/scenarios';
+import type { Demo, EnsembleStage } from '@vivarium/scenarios';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
+import { createDemo } from './create-demo.ts';
 import { factView } from './fact-view.ts';
 import { ScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const PUBLISH_MS = 500;
-/** The demo's write rate is limited. This many writes per second are reserved for deleting expired sessions' nodes. */
-const WRITES_SPARED = 1;
-/** Long enough that the demo's clients keep their sessions on a busy machine, ms. */
-const SESSION_TIMEOUT_MS = 12_000;
 const NO_DEMO: DemoView = {
   isAvailable: false,
   isPaused: false,
@@ -62,20 +58,9 @@ export class DemoRunner {
       this.#stage = null;
       return;
     }
-    const budget = new WriteBudget(
-      DEMO_WRITES_PER_SECOND_MAX - WRITES_SPARED,
-      () => performance.now(),
-      (ms, call) => setTimeout(call, ms),
-    );
-    const shared = { connectString, budget, random: Math.random, wallMs };
-    this.#stage = new EnsembleStage({ ...shared, evenPaused: true });
-    this.#demo = new Demo({
-      stage: new EnsembleStage({ ...shared, sessionTimeoutMs: SESSION_TIMEOUT_MS }),
-      sweeping: this.#stage,
-      budget,
-      program: [...demoProgram(), ...largeProgram()],
-      onChange: () => this.#publish(),
-    });
+    const { demo, stage } = createDemo(connectString, wallMs, () => this.#publish());
+    this.#demo = demo;
+    this.#stage = stage;
   }
 
   start(size: DemoSize): void {

@@ -1,0 +1,49 @@
+import { parseArgs } from 'node:util';
+import { formatEndpoint, parseConnectString, ZooKeeper } from '@vivarium/client';
+import { StartError } from '@vivarium/host';
+import { createDemo } from '@vivarium/server';
+import { onStopOrHangUp } from './hang-up.ts';
+import { printLine } from './serve-page.ts';
+import { UsageError } from './usage-error.ts';
+
+/** Long enough for members that have just been started to elect a leader, ms. */
+const CONNECT_MS = 20_000;
+
+/** Runs `vivarium demo` until SIGTERM or SIGINT. */
+export async function demoCommand(args: readonly string[]): Promise<number> {
+  const servers = serversOf(args);
+  await createRoot(servers);
+  const stopped = new Promise<void>(onStopOrHangUp);
+  const { demo } = createDemo(servers, Date.now, () => undefined);
+  demo.start('small');
+  printLine('A demo runs below /demo, at most ten writes a second; Ctrl C ends it');
+  await stopped;
+  await demo.close();
+  return 0;
+}
+
+/** @throws UsageError */
+function serversOf(args: readonly string[]): string {
+  try {
+    const { connect } = parseArgs({ args: [...args], options: { connect: { type: 'string' } } }).values;
+    if (connect === undefined) throw new TypeError('name the ensemble with --connect HOST:PORT,…');
+    const { hosts, chroot } = parseConnectString(connect);
+    if (chroot !== '') throw new TypeError(`--connect ${connect}: the demo cannot run below a chroot`);
+    return hosts.map(formatEndpoint).join(',');
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
+
+/** Fails for a wrong address or a missing permission, which the demo's clients would retry in silence. */
+async function createRoot(servers: string): Promise<void> {
+  const client = new ZooKeeper(servers);
+  try {
+    await client.connect({ deadlineMs: CONNECT_MS });
+    if ((await client.exists('/demo')) === null) await client.create('/demo', null);
+  } catch (error) {
+    throw new StartError(`cannot create /demo: ${(error as Error).message}`);
+  } finally {
+    await client.close();
+  }
+}
