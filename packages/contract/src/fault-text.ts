@@ -107,7 +107,7 @@ export const FAULT_TEXTS = {
   },
   NO_SESSION: {
     meaning: 'This browser is not signed in to Vivarium.',
-    next: 'Open the address that `vivarium up` printed. It works only once; if you open it again, the terminal prints a new one.',
+    next: 'Open the address that `vivarium up` printed in its terminal, or in its container’s log. It works only once; if you open it again, a new one is printed there.',
   },
   SESSION_ENDED: {
     meaning: 'You are not signed in, or your sign-in has ended.',

@@ -1,15 +1,20 @@
+import { containerRuntime } from '@vivarium/platform';
+
 type Program =
   | 'df'
+  | 'docker logs'
   | 'du'
   | 'getent'
   | 'grep'
   | 'iostat'
   | 'jstat'
   | 'keytool -list'
+  | 'kubectl logs'
   | 'ls'
   | 'lsof'
   | 'nc -z'
   | 'pgrep'
+  | 'podman logs'
   | 'ss'
   | 'tail'
   | 'vivarium doctor'
@@ -25,9 +30,22 @@ export type Look =
   | 'echo cons | nc HOST PORT'
   | `https://${string}`;
 
-/** Returns a search in a member's folder of logs. zkServer.sh writes to `.out`, and most packages to `.log`. */
+const CONTAINER_LOG = {
+  docker: 'docker logs CONTAINER 2>&1',
+  podman: 'podman logs CONTAINER 2>&1',
+  kubernetes: 'kubectl logs POD',
+} as const;
+
+/**
+ * Returns a search in a member's folder of logs. zkServer.sh writes to `.out`, and most packages to `.log`. Beside a
+ * dashboard in a container the members probably run in containers too, so a search in their output comes first.
+ */
 export function inServerLog(pattern: string): Look {
-  return `grep -shE '${pattern}' zookeeper*.out zookeeper*.log | tail -n 20`;
+  const inFiles: Look = `grep -shE '${pattern}' zookeeper*.out zookeeper*.log | tail -n 20`;
+  const runtime = containerRuntime();
+  return runtime === null
+    ? inFiles
+    : `${CONTAINER_LOG[runtime]} | grep -E '${pattern}' | tail -n 20\n${inFiles}`;
 }
 
 export const LAST_ERRORS: Look = inServerLog('WARN|ERROR');

@@ -20,7 +20,7 @@ const CHINESE = new Map<string, Words>([
     {
       title: '没有会话',
       says: '此浏览器尚未登录 Vivarium。',
-      next: '打开 <code>vivarium up</code> 打印的地址。地址只能使用一次，12 小时内有效。如果刚才打开的就是它，终端会显示新地址。',
+      next: '打开 <code>vivarium up</code> 在终端或容器日志（<code>docker logs</code>）中打印的地址。地址只能使用一次，12 小时内有效。如果刚才打开的就是它，那里会显示新地址。',
     },
   ],
   [
@@ -64,7 +64,7 @@ const ENGLISH = new Map<string, Words>([
     {
       title: 'No session',
       says: 'This browser is not signed in to Vivarium.',
-      next: 'Open the address that <code>vivarium up</code> printed. It works once, within 12 hours. If you have just opened it, the terminal shows a new one.',
+      next: 'Open the address that <code>vivarium up</code> printed in its terminal, or in its container’s log (<code>docker logs</code>). It works once, within 12 hours. If you have just opened it, a new one is printed there.',
     },
   ],
   [

@@ -69,7 +69,7 @@ export const en = {
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':
-    'Running jobs continue. To sign in again, open your old sign-in link: Vivarium then prints a new link in its terminal.',
+    'Running jobs continue. To sign in again, open your old sign-in link: Vivarium then prints a new link in its terminal or its container’s log.',
   'person.since': ({ time, way }) =>
     `You signed in ${way} at ${time}. Running jobs continue after you sign out.`,
   'person.password': 'with a local account',

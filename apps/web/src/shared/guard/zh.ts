@@ -64,7 +64,7 @@ export const zh: Record<keyof typeof en, Message> = {
   signOut: '退出登录',
   'signOut.title': '要在此浏览器中退出登录吗？',
   'signOut.note':
-    '正在运行的任务会继续。再次登录需要新链接：打开旧链接，Vivarium 就会在终端中打印一个新链接。',
+    '正在运行的任务会继续。再次登录需要新链接：打开旧链接，Vivarium 就会在终端或容器日志中打印一个新链接。',
   'person.since': ({ time, way }) => `${time} 通过${way}登录。退出后，正在运行的任务会继续。`,
   'person.password': '本地账号',
   'person.oidc': '单点登录',

@@ -60,7 +60,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NO_SESSION: {
     meaning: '此浏览器尚未登录 Vivarium。',
-    next: '打开 `vivarium up` 打印的地址。地址只能使用一次；再次打开时，终端会显示新地址。',
+    next: '打开 `vivarium up` 在终端或容器日志中打印的地址。地址只能使用一次；再次打开时，那里会显示新地址。',
   },
   SESSION_ENDED: { meaning: '尚未登录，或登录已失效。', next: '请重新登录。已打开标签页中的草稿会保留。' },
   BAD_TOKEN: { meaning: 'API 令牌不存在或已过期。', next: '请用 `vivarium token add` 创建新令牌。' },
