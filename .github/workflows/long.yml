@@ -21,11 +21,11 @@ jobs:
       image: node:24-bookworm
       options: --privileged --init --shm-size 4g
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -34,7 +34,7 @@ jobs:
       - run: npm run release-check -- --long --for 3h --part ${{ matrix.part }}
       - name: Keep the logs, which name the failed seeds
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ strategy.job-index }}
           path: .cache/release-check/
