@@ -6,6 +6,7 @@ import { freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { expect, newPage } from '../../harness/page.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import type { Suite } from '../report.ts';
+import { example } from './documented-shell.ts';
 import { checkJest, checkLibrary } from './install-library.ts';
 import { typeTutorial } from './install-tutorial.ts';
 import { command, emptyProject, packed } from './packed.ts';
@@ -17,6 +18,12 @@ const BUILD_TOOLS = ['vite', '@vitejs/plugin-react', 'markdown-it'];
 const GIT_MS = 600_000;
 /** The source imports only types from this dependency, so nothing of it is bundled. */
 const TYPES_ONLY = '@fastify/type-provider-typebox';
+// Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
+const GIT_ENV = {
+  ...{ GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'safe.directory', GIT_CONFIG_VALUE_0: '*' },
+  // Unset this variable. `npm run` sets it from this repository's .npmrc, which a new user's npm does not read.
+  npm_config_ignore_scripts: undefined,
+};
 
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
@@ -47,26 +54,24 @@ export const installSuite: Suite = {
 /** Installs from the source in both ways, and beside Jest. Each takes long, so only the release check runs them. */
 export const npmStartSuite: Suite = {
   name: 'npm start',
-  timeoutMinutes: 20,
+  timeoutMinutes: 30,
   async run(report) {
     await report.check('Jest and TypeScript 5 find both entry points', async () => checkJest(await packed()));
     await report.check('npm install git+file://CLONE gives npx a command whose page opens', async () => {
       const folder = emptyProject('git');
-      // Set git's `safe.directory`, because the checkout may belong to a different user than the one running the tests.
-      const env = {
-        ...{ GIT_CONFIG_COUNT: '1', GIT_CONFIG_KEY_0: 'safe.directory', GIT_CONFIG_VALUE_0: '*' },
-        // Unset this variable. `npm run` sets it from this repository's .npmrc, which a new user's npm does not read.
-        npm_config_ignore_scripts: undefined,
-      };
       const started = performance.now();
       await command('npm', ['install', `git+file://${root.slice(0, -1)}`], {
         cwd: folder,
-        env,
+        env: GIT_ENV,
         timeoutMs: GIT_MS,
       });
       report.note(`installed from git in ${((performance.now() - started) / 1000).toFixed(0)} s`);
       await opensPage('npx', ['vivarium', 'up'], folder);
     });
+    for (const major of [10, 11, 12])
+      await report.check(`npm ${major} installs from a git address as the manual says`, () =>
+        installFromGit(major),
+      );
     await report.check('npm start in a new clone opens the page', async () => {
       const folder = freshDirectory('clone');
       await command('git', ['-c', 'safe.directory=*', 'clone', '--quiet', root, folder], {});
@@ -74,6 +79,26 @@ export const npmStartSuite: Suite = {
     });
   },
 };
+
+async function installFromGit(npmMajor: number): Promise<void> {
+  const folder = emptyProject(`npm-${npmMajor}`);
+  // npm 12 does not run on Node.js 20.
+  const tools = [`npm@${npmMajor}`, `node-linux-${process.arch}@24`];
+  await command('npm', ['install', '--engine-strict=false', ...tools], { cwd: folder });
+  const env = {
+    ...GIT_ENV,
+    PATH: `${folder}/node_modules/.bin:${process.env.PATH}`,
+    npm_config_prefix: folder,
+  };
+  const lines = example('guide/install.md', 'git+file').replace('/path/to/clone', root.slice(0, -1));
+  const { stdout } = await command('sh', ['-ec', `npm --version\n${lines}`], {
+    cwd: folder,
+    env,
+    timeoutMs: GIT_MS,
+  });
+  expect(Number.parseInt(stdout, 10)).toBe(npmMajor);
+  await opensPage(join(folder, 'bin', 'vivarium'), ['up']);
+}
 
 /** Checks that the notices of a bundle name the dependencies of its workspace, and quote a licence for each package. */
 function checkNotices(bundle: string, workspace: string): void {
