@@ -20,5 +20,6 @@ has_leader() { get "${address%/enter*}/metrics" | grep '^vivarium_member_leader{
 
 retry grep -q '^Vivarium is at ' log
 address=$(sed -n 's/^Vivarium is at //p' log | tail -n 1)
-get "$address" | grep '<script.* src='
+get "$address" >/dev/null
+get "${address%/enter*}/" | grep '<script.* src='
 retry has_leader
