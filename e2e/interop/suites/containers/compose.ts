@@ -3,7 +3,7 @@ import type { HealthView } from '@vivarium/contract';
 import { expect } from '../../../harness/page.ts';
 import type { SuiteReport } from '../../report.ts';
 import { example } from '../documented-shell.ts';
-import type { Engine } from './engine.ts';
+import { type Engine, HEALTH } from './engine.ts';
 import { checkMainUses, type Members, open, signIn, untilModes } from './main-uses.ts';
 
 const PAGE = 'guide/operations.md';
@@ -27,7 +27,7 @@ export async function checkCompose(report: SuiteReport, engine: Engine, browser:
     const modes = ['follower', 'follower', 'leader', 'observer'].map((mode) => `Mode: ${mode}`);
     expect((await untilModes(engine, MEMBERS)).toSorted()).toEqual(modes);
     for (const name of [...MEMBERS.names, 'dashboard'])
-      await engine.untilPasses(`docker healthcheck run vivarium-${name}-1`);
+      await engine.untilPasses(`docker compose exec ${name} ${HEALTH}`);
   });
   await report.check('Compose: the tree is empty until the demo is started', async () => {
     expect(await engine.shell(`${MEMBERS.cli} ls /`)).toMatch(/^\[zookeeper\]$/m);

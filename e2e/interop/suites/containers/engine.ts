@@ -16,6 +16,8 @@ import { requirePackages } from '../../debian-packages.ts';
 import { command } from '../packed.ts';
 
 export const ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
+/** The image's health check. Run directly, it has no timeout that a busy machine could exceed. */
+export const HEALTH = '/vivarium/apps/server/container/health.sh';
 /** Keeps the layers of images between runs. */
 const HOME = join(ROOT, '.cache/podman');
 const BUILD_MS = 30 * 60_000;

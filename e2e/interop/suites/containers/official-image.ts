@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { expect } from '../../../harness/page.ts';
 import type { SuiteReport } from '../../report.ts';
-import type { Engine } from './engine.ts';
+import { type Engine, HEALTH } from './engine.ts';
 
 const NAMES = ['zk-0', 'zk-1', 'zk-2'];
 /** Health checks of compose files for the official image. */
@@ -39,7 +39,7 @@ export async function checkLikeOfficial(report: SuiteReport, engine: Engine): Pr
 
   await report.check('servers start with the variables of the official image, and leave root', async () => {
     for (const name of NAMES) {
-      await engine.untilPasses(`docker healthcheck run ${name}`);
+      await engine.untilPasses(`docker exec ${name} ${HEALTH}`);
       expect(await engine.shell(`docker exec ${name} cat /proc/1/status`)).toMatch(/^Uid:\s+1000\s/m);
     }
     const printed = await engine.shell(`docker exec zk-0 zkServer.sh status
@@ -54,7 +54,7 @@ export async function checkLikeOfficial(report: SuiteReport, engine: Engine): Pr
   for (const check of HEALTH_CHECKS)
     await report.check(check, () => engine.untilPasses(`docker exec zk-0 sh -c '${check}'`));
   await report.check('health checks fail without a server', async () => {
-    for (const check of [['/vivarium/apps/server/container/health.sh'], livenessProbe.exec.command])
+    for (const check of [[HEALTH], livenessProbe.exec.command])
       expect(await engine.run(`docker run --rm vivarium ${quoted(check)}`)).toMatchObject({ code: 1 });
   });
   await report.check('the configuration is written for any command, and for none', async () => {
