@@ -22,6 +22,8 @@ const SUPPORTED = {
 /** Returns why this version of Node.js does not suit the purpose, a key of `SUPPORTED`; null if it does. */
 function nodeRefusal(purpose, version) {
   const [major, minor] = version.split('.').map(Number);
+  // These are not supported, but have zlib.crc32, so an existing installation keeps working.
+  if (purpose === 'running' && major === 20 && minor >= 15) return null;
   const lines = SUPPORTED[purpose];
   const [newest] = lines[lines.length - 1];
   if (major > newest || lines.some(([line, least]) => major === line && minor >= least)) return null;

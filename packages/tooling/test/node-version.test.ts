@@ -20,7 +20,7 @@ const locked = Object.values<Locked>(JSON.parse(text('package-lock.json')).packa
 );
 
 it.each<[string, Locked[]]>([
-  ['running', [JSON.parse(text('package.json'))]],
+  ['running', [{ engines: { node: `^20.15 || ${JSON.parse(text('package.json')).engines.node}` } }]],
   ['building', locked.filter(({ dev }) => !dev)],
   ['testing or packaging', locked],
 ])('%s accepts exactly the versions of Node.js that its packages accept', (purpose, packages) => {
