@@ -119,8 +119,8 @@ case "${1:-}" in
     leave_root "$@"
     need_writable "$data" "$datalog"
     printf '%s' "$2" >"$data/myid"
-    # "zkServer.sh status" looks there.
-    if [ ! -e "$conf/zoo.cfg" ] && [ -w "$conf" ]; then ln -s "$here/zoo.cfg" "$conf/zoo.cfg"; fi
+    # "zkServer.sh status" looks there. The server needs no link, so an existing file or a mount may refuse it.
+    ln -s "$here/zoo.cfg" "$conf/zoo.cfg" 2>/dev/null || true
     exec "$bin/zkServer.sh" start-foreground "$here/zoo.cfg"
     ;;
   dashboard)
