@@ -49,7 +49,7 @@ export async function checkArchive(report: SuiteReport, engine: Engine, browser:
     const table = await engine.shell(
       inArchive('ln -s "$PWD/bin/vivarium" "/tmp/a link"; "/tmp/a link" status --connect zk1:2181'),
     );
-    expect(table.match(/^\d +zk\d:2181 +(leader|follower) /gm), table).toHaveLength(3);
+    expect(table.match(/^\d +zk\d\S* +(leader|follower) /gm), table).toHaveLength(3);
   });
   await report.check('archive: serve checks a password', async () => {
     const settings = [

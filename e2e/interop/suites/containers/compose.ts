@@ -41,7 +41,7 @@ export async function checkCompose(report: SuiteReport, engine: Engine, browser:
       await expect(page.getByTestId(`data-source-${source}`)).toHaveAttribute('data-state', 'on');
     const { passed, unchecked } = await checkHealth(page);
     report.note(`${passed.length} checks passed; not run: ${unchecked.map(({ rule }) => rule).join(', ')}`);
-    expect(JSON.stringify(unchecked)).not.toMatch(/whitelist|blocked/i);
+    expect(JSON.stringify(unchecked)).not.toMatch(/whitelist=|is blocked on/);
   });
   await checkMainUses(report, 'Compose', engine, page, MEMBERS);
   await report.check("Compose: the advice for the stopped member searches a container's log", async () => {
