@@ -3,6 +3,9 @@ import {
   type Ensemble,
   EnsembleLoad,
   expectConsistent,
+  installApacheVersion,
+  NEWEST_APACHE,
+  NEWEST_KIND,
   type ServerKind,
   startEnsemble,
 } from '../../harness/index.ts';
@@ -23,7 +26,7 @@ interface Scenario {
   readonly observers: readonly ServerKind[];
 }
 
-const theirs: ServerKind = 'apache';
+const theirs: ServerKind = NEWEST_KIND;
 const ours: ServerKind = subject;
 
 /** Baseline with only Apache's members. Errors that are logged in this scenario are ignored in the mixed scenarios. */
@@ -50,6 +53,7 @@ const leaderKills = isRelease ? 20 : 1;
 export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', run: mixAll };
 
 async function mixAll(report: SuiteReport): Promise<void> {
+  await installApacheVersion(NEWEST_APACHE);
   const program = await compileJava('EnsembleScript');
   if (!isRelease) {
     const complaints = await new Mix(program, report, shortScenario).run();
@@ -92,13 +96,13 @@ class Mix {
         config: { ...config },
       });
       const leader = ensemble.member(voters.length);
-      const apacheLeader = leader.kind === 'apache' ? [leader.server.address] : [];
+      const apacheLeader = leader.kind === theirs ? [leader.server.address] : [];
       const client = new Conversation('java', [...this.#program, ...apacheLeader]);
       try {
         await this.#script(ensemble, client);
       } finally {
         for (const { kind, server } of ensemble.members) {
-          if (kind === 'apache') tallyComplaints(server.logs(), complaints);
+          if (kind === theirs) tallyComplaints(server.logs(), complaints);
         }
         await client.kill();
         await ensemble.end();
@@ -116,7 +120,7 @@ class Mix {
       const leader = await ensemble.untilLed();
       if (leader.sid !== voters.length) throw new Error(await ensemble.describe());
     });
-    const apaches = ensemble.members.filter(({ kind }) => kind === 'apache').map(({ server }) => server);
+    const apaches = ensemble.members.filter(({ kind }) => kind === theirs).map(({ server }) => server);
     const before = apaches.map((server) => server.logs().length);
     await check('writes through every member', () => tell(client, `writes /writes ${ensemble.address}`));
     await check('watches', () => tell(client, `watches /watches ${ensemble.address}`));
@@ -146,7 +150,7 @@ class Mix {
   async #killLeaders(ensemble: Ensemble): Promise<void> {
     const ports = ensemble.members.map((member) => member.server.port);
     const apachePorts = ensemble.members
-      .filter(({ kind }) => kind === 'apache')
+      .filter(({ kind }) => kind === theirs)
       .map(({ server }) => server.port);
     const load = new EnsembleLoad({
       ports,

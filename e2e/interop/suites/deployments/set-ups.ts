@@ -26,7 +26,7 @@ function machines(count: number, observer?: number): Layout {
 }
 
 const STOCK = { version: NEWEST_APACHE, settings: [] } as const;
-const VMS: Named = { ...STOCK, name: 'VMs 3.9', layout: machines(3) };
+const VMS: Named = { ...STOCK, name: 'VMs 3.10', layout: machines(3) };
 const OLD_VMS: Named = { ...VMS, name: 'VMs 3.4', version: '3.4.14' };
 const CHART: Named = {
   ...STOCK,
