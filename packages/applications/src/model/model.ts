@@ -139,6 +139,8 @@ export interface Model {
   readonly failoverOff?: string | undefined;
   /** Set if having no live process is no outage: it was shut down cleanly, has nothing to run, or has left ZooKeeper. */
   readonly isAtRest?: boolean;
+  /** When its znodes were created, if they prove that no process has ever registered in them. */
+  readonly unusedSinceMs?: number | undefined;
   /** Why processes or units are unknown although all their znodes were read. */
   readonly whyUnknown?: LocalText | undefined;
   readonly problems?: readonly OwnProblem[];

@@ -66,6 +66,11 @@ export const en = {
     fix: 'It should run. If it has stopped, its log says why.',
     retired: 'If it was retired, choose Forget on the page Applications.',
   },
+  unused: {
+    text: (noun: Noun) => `no ${noun[0]} has ever joined this tree, so its data may be lost or elsewhere`,
+    evidence: (at: string) => `Its znodes were created at ${at}, and nothing has registered in them since.`,
+    fix: 'If it has run before, check whether ZooKeeper started with an empty data folder, or whether the connect string or its chroot has changed.',
+  },
   noLeader: {
     text: (role: string) => `there is no ${role}`,
     evidence: (path: string) => `${path} shows nobody who is active.`,

@@ -88,17 +88,29 @@ function advised<Kind extends keyof Problems>(
   return { kind, words, copy: own.en?.copy ?? command };
 }
 
+const utcText = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
+
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
+  const { unusedSinceMs } = subject.model;
   const general: General = (t, { process }) => ({
     ...t.gone,
     text: t.gone.text(process),
     evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
+    ...(unusedSinceMs !== undefined && {
+      text: t.unused.text(process),
+      evidence: t.unused.evidence(utcText(unusedSinceMs)),
+    }),
   });
   const { words, ...rest } = advised(subject, 'gone', {}, general, inShell('ls', subject.root));
   return {
     ...rest,
-    words: say((t, l) => ({ ...words[l], fix: t.sentences([words[l].fix, t.gone.retired]) })),
+    words: say((t, l) => ({
+      ...words[l],
+      fix: t.sentences(
+        unusedSinceMs === undefined ? [words[l].fix, t.gone.retired] : [t.unused.fix, words[l].fix],
+      ),
+    })),
     level: nowMs - sinceMs >= RETIRED_MS ? 'advice' : 'now',
     sinceMs,
   };

@@ -66,6 +66,11 @@ export const zh: typeof en = {
     fix: '它应当处于运行状态。如果已经停止，日志中会有原因。',
     retired: '如果它已经下线不用，请在“应用”页面选择“忽略”。',
   },
+  unused: {
+    text: ([noun]) => joined('从未有', noun, '加入过这棵树，原有数据可能已丢失或在别处'),
+    evidence: (at) => `它的 znode 创建于 ${at}，此后没有任何进程注册过。`,
+    fix: '如果它以前运行过，请检查 ZooKeeper 是否以空的数据目录启动，或连接串及其 chroot 是否有变。',
+  },
   noLeader: {
     text: (role) => joined('没有', role),
     evidence: (path) => `${path} 显示没有进程处于活动状态。`,

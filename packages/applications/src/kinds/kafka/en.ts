@@ -49,10 +49,13 @@ const words: Words<Znode> = {
   },
   legend: 'A replica works if it is in the ISR and its broker is registered. Any other is out of sync.',
   advice: {
-    gone: () => ({
+    gone: ({ model }) => ({
       consequence:
         'Producers and consumers fail, unless the brokers only lost their connection to ZooKeeper.',
-      fix: 'The brokers should run. If they do, look in their server.log for why they cannot register.',
+      fix:
+        model.unusedSinceMs === undefined
+          ? 'The brokers should run. If they do, look in their server.log for why they cannot register.'
+          : 'A broker with older data exits because the cluster id differs. Keep its meta.properties: this tree has none of its topics.',
     }),
     noLeader: () => ({
       consequence: 'No partition gets a new leader, and topics cannot be created or deleted.',

@@ -77,9 +77,19 @@ export async function readKafka(root: string, tree: ModelTree): Promise<Model> {
       : await withSettings(root, partitions.units, tree),
     backlogs: isAtRest ? backlogs.map(({ ageLimitMs: _, ...backlog }) => backlog) : backlogs,
     isAtRest,
+    unusedSinceMs: brokers === 0 && topics === 0 ? await unusedSince(root, tree) : undefined,
     problems: isMigrationLeft ? [leftover(joinPath(root, 'migration'))] : offline,
     notes: names === null ? [...notes, noteOf('unlisted')] : notes,
   };
+}
+
+/** A broker creates the top znodes and a cluster id. If its own data has another id, it exits before it registers. */
+async function unusedSince(root: string, tree: TreeSample): Promise<number | undefined> {
+  const [ids, epoch] = await Promise.all([
+    tree.node(joinPath(root, 'brokers/ids')),
+    tree.node(joinPath(root, 'controller_epoch')),
+  ]);
+  return epoch === 'absent' && typeof ids !== 'string' && ids.childChanges === 0 ? ids.createdMs : undefined;
 }
 
 function brokerAt(child: Child): Process {

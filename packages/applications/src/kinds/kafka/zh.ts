@@ -46,9 +46,12 @@ const words: Words<Znode> = {
   },
   legend: '副本在 ISR 中且其 broker 已注册，才算正常；否则即为未同步。',
   advice: {
-    gone: () => ({
+    gone: ({ model }) => ({
       consequence: '生产和消费都会失败，除非 broker 只是与 ZooKeeper 断开了连接。',
-      fix: 'broker 应当处于运行状态。如果它们仍在运行，请在 server.log 中查找无法注册的原因。',
+      fix:
+        model.unusedSinceMs === undefined
+          ? 'broker 应当处于运行状态。如果它们仍在运行，请在 server.log 中查找无法注册的原因。'
+          : '带有旧数据的 broker 会因 cluster id 不同而退出。请保留它的 meta.properties：这棵树中没有它的任何 topic。',
     }),
     noLeader: () => ({
       consequence: '分区无法选出新的 leader，也无法创建或删除 topic。',
