@@ -20,7 +20,9 @@ export const en = {
     `${evidence} This is the last known state; it cannot be checked at present.`,
   fixCause: (cause: string) => `Fix the cause first: ${cause}.`,
   tooMany: (n: number) => `${many(n, 'further finding')} of this rule not listed.`,
-  blocked: (word: string, members: string) => `The command ${word} is blocked on ${members}.`,
+  blocked: (words: readonly string[], members: string) =>
+    `The ${words.length === 1 ? `command ${words[0]} is` : `commands ${words.join(', ')} are`} blocked on ${members}.`,
+  onlySrvr: (members: string) => `Of the commands that the checks use, only srvr is allowed on ${members}.`,
   slowAdmin: (members: string) => `The AdminServer of ${members} is slow, and will be asked again.`,
   unanswered: (word: string, members: string) => `No answer to ${word} from ${members}.`,
   notPolled: (members: string) => `Vivarium does not poll ${members}.`,
@@ -87,6 +89,7 @@ export const en = {
     flag: 'These options of Vivarium allow more checks',
     coverage: 'Coverage',
     skipped: (n: number) => `Not checked (${count(n)}):`,
+    also: 'Also:',
     addFlag: (flag: string) => `Add ${flag}`,
     addSetting: (line: string) => `Set on each member: ${line}`,
     more: (n: number) => `… and ${count(n)} more`,

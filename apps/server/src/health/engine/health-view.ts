@@ -10,6 +10,7 @@ import type {
 } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
+import { blockedAsOne } from './blocked-gaps.ts';
 import { type Check, isFiring, type RuleResult } from './checks.ts';
 import type { Gap } from './collector.ts';
 import { worstFirst } from './levels.ts';
@@ -41,6 +42,7 @@ export function healthOf({
   const passed: HealthView['passed'] = [];
   const unchecked: UncheckedRule[] = [];
   const explain = explainerOf(results);
+  const asOne = blockedAsOne(results.flatMap(({ gaps }) => gaps));
   let isOpen = false;
   for (const { rule, checks, gaps, summary, isUnused, isSettled } of results) {
     const { id, title } = rule;
@@ -52,7 +54,7 @@ export function healthOf({
     );
     const unlisted = new Set(open.slice(LISTED_MAX));
     candidates.push(...own.filter((each) => !unlisted.has(each)));
-    const missing: Gap[] = gaps.map(explain);
+    const missing: Gap[] = gaps.map(explain).map(asOne);
     if (unlisted.size > 0)
       missing.push({ code: 'tooMany', reason: sayCommon((t) => t.tooMany(unlisted.size)) });
     const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));

@@ -96,7 +96,7 @@ export function blocked(
     {
       code: 'blocked',
       about: word,
-      reason: sayCommon((t) => t.blocked(word, namesOf(members))),
+      reason: sayCommon((t) => t.blocked([word], namesOf(members))),
       members: members.map(({ name }) => name),
       // Computed when it is read, because the probe may add to it.
       get setting() {

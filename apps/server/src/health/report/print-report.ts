@@ -153,18 +153,25 @@ function outageLines({ unchecked }: Report, t: Texts): string[] {
   return unchecked.length === 0 ? [] : [[t.skipped(unchecked.length), ...texts].join(' ')];
 }
 
-/** Returns a line for each setting that would allow checks, and for each other reason: the tree's first, then the commonest. */
+/**
+ * Returns a line for each setting that would allow checks, and for each other reason: the tree's first, then the
+ * whitelist, then the commonest. A check with several reasons counts only in the first of their lines.
+ */
 function reasonLines({ unchecked }: Report, t: Texts): string[] {
   const all = unchecked.flatMap(({ rule, gaps = [] }) =>
     gaps.map((gap) => ({ ...gap, rule, key: gap.setting ?? gap.reason })),
   );
+  const counted = new Set<string>();
   return [...new Map(all.toReversed().map((gap) => [gap.key, gap])).values()]
     .map((gap) => ({ ...gap, rules: new Set(all.flatMap(({ key, rule }) => (key === gap.key ? rule : []))) }))
     .sort((a, b) => b.rules.size - a.rules.size)
+    .sort((a, b) => Number(b.code === 'blocked') - Number(a.code === 'blocked'))
     .sort((a, b) => Number(b.rule === 'unread-tree') - Number(a.rule === 'unread-tree'))
     .map(({ rules, reason, setting }) => {
       const remedy = setting === null ? [] : [isFlag(setting) ? t.addFlag(setting) : t.addSetting(setting)];
-      return [t.skipped(rules.size), reason, ...remedy].join(' ');
+      const own = [...rules].filter((rule) => !counted.has(rule));
+      for (const rule of own) counted.add(rule);
+      return [own.length === 0 ? t.also : t.skipped(own.length), reason, ...remedy].join(' ');
     });
 }
 

@@ -29,11 +29,16 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
   const link = rules.some(({ setting }) => setting !== null) && <SightLink />;
   return (
     <FoldedPane title={ht('unchecked')} caption={rules.length} end={link}>
-      {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings }) => (
+      {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings, blocked }) => (
         <div key={group[0]?.rule} className={css.group}>
           <div className={css.reason}>
-            {isOnSettings ? ht('unchecked.onSettings') : reasons.map(local).join(t('between.sentences'))}
+            {blocked
+              ? local(blocked.reason)
+              : isOnSettings
+                ? ht('unchecked.onSettings')
+                : reasons.map(local).join(t('between.sentences'))}
           </div>
+          {blocked?.setting ? <Copyable text={blocked.setting} /> : null}
           <ul className={`${css.checks} ${css.columns}`}>
             {group.map(({ rule, title }) => (
               <li key={rule}>
@@ -42,7 +47,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
               </li>
             ))}
           </ul>
-          {isOnSettings ? (
+          {isOnSettings && (!blocked || reasons.length > 1) ? (
             <details>
               <summary>{ht('unchecked.reasons')}</summary>
               {reasons.map((reason) => (

@@ -1,0 +1,23 @@
+import { grouped } from '@vivarium/base';
+import type { Gap } from './collector.ts';
+import { sayCommon } from './say.ts';
+
+/** The commands besides `srvr` that the checks send to every version. */
+const USED = ['conf', 'cons', 'dump', 'envi', 'mntr'];
+
+/** Returns a function that gives one reason to all gaps of blocked commands, because one line of zoo.cfg closes them. */
+export function blockedAsOne(all: readonly Gap[]): (gap: Gap) => Gap {
+  const byMember = new Map<string, Set<string>>();
+  for (const { about = '', members = [] } of all.filter(({ code }) => code === 'blocked'))
+    for (const name of members) byMember.set(name, (byMember.get(name) ?? new Set<string>()).add(about));
+  const alike = grouped(byMember, ([, words]) => [...words].sort().join());
+  const reason = sayCommon((t, language) =>
+    [...alike]
+      .map(([list, members]) => {
+        const [words, names] = [list.split(','), members.map(([name]) => name).join(', ')];
+        return USED.every((word) => words.includes(word)) ? t.onlySrvr(names) : t.blocked(words, names);
+      })
+      .join(language === 'zh' ? '' : ' '),
+  );
+  return (gap) => (gap.code === 'blocked' ? { ...gap, reason } : gap);
+}
