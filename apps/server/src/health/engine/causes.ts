@@ -29,6 +29,7 @@ const OUT = ['member-silent', 'not-serving'];
 const SLOW = ['lag', 'outstanding', 'slow-requests'];
 const REFUSED = ['refused-clients', 'reconnect-loop', 'server-refusals', 'session-churn'];
 const FAILED_HANDSHAKES = 'server-refusals:unsuccessful_handshake';
+const OWN_HOST = 'host-connections:own-host';
 const CUT_OFF = ['silent-session', 'stale-owner', 'session-expired', 'log-warnings:session-expired'];
 
 const hasExpired = ({ value, subject }: Finding): boolean => subject.kind === 'member' && (value ?? 0) < 0;
@@ -55,6 +56,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
 
   // A member that does not serve.
   { causes: MEMBER_FAULTS, symptoms: [...OUT, 'lag', 'peer-unreachable', 'join-loop'], scope: 'subject' },
+  { causes: [OWN_HOST], symptoms: ['member-silent'], scope: 'subject' },
   { causes: ['certificate'], only: hasExpired, symptoms: OUT, scope: 'subject' },
   {
     causes: ['member-identity'],
@@ -78,6 +80,7 @@ export const EXPLANATIONS: readonly Explanation[] = [
     symptoms: ['no-leader'],
     scope: 'quorum',
   },
+  { causes: [OWN_HOST], symptoms: ['no-leader', 'no-session'], scope: 'quorum' },
   { causes: ['no-leader'], symptoms: OUT, scope: 'ensemble' },
   { causes: ['no-leader'], symptoms: ['peer-unreachable'], scope: 'ensemble', keepsFixes: true },
   {

@@ -7,6 +7,7 @@ import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import type { Hub } from '../../stream/hub.ts';
 import type { Known } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
@@ -67,6 +68,7 @@ export interface CollectorDeps {
   /** Withholds masked values. */
   readonly source: LiveSource;
   readonly index: TreeIndex;
+  readonly hub: Pick<Hub, 'followEach' | 'nowMs'>;
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;

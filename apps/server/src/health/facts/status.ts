@@ -81,6 +81,15 @@ export function isUnresolved({ reason }: MemberView): boolean {
   return reason?.code === 'connectionFailed' && /\b(ENOTFOUND|EAI_AGAIN)\b/.test(reason.error);
 }
 
+/**
+ * Whether a member accepted the connection of the last poll, and closed it at once. So does a server at its limit of
+ * connections, but also a forwarded port whose server has stopped.
+ */
+export function closesAtOnce({ reason }: Pick<MemberView, 'reason'>): boolean {
+  if (reason?.code !== 'connectionFailed') return reason?.code === 'closedUnanswered';
+  return /\b(ECONNRESET|EPIPE)\b/.test(reason.error);
+}
+
 /** Whether the figures of a member are current. */
 export function isServing(member: MemberView): boolean {
   return member.state === 'up' && !isSilent(member) && member.cause === null && member.mode !== 'looking';

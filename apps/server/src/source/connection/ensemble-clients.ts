@@ -189,6 +189,12 @@ export class EnsembleClients {
       : this.anonymousAt(where).open(options);
   }
 
+  /** Like `openLink`, but asks for this timeout even if the servers were seen to grant another. */
+  openAsking(where: Where, timeoutMs: number): ZooKeeper {
+    const address = formatEndpoint(where);
+    return (this.isGiven(address) ? this : this.anonymousAt(where)).#open(address, {}, timeoutMs);
+  }
+
   /** Creates a client for a page's shell. */
   openShell(): ShellClient {
     return this.#roaming((serverChoice) => {
@@ -218,9 +224,12 @@ export class EnsembleClients {
     this.onKerberosFault(state.cause ?? '');
   }
 
-  #open(connectString: string, options: ZooKeeperOptions): ZooKeeper {
+  #open(
+    connectString: string,
+    options: ZooKeeperOptions,
+    sessionTimeoutMs = this.own.sessions.timeoutFor(options.sessionTimeoutMs ?? SESSION_TIMEOUT_MS),
+  ): ZooKeeper {
     const { sessions, reads } = this.own;
-    const sessionTimeoutMs = sessions.timeoutFor(options.sessionTimeoutMs ?? SESSION_TIMEOUT_MS);
     const follow = (client: ZooKeeper): ZooKeeper => {
       client.subscribe((state) => this.#reportKerberos(state));
       client.subscribe(sessions.follower(sessionTimeoutMs));

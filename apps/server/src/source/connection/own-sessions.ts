@@ -129,6 +129,6 @@ export class OwnSessions {
 }
 
 /** Returns the longest marked timeout that is not above `ms`. */
-function markedBelow(ms: number): number {
+export function markedBelow(ms: number): number {
   return Math.floor((ms - MARK_MS) / 1_000) * 1_000 + MARK_MS;
 }

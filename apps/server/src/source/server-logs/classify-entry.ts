@@ -31,7 +31,7 @@ const PEER_CAUSES = [
 const numberOrNull = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
 const hexOf = (decimal = '0'): string => `0x${BigInt(decimal).toString(16)}`;
 
-/** Apache's wording from 3.4 to 3.9, and that of our own server. For each kind of event, the first match counts. */
+/** Apache's wording from 3.4 to 3.10, and that of our own server. For each kind of event, the first match counts. */
 const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
   [
     /Cannot open (?:secure )?channel to (\d+) at election address (\S+)/,
@@ -88,6 +88,10 @@ const PATTERNS: readonly (readonly [RegExp, Reader])[] = [
   [
     /closing the connection from (\S+): session expired/,
     ([from = '']) => ({ kind: 'session-expired', session: null, client: hostOf(from), timeoutMs: null }),
+  ],
+  [
+    /Invalid session (0x[\da-f]+) for client (\S+), probably expired/,
+    ([session = '', from = '']) => ({ kind: 'session-invalid', session, client: hostOf(from) }),
   ],
   [/Purge task is not scheduled/, () => ({ kind: 'purge-off' })],
   [

@@ -67,6 +67,8 @@ export type LogProblem =
       readonly client: string | null;
       readonly timeoutMs: number | null;
     }
+  /** A client tried to resume a session that the ensemble does not accept. */
+  | { readonly kind: 'session-invalid'; readonly session: string; readonly client: string }
   | { readonly kind: 'purge-off' }
   | { readonly kind: 'digest-mismatch'; readonly zxid: string }
   | { readonly kind: 'disk-full' }

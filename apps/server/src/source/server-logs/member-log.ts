@@ -196,7 +196,7 @@ export class MemberLog {
     }
     if (event.kind === 'cannot-listen' && frames.some((frame) => frame.includes('ServerCnxnFactory')))
       return { ...event, port: event.port ?? opened.port ?? null };
-    if ('session' in event && event.session !== null)
+    if ('session' in event && event.session !== null && event.kind !== 'session-invalid')
       return { ...event, client: event.client ?? this.#clientOfSession.get(event.session) ?? null };
     return event;
   }
@@ -227,8 +227,7 @@ export class MemberLog {
 
 function subjectOf(event: LogProblem): string {
   if (event.kind === 'peer-unreachable') return event.address;
-  if (event.kind === 'session-expired') return event.session ?? event.client ?? '';
-  if (event.kind === 'oversized-request') return event.session ?? event.client ?? '';
+  if ('session' in event) return event.session ?? event.client ?? '';
   // Keep long stalls apart by their length, so that a shorter one cannot replace them.
   if ('ms' in event) return event.ms < STALL_MS ? '' : `${Math.floor(event.ms / 1_000)} s`;
   if (event.kind === 'snapshot-skipped') return event.file;

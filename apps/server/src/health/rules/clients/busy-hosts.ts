@@ -84,3 +84,9 @@ export function namesOfClients(
 ): LocalText[] {
   return clients.flatMap(({ alias }) => nameOf(alias) ?? []);
 }
+
+/** Returns the command that lists the members' connections that have just closed. */
+export function closedConnections(members: readonly MemberName[]): { readonly copy: string } {
+  const ports = [...new Set(members.map(portOf))].map((port) => `sport = :${port} or dport = :${port}`);
+  return lookAt(`ss -Htn state time-wait '${ports.join(' or ')}'`);
+}

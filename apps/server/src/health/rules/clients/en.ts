@@ -35,6 +35,9 @@ const logHint = (v: { hasLogs: boolean }): string => (v.hasLogs ? '' : ' (--serv
 const WAIT =
   'Then wait for the expiry, which removes the znodes. Do not delete them by hand: an owner that is only cut off can return, and would share its lock or role with another.';
 
+const LEAK =
+  'Look for a program that opens clients and does not close them, or for a proxy through which many clients share one address.';
+
 const FAILED_WRITES =
   'Every member logs each failed write like a successful one, so they use disk and delay other writes.';
 
@@ -92,7 +95,15 @@ export const en = {
       evidence: `Its log says "Too many connections". ${v.host === null ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from one host`}.`,
       source: 'server log',
       consequence: 'The refused clients cannot work unless another member accepts them.',
-      fix: 'Look for a program that opens clients and does not close them, or for a proxy through which many clients share one address.',
+      fix: LEAK,
+    }),
+    own: (v: { name: string; hosts: readonly string[]; limit: number }): Wording => ({
+      text: `The limit of connections is reached at ${v.name}, so Vivarium is refused too`,
+      evidence: `Vivarium's connections are closed at once, and the log says "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from ${listing(v.hosts, 'en')}`}.`,
+      source: 'srvr and server log',
+      consequence:
+        'Further clients on this host are refused. Those that are connected keep their connections.',
+      fix: LEAK,
     }),
     hint: (v: { name: string; connections: number; refused: number; isBlocked: boolean }): Wording => ({
       text:
@@ -129,12 +140,27 @@ export const en = {
       processes: readonly LocalText[];
       n: number;
       open: number;
+      isLogged: boolean;
     }): Wording => ({
       text: `${count(v.n)} sessions of ${count(v.hosts.length)} hosts expired`,
       evidence: `The hosts are ${listing(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They ran ${listing(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected while silent, as after a pause or the loss of a network.`}`,
-      source: 'dump of the leader, and the last cons',
+      source: v.isLogged ? 'server log' : 'dump of the leader, and the last cons',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
       fix: 'Check what they have in common: a deployment, a machine or a network. Processes that are killed leave their sessions to expire.',
+    }),
+    late: (v: { host: string; n: number; timeoutMs: number | null; paths: readonly string[] }): Wording => ({
+      text: `${many(v.n, 'session')} of the client at ${v.host} expired while it was running`,
+      evidence: `It was not heard within its timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}, and then tried to resume the expired session.`,
+      source: v.paths.join(', '),
+      consequence: 'It lost its watches and ephemeral znodes, with any lock or role that they stood for.',
+      fix: SILENCE.open.fix,
+    }),
+    owners: (v: { path: string; n: number; spanMs: number; others: readonly string[] }): Wording => ({
+      text: `${v.path} keeps vanishing and coming back with another session`,
+      evidence: `This ephemeral znode had ${count(v.n)} owners within ${span(v.spanMs, 'en')}.${v.others.length === 0 ? '' : ` The owners of ${listing(v.others, 'en')} keep changing too.`} The tree does not show their hosts, or whether their sessions expired.`,
+      source: 'watch events and ephemeralOwner',
+      consequence: 'While it is missing, other clients take its owner for dead.',
+      fix: 'Check the program that creates it for restarts, long pauses and a broken network. If it is the lock of a job that runs again and again, mute this finding.',
     }),
     unclosed: (n: number): Wording => ({
       text: 'Sessions keep expiring although their clients did not close their connections',
@@ -223,6 +249,13 @@ export const en = {
     }),
     unattributed: (failed: number) =>
       `An estimated ${count(failed)} writes/s fail, and it is not known who sends them. That is normal only if many clients create a znode that exists.`,
+    unchanged: (v: { perSecond: number; isWhole: boolean }): Wording => ({
+      text: `Most transactions change no znode${v.isWhole ? '' : ' that Vivarium can see'}`,
+      evidence: `The zxid rises by ${count(v.perSecond)} a second more than the changes in the tree explain. Writes that fail look like this, and so do short sessions${v.isWhole ? ' and changes of ACLs' : ', changes of ACLs and writes to unreadable znodes'}.`,
+      source: 'zxid against watch events',
+      consequence: 'Every member logs these transactions, so they use disk and delay other writes.',
+      fix: 'Look for a client that retries a write without waiting, or that opens a session for each request. On a member, the command lists the connections that have just closed.',
+    }),
     unnamed: (failed: number): Wording => ({
       text: 'Most writes fail',
       evidence: `On the members that answer mntr, an estimated ${count(failed)} writes/s change no znode.`,

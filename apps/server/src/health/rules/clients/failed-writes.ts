@@ -1,32 +1,31 @@
 import { keeperReleaseOf } from '@vivarium/contract';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
+import { emptyTxns, ORDINARY_PER_CONNECTION } from '../../facts/empty-txns.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
-import { byHost, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
+import { byHost, closedConnections, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
 import { say } from './say.ts';
 import { originOf, serviceCopies } from './service-copies.ts';
 import { canBeFailing, writeFailures } from './write-failures.ts';
 
 /** `cons` prints this as the last operation after a failed write. */
 const FAILED = /^NA$/;
-/** Without `cons`, so many failures a second for each connection may be those of clients that wait between attempts. */
-const ORDINARY_PER_CONNECTION = 2;
 
 export const failedWrites = defineRule({
   id: 'failed-writes',
   level: 'soon',
   title: say((t) => t.failedWrites.title),
-  when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble, and not spread over sessions of a moderate pace',
+  when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble, and not spread over sessions of a moderate pace; without `cons` and `mntr`, as many transactions change no znode',
   limit: 10,
   hasSpikes: true,
   holdMs: STORM_MS,
   command: 'echo cons | nc HOST PORT',
   needs: { status },
-  uses: { traffic, mntr, processNames, writeErrors },
+  uses: { traffic, mntr, processNames, writeErrors, emptyTxns },
   check(
     {
       status: { members, writesPerSecond },
@@ -34,6 +33,7 @@ export const failedWrites = defineRule({
       mntr = [],
       processNames: nameOf,
       writeErrors: errorOf,
+      emptyTxns: empty,
     },
     { limit, gapsOf },
   ) {
@@ -92,6 +92,14 @@ export const failedWrites = defineRule({
         words,
       });
     }
+    if (clients === undefined && found.length === 0 && empty && empty.perSecond >= limit)
+      found.push({
+        ...aboutEnsemble(members),
+        level: empty.isWhole ? 'soon' : 'advice',
+        value: Math.round(empty.perSecond),
+        words: say((t) => t.failedWrites.unchanged(empty)),
+        ...closedConnections(members),
+      });
     const gaps = [...gapsOf(traffic)];
     if (found.length === 0 && estimated !== null && origin === 'unattributed')
       gaps.push({

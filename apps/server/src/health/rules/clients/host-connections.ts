@@ -9,15 +9,13 @@ import { rise } from '../../facts/member-history.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, notReported, status } from '../../facts/status.ts';
-import { isRecent, type LogFacts, logged } from '../logs/logged.ts';
+import { aboutWriters, distinct, type LogFacts } from '../logs/logged.ts';
 import { portOf, processesOf } from './busy-hosts.ts';
+import { locksUsOut, loggedRefusals, REFUSED_MIN, WINDOW_MS } from './own-host.ts';
 import { say } from './say.ts';
 
 /** Default of `maxClientCnxns`. */
 const USUAL_LIMIT = 60;
-const WINDOW_MS = 60_000;
-/** This many refused connections within `WINDOW_MS` are a finding. */
-const REFUSED_MIN = 3;
 
 export const hostConnections = defineRule({
   id: 'host-connections',
@@ -85,15 +83,24 @@ export const hostConnections = defineRule({
   },
 });
 
-/** Returns the refusals that the members' logs show. These name the host even if only `srvr` is allowed. */
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
-  return logged(facts, 'too-many-connections')
-    .filter((each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN))
+  const all = loggedRefusals(facts, nowMs);
+  const common = { level: 'now', ...lookAt(inServerLog('Too many connections')) } as const;
+  const found = all
+    .filter((each) => !locksUsOut(each))
     .map(({ event: { client: host, limit }, where: { name }, about }) => ({
       ...(host === null ? about : aboutClient(host)),
+      ...common,
       key: name,
-      level: 'now',
       words: say((t) => t.hostConnections.logged({ host, name, limit })),
-      ...lookAt(inServerLog('Too many connections')),
     }));
+  const own = all.filter(locksUsOut);
+  if (own[0] === undefined) return found;
+  const { about, name } = aboutWriters(facts, own);
+  const seen = {
+    name,
+    limit: own[0].event.limit,
+    hosts: distinct(own.flatMap(({ event }) => event.client ?? [])),
+  };
+  return [...found, { ...about, ...common, key: 'own-host', words: say((t) => t.hostConnections.own(seen)) }];
 }

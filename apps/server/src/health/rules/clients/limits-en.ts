@@ -150,6 +150,17 @@ export const limitsEn = {
   },
   timeoutCapped: {
     title: 'Clients get the session timeout that they ask for',
+    granted(v: { setting: string; limitMs: number; names: string }): Omit<Wording, 'fix'> {
+      const isMax = v.setting === 'maxSessionTimeout';
+      return {
+        text: `${v.setting} allows no session timeout ${isMax ? 'above' : 'below'} ${span(v.limitMs, 'en')}`,
+        evidence: `Vivarium asked ${v.names} for ${isMax ? 'more' : 'less'}, and was granted this. What other clients ask for is not known.`,
+        source: 'the granted session timeout',
+        consequence: isMax
+          ? 'A client that asks for more loses its session after a shorter pause than it expects.'
+          : 'A client that asks for less keeps its locks and roles for longer after a crash.',
+      };
+    },
     found(v: {
       setting: 'maxSessionTimeout' | 'minSessionTimeout';
       limitMs: number;

@@ -128,6 +128,17 @@ export const limitsZh: typeof limitsEn = {
   },
   timeoutCapped: {
     title: '会话超时未被服务端调低',
+    granted(v) {
+      const isMax = v.setting === 'maxSessionTimeout';
+      return {
+        text: `${v.setting} 不允许会话超时${isMax ? '长' : '短'}于 ${span(v.limitMs, 'zh')}`,
+        evidence: `Vivarium 向 ${v.names} 请求了更${isMax ? '长' : '短'}的超时，得到的却是这个值。其他客户端请求的值未知。`,
+        source: '协商后的会话超时',
+        consequence: isMax
+          ? '请求更长超时的客户端，会在比预期更短的停顿后失去会话。'
+          : '请求更短超时的客户端崩溃后，其锁和角色会被占用更久。',
+      };
+    },
     found(v) {
       const isMax = v.setting === 'maxSessionTimeout';
       return {

@@ -1,12 +1,11 @@
 import { count, plain } from '@vivarium/base';
-import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { mntr } from '../../facts/mntr.ts';
 import { shortSessions } from '../../facts/short-sessions.ts';
 import { status } from '../../facts/status.ts';
 import { aboutClients } from '../logs/logged.ts';
-import { portOf } from './busy-hosts.ts';
+import { closedConnections } from './busy-hosts.ts';
 import { connectGaps } from './connect-gaps.ts';
 import { say } from './say.ts';
 
@@ -25,13 +24,12 @@ export const sessionChurn = defineRule({
     const gaps = connectGaps(answers, rate !== null, context);
     if (rate === null) return { gaps };
     if (rate.perMinute < context.limit) return { gaps, summary: plain(`${count(rate.perMinute)}/min`) };
-    const ports = [...new Set(members.map(portOf))].map((port) => `sport = :${port} or dport = :${port}`);
     const found: FindingDraft = {
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',
       value: Math.round(rate.perMinute),
       words: say((t) => t.sessionChurn.found({ ...rate, hosts })),
-      ...lookAt(`ss -Htn state time-wait '${ports.join(' or ')}'`),
+      ...closedConnections(members),
     };
     return { found: [found], gaps };
   },

@@ -6,8 +6,10 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
+import { ownerChanges } from '../../facts/owner-changes.ts';
 import { type ProcessOf, processNames } from '../../facts/process-names.ts';
 import { apacheRelease } from '../../facts/releases.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
 import {
   type ExpirySigns,
   isOverdue,
@@ -18,6 +20,7 @@ import {
 import { sessions } from '../../facts/sessions.ts';
 import { status } from '../../facts/status.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
+import { changingOwners, lateClients } from './lost-sessions.ts';
 import { inOneLine } from './one-line.ts';
 import { say } from './say.ts';
 
@@ -38,10 +41,10 @@ export const sessionExpired = defineRule({
   id: 'session-expired',
   level: 'soon',
   title: say((t) => t.sessionExpired.title),
-  when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring, or sessions keep expiring whose clients did not close their connections; advice for other expiries; sessions without a connection and without ephemeral znodes are advice only if 15 expire in 80 s',
+  when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring, or sessions keep expiring whose clients did not close their connections, or the logs show that a host came back too late twice, or an ephemeral znode came back with another session 4 times; advice for other expiries; sessions without a connection and without ephemeral znodes are advice only if 15 expire in 80 s',
   alert: { forMs: 0, calmMs: 60_000 },
   needs: { sessionEnds, status },
-  uses: { sessions, mntr, processNames },
+  uses: { sessions, mntr, processNames, serverLogs, ownerChanges },
   check(
     {
       sessionEnds: signs,
@@ -49,15 +52,20 @@ export const sessionExpired = defineRule({
       sessions: listed,
       mntr: answers = [],
       processNames: nameOf = () => null,
+      serverLogs: logs = null,
+      ownerChanges: comebacks = new Map(),
     },
     context,
   ) {
+    const logFacts = { status: { members }, serverLogs: logs };
+    const late = lateClients(logFacts, context.nowMs);
+    const owners = changingOwners(comebacks, logFacts, context);
     if (signs.ends === null && signs.expired === null) {
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
-      return {
-        gaps:
-          gaps.length > 0 ? gaps : [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }],
-      };
+      if (gaps.length === 0)
+        gaps.push({ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) });
+      if (late.some(({ level }) => level === 'soon')) return { found: summed(late, [], nameOf), gaps };
+      return { found: [...owners.found, ...summed(late, [], nameOf)], gaps: [...gaps, ...owners.gaps] };
     }
     const expired = signs.confirmed;
     const isLeak = expiriesIn(signs, context.nowMs - RECURRING.withinMs) >= LEAKED_MIN;
@@ -66,24 +74,15 @@ export const sessionExpired = defineRule({
       (end) => !end.isOwn && end.address !== null && (isLeak || !isLeftBehind(end)),
     );
     const hosts = grouped(named, ({ address }) => hostOf(address ?? ''));
-    const parts = [...hosts].map(([host, ends]) =>
+    const inDumps = [...hosts].map(([host, ends]) =>
       ofHost(host, ends, nameOf, keepComing(ends, signs, context.nowMs)),
     );
-    const many = {
-      hosts: [...hosts.keys()],
-      processes: named.flatMap(({ alias }) => nameOf(alias) ?? []),
-      n: named.length,
-      open: named.filter(({ silence }) => silence === 'open').length,
-    };
-    const found = [
-      ...inOneLine(
-        parts,
-        many.hosts,
-        say((t) => t.sessionExpired.many(many)),
-      ),
-    ];
+    const parts = [...grouped([...inDumps, ...late], ({ subject }) => subject.name).values()].map(
+      (all) => all.find(({ level }) => level === 'soon') ?? all[0],
+    );
+    const found = summed(parts, named, nameOf);
     const own = (signs.ends ?? []).filter(({ isOwn }) => isOwn).length + signs.ownUnlisted;
-    const explained = named.length + ignored.length + own;
+    const explained = sessionsIn(parts) + ignored.length + own;
     const counted =
       signs.expired?.reduce((sum, { by }) => sum + by, 0) ??
       expired.filter(({ isOwn }) => !isOwn).length + own;
@@ -103,7 +102,10 @@ export const sessionExpired = defineRule({
         ...lookAt(LAST_ERRORS),
       });
     }
-    if (counted > explained) {
+    const isUnexplained =
+      counted - explained >= RECURRING.readings && found.every(({ level }) => level === 'advice');
+    if (isUnexplained && owners.found.length > 0) found.push(...owners.found);
+    else if (counted > explained) {
       const value = counted - explained;
       const words = say((t) => t.sessionExpired.unnamed(value));
       found.push({
@@ -126,6 +128,26 @@ export const sessionExpired = defineRule({
     return { found, gaps };
   },
 });
+
+const sessionsIn = (parts: readonly FindingDraft[]): number =>
+  parts.reduce((sum, { value = 0 }) => sum + value, 0);
+
+/** Puts the findings about hosts below one summary. `ends` are those of their sessions that `dump` has shown. */
+function summed(
+  parts: readonly FindingDraft[],
+  ends: readonly SessionEnd[],
+  nameOf: ProcessOf,
+): FindingDraft[] {
+  const many = {
+    hosts: parts.map(({ subject }) => subject.name),
+    processes: ends.flatMap(({ alias }) => nameOf(alias) ?? []),
+    n: sessionsIn(parts),
+    open: ends.filter(({ silence }) => silence === 'open').length,
+    isLogged: ends.length === 0,
+  };
+  const words = say((t) => t.sessionExpired.many(many));
+  return [...inOneLine(parts, many.hosts, words)];
+}
 
 /** Whether a session's process ended without closing it, as a script does, and nothing depended on the session. */
 const isLeftBehind = ({ silence, ephemerals }: SessionEnd): boolean =>

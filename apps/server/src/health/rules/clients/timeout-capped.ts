@@ -1,32 +1,41 @@
 import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { aboutEnsemble } from '../../engine/subjects.ts';
+import { aboutEnsemble, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
+import {
+  type ServedSettings,
+  servedSettings,
+  USUAL_MAX_MS,
+  USUAL_MIN_MS,
+} from '../../facts/served-settings.ts';
 import { sessionEnds } from '../../facts/session-ends.ts';
 import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { say } from './say.ts';
 
-/** Up to this minimum, which usual values of `tickTime` give, clients often ask for exactly that much, ms. */
-const USUAL_MIN_MS = 10_000;
-/** Apache's default maximum. Curator asks for 60 s by default, so clients usually have exactly this much, ms. */
-const USUAL_MAX_MS = 40_000;
+const LIMITS = ['maxSessionTimeout', 'minSessionTimeout'] as const;
+const SEARCH = lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log");
 
 export const timeoutCapped = defineRule({
   id: 'timeout-capped',
   level: 'soon',
   title: say((t) => t.timeoutCapped.title),
   when: 'sessions have exactly the timeout `maxSessionTimeout`, and one of them expired while it was connected; advice for a `maxSessionTimeout` below 40 s, or a `minSessionTimeout` above 10 s',
-  needs: { traffic, conf, status },
-  uses: { sessionEnds },
-  check({ traffic, conf: configs, status: { members }, sessionEnds: signs }) {
+  needs: { status },
+  uses: { traffic, conf, sessionEnds, servedSettings },
+  check(
+    { traffic: clients, conf: configs, status: { members }, sessionEnds: signs, servedSettings: served = [] },
+    { gapsOf },
+  ) {
+    const gaps = [...gapsOf(traffic), ...gapsOf(conf)];
+    if (clients === undefined || configs === undefined) return { found: granted(served, members), gaps };
     // ClickHouse Keeper names its limits differently.
-    if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true };
+    if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true, gaps };
     const paused = (signs?.confirmed ?? []).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
-    const found = (['maxSessionTimeout', 'minSessionTimeout'] as const).flatMap((setting): FindingDraft[] => {
+    const found = LIMITS.flatMap((setting): FindingDraft[] => {
       const isMax = setting === 'maxSessionTimeout';
       const limits = new Map(configs.map(({ member, value }) => [member.id, Number(value.get(setting))]));
-      const held = traffic.filter(({ member, timeoutMs }) => timeoutMs === limits.get(member.id));
+      const held = clients.filter(({ member, timeoutMs }) => timeoutMs === limits.get(member.id));
       const expired = paused.filter(
         ({ timeoutMs }) => isMax && [...limits.values()].includes(timeoutMs ?? 0),
       );
@@ -41,10 +50,24 @@ export const timeoutCapped = defineRule({
           level: expired.length > 0 ? 'soon' : 'advice',
           value: held.length,
           words: say((t) => t.timeoutCapped.found(facts)),
-          ...lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log"),
+          ...SEARCH,
         },
       ];
     });
-    return { found };
+    return { found, gaps };
   },
 });
+
+/** Returns the unusual limits that Vivarium's own sessions have met. */
+function granted(served: readonly ServedSettings[], members: readonly MemberName[]): FindingDraft[] {
+  return LIMITS.flatMap((setting): FindingDraft[] => {
+    const [limitMs] = served.flatMap((each) => each[setting] ?? []);
+    if (limitMs === undefined) return [];
+    const names = namesOf(served.flatMap((each) => (each[setting] === limitMs ? each.member : [])));
+    const words = say((t) => ({
+      ...t.timeoutCapped.found({ setting, limitMs, hosts: [], expired: 0 }),
+      ...t.timeoutCapped.granted({ setting, limitMs, names }),
+    }));
+    return [{ ...aboutEnsemble(members), key: setting, level: 'advice', words, ...SEARCH }];
+  });
+}

@@ -26,6 +26,8 @@ const WAIT =
 
 const FAILED_WRITES = '失败的写入同样会被每个成员记入日志，既占用磁盘，又拖慢其他写入。';
 
+const LEAK = '请查找只打开、不关闭客户端的程序，或确认是否有许多客户端经代理共用一个地址。';
+
 export const zh: typeof en = {
   ...limitsZh,
   silentSession: {
@@ -63,7 +65,14 @@ export const zh: typeof en = {
       evidence: `其日志中出现“Too many connections”。${v.host === null ? 'maxCnxns 总共允许' : 'maxClientCnxns 允许每台主机'} ${count(v.limit)} 个。`,
       source: '服务器日志',
       consequence: '除非其他成员接受，否则被拒绝的客户端无法工作。',
-      fix: '请查找只打开、不关闭客户端的程序，或确认是否有许多客户端经代理共用一个地址。',
+      fix: LEAK,
+    }),
+    own: (v) => ({
+      text: `${v.name} 的连接数已达上限，Vivarium 也被拒绝`,
+      evidence: `Vivarium 的连接刚建立就被关闭，日志中出现“Too many connections”。${v.hosts.length === 0 ? 'maxCnxns 总共允许' : `maxClientCnxns 允许 ${listing(v.hosts, 'zh')} 建立`} ${count(v.limit)} 个连接。`,
+      source: 'srvr 和服务器日志',
+      consequence: '本机上的新客户端会被拒绝，已有的连接不受影响。',
+      fix: LEAK,
     }),
     hint: (v) => ({
       text: v.refused > 0 ? `${v.name} 正在拒绝连接` : `可能有主机与 ${v.name} 的连接数已达上限`,
@@ -88,9 +97,23 @@ export const zh: typeof en = {
     many: (v) => ({
       text: `${count(v.hosts.length)} 台主机的 ${count(v.n)} 个会话过期`,
       evidence: `主机为 ${listing(v.hosts, 'zh')}。${v.processes.length === 0 ? '' : `其上运行过 ${listing(v.processes, 'zh')}。`}${v.open === 0 ? '' : `其中 ${count(v.open)} 个会话失去联系期间连接未关闭，像是停顿或网络中断。`}`,
-      source: 'leader 的 dump 和最近的 cons',
+      source: v.isLogged ? '服务器日志' : 'leader 的 dump 和最近的 cons',
       consequence: '这些客户端失去了 watch 和临时节点。',
       fix: '请查找它们的共同点：同一次发布、同一台机器或同一段网络。被强制结束的进程，其会话只能等待过期。',
+    }),
+    late: (v) => ({
+      text: `位于 ${v.host} 的客户端在运行期间有 ${count(v.n)} 个会话过期`,
+      evidence: `它在超时时间${v.timeoutMs === null ? '' : `（${span(v.timeoutMs, 'zh')}）`}内没有消息，之后又试图恢复已过期的会话。`,
+      source: v.paths.join('、'),
+      consequence: '它失去了所有 watch 和临时节点，以及它们代表的锁或角色。',
+      fix: SILENCE.open.fix,
+    }),
+    owners: (v) => ({
+      text: `${v.path} 反复消失，又由另一个会话重建`,
+      evidence: `这个临时节点在 ${span(v.spanMs, 'zh')}内先后属于 ${count(v.n)} 个会话。${v.others.length === 0 ? '' : `${listing(v.others, 'zh')} 的所有者也在不断变化。`}从树中看不出这些会话来自哪台主机，也看不出它们是否过期。`,
+      source: 'watch 事件和 ephemeralOwner',
+      consequence: '节点不存在期间，其他客户端会认为它的所有者已停止。',
+      fix: '请检查创建它的程序是否反复重启、长时间停顿或网络中断。如果它只是某个反复运行的任务的锁，请静默此问题。',
     }),
     unclosed: (n) => ({
       text: '会话不断过期，但其客户端并未关闭连接',
@@ -156,6 +179,13 @@ export const zh: typeof en = {
     }),
     unattributed: (failed) =>
       `估计每秒有 ${count(failed)} 次写入失败，但不知道来自哪些客户端。只有许多客户端在创建已存在的 znode 时，这才属正常。`,
+    unchanged: (v) => ({
+      text: `多数事务没有改变任何${v.isWhole ? '' : ' Vivarium 可见的'} znode`,
+      evidence: `zxid 每秒的增量比树中的变更多 ${count(v.perSecond)}。失败的写入、短会话${v.isWhole ? '和 ACL 变更' : '、ACL 变更和对不可读 znode 的写入'}都会有这种表现。`,
+      source: 'zxid 与 watch 事件的对比',
+      consequence: '每个成员都要把这些事务写入日志，既占用磁盘，又拖慢其他写入。',
+      fix: '请查找不等待就重试写入、或每次请求都新建会话的客户端。在成员上运行此命令，可列出刚关闭的连接。',
+    }),
     unnamed: (failed) => ({
       text: '大部分写入失败',
       evidence: `在响应 mntr 的成员上，估计每秒有 ${count(failed)} 次写入没有改变任何 znode。`,

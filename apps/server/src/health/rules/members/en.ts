@@ -1,7 +1,7 @@
 import { count, many, span, type Wording } from '@vivarium/base';
 import { neededOf } from '@vivarium/timeline';
 import type { Stall } from '../../facts/stalls.ts';
-import { LATEST, LISTED_IN } from './known-faults.ts';
+import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 
 const STATUS = 'srvr of each member';
 const CHECK_DNS =
@@ -71,6 +71,10 @@ export const en = {
         : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
     }),
   },
+  maybeAtLimit: (name: string | null): Pick<Wording, 'text' | 'fix'> => ({
+    text: `${name ?? 'The ensemble'} is not observed: this host may have reached its limit of connections`,
+    fix: 'Count the connections from this host; by default maxClientCnxns allows 60. "Too many connections" in the server’s log confirms it. If a tunnel, a proxy or Docker forwards the port, the server behind it may have stopped instead.',
+  }),
   twoLeaders: {
     title: 'Only one leader',
     found: (names: string) => ({
@@ -291,7 +295,7 @@ export const en = {
         : v.newer !== null
           ? 'Features and fixes depend on which member serves a client, and on which one leads.'
           : 'Known faults stay open until you upgrade.',
-      fix: `The newest release on Vivarium’s list of ${LISTED_IN} is ${LATEST}; there may be a later one. Read its release notes, and Apache’s Upgrade FAQ: from 3.4 and 3.5, an upgrade can need further steps.`,
+      fix: `The newest release on Vivarium’s list of ${LISTED_IN} is ${LATEST}, or ${LATEST_OF_3_9} without Java 17; there may be a later one. Read its release notes, and Apache’s Upgrade FAQ: from 3.4 and 3.5, an upgrade can need further steps.`,
     }),
   },
   proxyDown: {

@@ -1,6 +1,7 @@
 /** When this list was last compared with Apache's security page and release notes. */
 export const LISTED_IN = '2026-12';
-export const LATEST = '3.9.7';
+export const LATEST = '3.10.0';
+export const LATEST_OF_3_9 = '3.9.7';
 export const OLDEST_SUPPORTED = '3.8.0';
 /** ZOOKEEPER-4925: a follower can miss transactions. */
 export const LOSES_DATA = '3.9.3';

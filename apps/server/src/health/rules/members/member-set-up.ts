@@ -1,8 +1,12 @@
 import { reasonText } from '@vivarium/base';
+import type { ReasonView } from '@vivarium/contract';
+import { setUpFaults, type ToldList } from '@vivarium/observe';
+import { hasServerLines } from '../../../source/ensemble/members/server-lines.ts';
 import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
+import { type ServedSettings, servedSettings } from '../../facts/served-settings.ts';
 import { status } from '../../facts/status.ts';
 import { say } from './say.ts';
 
@@ -15,11 +19,14 @@ export const memberSetUp = defineRule({
   command: SERVER_LINES,
   procedure: 'restart',
   needs: { status },
-  uses: { conf },
-  check({ status: { members, standing } }, { gapsOf }) {
+  uses: { conf, servedSettings },
+  check({ status: { members, standing }, servedSettings: served = [] }, { gapsOf }) {
     if (members.length < 2 && standing.reasons.length === 0) return { isUnused: true };
     const named = (ids: readonly number[]) => members.filter(({ id }) => ids.includes(id));
-    const found = standing.reasons.flatMap((reason): FindingDraft[] => {
+    const lists = listsIn(served);
+    const isReported = standing.reasons.some(({ kind }) => kind === 'listsDiffer');
+    const reasons = [...standing.reasons, ...(isReported ? [] : differencesOf(lists))];
+    const found = reasons.flatMap((reason): FindingDraft[] => {
       const seers = namesOf(named(reason.seenBy));
       const [odd] = reason.kind === 'listsDiffer' ? named([reason.by]) : [];
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);
@@ -43,7 +50,26 @@ export const memberSetUp = defineRule({
           return [];
       }
     });
-    // The lists are compared through `conf`, unless members report such faults themselves.
-    return { found, gaps: members.some(({ embedded }) => embedded) ? [] : gapsOf(conf) };
+    // Embedded members report such faults themselves.
+    const isCompared = lists.length === members.length || members.some(({ embedded }) => embedded);
+    return { found, gaps: isCompared ? [] : gapsOf(conf) };
   },
 });
+
+/** Returns the members' server lists, except those that were read before a `reconfig`. Static lists have the version 0. */
+function listsIn(served: readonly ServedSettings[]): ToldList[] {
+  const lists = served.flatMap(({ member: { id }, config: text }) =>
+    text !== null && hasServerLines(text)
+      ? { id, text, version: BigInt(`0x${/^version=([\da-f]+)/m.exec(text)?.[1] ?? 0}`) }
+      : [],
+  );
+  return lists.filter(({ version }) => lists.every((other) => other.version <= version));
+}
+
+function differencesOf(lists: readonly ToldList[]): ReasonView[] {
+  return setUpFaults(lists, null).map(({ fault, seenBy }) => ({
+    ...fault,
+    seenBy: [...seenBy],
+    means: 'config',
+  }));
+}

@@ -4,6 +4,7 @@ import { isStoppedOnRequest, isVoter, marginOf } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
 import {
   isAwaited,
   isServing,
@@ -16,6 +17,7 @@ import {
   status,
   unanswered,
 } from '../../facts/status.ts';
+import { mayBeAtLimit } from '../clients/own-host.ts';
 import { say } from './say.ts';
 
 /** Grace period for a member that times out, ms: its machine may be busy or just back from sleep. */
@@ -32,18 +34,22 @@ export const memberSilent = defineRule({
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },
-  check({ status: fact }) {
+  uses: { serverLogs },
+  check({ status: fact, serverLogs: logs }) {
     const { members } = fact;
     const unknown = members.filter((each) => each.state === 'unknown' && !isSilent(each));
     return {
-      found: [...members.filter(isSilent).map((each) => silence(each, fact)), ...missingFollowers(fact)],
+      found: [
+        ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, logs))),
+        ...missingFollowers(fact),
+      ],
       gaps: unanswered('srvr', unknown).map((gap) => ({ ...gap, isPending: unknown.some(isAwaited) })),
       summary: plain(`${members.length}/${members.length}`),
     };
   },
 });
 
-function silence(member: MemberView, fact: StatusFact): FindingDraft {
+function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): FindingDraft {
   const { standing } = fact;
   const { name, reason } = member;
   const losable = marginOf(standing.verdict);
@@ -56,6 +62,7 @@ function silence(member: MemberView, fact: StatusFact): FindingDraft {
       ...found,
       ...(isUnobserved ? t.memberSilent.unreachable(name, isCounted) : {}),
       ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
+      ...(isUnobserved && isLimitLikely ? t.maybeAtLimit(name) : {}),
       ...(member.embedded ? { fix: t.embedded } : {}),
     };
   });

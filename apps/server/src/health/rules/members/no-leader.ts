@@ -5,7 +5,9 @@ import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
+import { serverLogs } from '../../facts/server-logs.ts';
 import { acceptsWrites, isSilent, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
+import { mayBeAtLimit } from '../clients/own-host.ts';
 import { say } from './say.ts';
 
 export const noLeader = defineRule({
@@ -18,7 +20,8 @@ export const noLeader = defineRule({
   isOutage: true,
   command: LAST_ERRORS,
   needs: { status },
-  check({ status: fact }) {
+  uses: { serverLogs },
+  check({ status: fact, serverLogs: logs }) {
     const { members, standing, isStarting } = fact;
     const { verdict } = standing;
     const { kind } = verdict;
@@ -27,7 +30,11 @@ export const noLeader = defineRule({
       return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader), isPending: true }] };
     // The usual alert speaks of a leader, which a single server does not have.
     const isUnobserved = isPartlySeen(verdict) || (members.length === 1 && members.every(isSilent));
-    return { found: [{ ...aboutEnsemble(members), words: wordsOf(fact), isUnobserved }] };
+    const general = wordsOf(fact);
+    const words = members.every((each) => mayBeAtLimit(each, logs))
+      ? say((t, language) => ({ ...general[language], ...t.maybeAtLimit(null) }))
+      : general;
+    return { found: [{ ...aboutEnsemble(members), words, isUnobserved }] };
   },
 });
 

@@ -1,7 +1,7 @@
 import { count, span } from '@vivarium/base';
 import { neededOf } from '@vivarium/timeline';
 import type { en, Silence } from './en.ts';
-import { LATEST, LISTED_IN } from './known-faults.ts';
+import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 
 const STATUS = '各成员的 srvr';
 const CHECK_DNS =
@@ -59,6 +59,10 @@ export const zh: typeof en = {
         : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
     }),
   },
+  maybeAtLimit: (name) => ({
+    text: `无法观测${name === null ? '集群' : ` ${name}`}：本机的连接数可能已达上限`,
+    fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务器日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
+  }),
   twoLeaders: {
     title: '只有一个 leader',
     found: (names) => ({
@@ -261,7 +265,7 @@ export const zh: typeof en = {
         : v.newer !== null
           ? '有哪些功能和修复，取决于客户端连接的成员以及谁是 leader。'
           : '升级之前，已知缺陷一直存在。',
-      fix: `Vivarium 的列表（${LISTED_IN}）中最新的版本是 ${LATEST}，此后可能已有更新的版本。请阅读其发行说明和 Apache 的 Upgrade FAQ：从 3.4 和 3.5 升级可能需要额外的步骤。`,
+      fix: `Vivarium 的列表（${LISTED_IN}）中最新的版本是 ${LATEST}（没有 Java 17 时为 ${LATEST_OF_3_9}），此后可能已有更新的版本。请阅读其发行说明和 Apache 的 Upgrade FAQ：从 3.4 和 3.5 升级可能需要额外的步骤。`,
     }),
   },
   proxyDown: {

@@ -7,6 +7,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, isSilent, isUnseen, status, unanswered } from '../../facts/status.ts';
+import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { say } from './say.ts';
 import { endedLogs, possiblyOut } from './unseen-members.ts';
@@ -43,10 +44,12 @@ export const lastError = defineRule({
     // The gap stays beside a finding. If it began with the recovery, it would keep the finding as unconfirmed.
     const gaps = unanswered('srvr', unseen);
     const killed: MemberView[] = [];
+    const atLimit = loggedRefusals(facts, nowMs).filter(locksUsOut);
     for (const member of out) {
       const log = newestLogOf(logs, member.id);
       const error = log && errorIn(log);
       if (error) errors.push(error);
+      else if (atLimit.some((each) => each.member?.id === member.id)) continue;
       else if (failedDialsTo(facts, member, nowMs).length > 0) continue;
       else if (log !== undefined && !isNamed(log) && isSilent(member)) killed.push(member);
       else if (log === undefined || !isNamed(log)) gaps.push(gapOf(member, log, logs));

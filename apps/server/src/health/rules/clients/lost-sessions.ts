@@ -1,0 +1,94 @@
+import { grouped } from '@vivarium/base';
+import { inServerLog, lookAt } from '../../engine/look.ts';
+import type { FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
+import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
+import type { Comeback } from '../../facts/owner-changes.ts';
+import { distinct, hasLogs, isRecent, type LogFacts, logged } from '../logs/logged.ts';
+import { awaitingRepeat } from './connect-gaps.ts';
+import { say } from './say.ts';
+
+const RECENT_MS = 600_000;
+/** Sessions of one host that come back within this time were lost in the same pause, ms. */
+const SAME_PAUSE_MS = 4_000;
+/** A deployment, its rollback and a second attempt bring a registration back three times. */
+const COMEBACKS_MIN = 4;
+/** A check-up waits this long for the next comeback, ms. */
+const AWAITED_MS = 30_000;
+const MINUTE_MS = 60_000;
+/** A cron job takes its lock within this time of the same second of a minute, ms. */
+const ON_SCHEDULE_MS = 3_000;
+
+/**
+ * Returns a finding for each host that came back with an expired session, which proves that its client was alive. The
+ * leader must have logged the expiry, because a wrong password and Vivarium's own sessions cause the same refusal.
+ */
+export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
+  const timeouts = new Map(
+    logged(facts, 'session-expired').map(({ event }) => [event.session, event.timeoutMs]),
+  );
+  const refusals = logged(facts, 'session-invalid').filter(
+    (each) => timeouts.has(each.event.session) && isRecent(each, nowMs, RECENT_MS),
+  );
+  return [...grouped(refusals, ({ event }) => event.client)].map(([host, all]) => {
+    const sessions = [...grouped(all, ({ event }) => event.session).values()];
+    const times = sessions.map((tries) => Math.min(...tries.flatMap(({ recentAtMs }) => recentAtMs)));
+    const seen = {
+      host,
+      n: sessions.length,
+      timeoutMs: timeouts.get(all[0].event.session) ?? null,
+      paths: distinct(all.map(({ where }) => where.path)),
+    };
+    return {
+      ...aboutClient(host),
+      level: Math.max(...times) - Math.min(...times) > SAME_PAUSE_MS ? 'soon' : 'advice',
+      value: seen.n,
+      words: say((t) => t.sessionExpired.late(seen)),
+      ...lookAt(inServerLog('Expiring session|Invalid session')),
+    };
+  });
+}
+
+/** Finds registrations that keep vanishing and coming back. It cannot tell an expiry from a restart. */
+export function changingOwners(
+  byPath: ReadonlyMap<string, readonly Comeback[]>,
+  facts: LogFacts,
+  context: RuleContext,
+): Required<Pick<Outcome, 'found' | 'gaps'>> {
+  const current = facts.serverLogs?.filter(({ isStale }) => !isStale);
+  const isRefuted = hasLogs(current, facts.status.members) && logged(facts, 'session-expired').length === 0;
+  const held = isRefuted ? [] : [...byPath].filter(([, all]) => isMostlyHeld(all));
+  const recurring = held
+    .filter(([, all]) => all.length >= COMEBACKS_MIN && !isScheduled(all))
+    .sort(([, a], [, b]) => b.length - a.length);
+  const [worst, ...others] = recurring;
+  if (worst === undefined) {
+    const isAwaited = held.some(([, all]) => all.some(({ atMs }) => context.nowMs - atMs < AWAITED_MS));
+    return { found: [], gaps: isAwaited ? awaitingRepeat(context) : [] };
+  }
+  const [path, all] = worst;
+  const seen = { path, n: all.length, spanMs: spanOf(all), others: others.map(([each]) => each) };
+  const found: FindingDraft = {
+    ...aboutZnode(path),
+    key: 'owners',
+    isSummary: true,
+    isCrowd: true,
+    units: recurring.map(([each]) => each),
+    value: seen.n,
+    words: say((t) => t.sessionExpired.owners(seen)),
+    ...lookAt(inServerLog('Expiring session')),
+  };
+  return { found: [found], gaps: [] };
+}
+
+const spanOf = (all: readonly Comeback[]): number => (all.at(-1)?.atMs ?? 0) - (all[0]?.atMs ?? 0);
+
+/** A registration exists most of the time, unlike the lock of a job. */
+function isMostlyHeld(all: readonly Comeback[]): boolean {
+  return all.slice(1).reduce((sum, { vacantMs }) => sum + vacantMs, 0) <= spanOf(all) / 2;
+}
+
+function isScheduled([first, ...later]: readonly Comeback[]): boolean {
+  return later.every(
+    ({ atMs }) => (atMs - (first?.atMs ?? 0) + ON_SCHEDULE_MS) % MINUTE_MS < 2 * ON_SCHEDULE_MS,
+  );
+}

@@ -1,0 +1,29 @@
+import type { MemberView } from '@vivarium/contract';
+import { closesAtOnce, isSilent } from '../../facts/status.ts';
+import { hasLogs, isRecent, type LogFacts, type Logged, logged } from '../logs/logged.ts';
+
+export const WINDOW_MS = 60_000;
+/** This many refused connections within `WINDOW_MS` are a finding. */
+export const REFUSED_MIN = 3;
+
+export type Refusal = Logged<'too-many-connections'>;
+
+/** Returns the refusals that the members keep logging. These name the host even if only `srvr` is allowed. */
+export function loggedRefusals(facts: LogFacts, nowMs: number): Refusal[] {
+  return logged(facts, 'too-many-connections').filter(
+    (each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN),
+  );
+}
+
+/** Whether a refusal explains why its member does not answer Vivarium. */
+export function locksUsOut({ member }: Refusal): boolean {
+  return member !== null && isSilent(member) && closesAtOnce(member);
+}
+
+/**
+ * Whether the limit of connections is a fair guess for a silent member. A log would show it. The limit closes no open
+ * connection, so a member that Vivarium has lost has more probably stopped.
+ */
+export function mayBeAtLimit(member: MemberView, logs: LogFacts['serverLogs'] | undefined): boolean {
+  return closesAtOnce(member) && member.polledAtMs === null && !hasLogs(logs, [member]);
+}
