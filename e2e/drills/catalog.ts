@@ -5,6 +5,7 @@ import { lowRateDrills } from './incidents/low-rate.ts';
 import { memberDrills } from './incidents/members.ts';
 import { memoryDrills } from './incidents/memory.ts';
 import { healthy, workloads } from './incidents/none.ts';
+import { onlySrvrDrills } from './incidents/only-srvr.ts';
 import { ordinaryClients, ordinaryWorkload } from './incidents/ordinary.ts';
 import { quorumDrills } from './incidents/quorum.ts';
 import { servingDrills } from './incidents/serving.ts';
@@ -31,6 +32,7 @@ export const DRILLS: readonly Drill[] = [
   ...unusualDrills,
   ...stallDrills,
   ...stockDrills,
+  ...onlySrvrDrills,
   ordinaryClients,
 ];
 

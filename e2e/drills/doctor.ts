@@ -8,6 +8,7 @@ export interface DoctorFinding {
   readonly evidence: string;
   readonly consequence?: string;
   readonly fix: string;
+  readonly symptomOf?: unknown;
 }
 
 /** The fields of `vivarium doctor --json` that the drills read. */

@@ -1,6 +1,7 @@
 import type { HealthView } from '@vivarium/contract';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
+import { startService } from '../deployment.ts';
 import { describeFinding } from '../doctor.ts';
 import type { Drill } from '../drill.ts';
 import { DrillClient } from '../drill-client.ts';
@@ -51,10 +52,13 @@ async function startOrdinaryClients(scene: Scene): Promise<void> {
   scene.every(59_000, () => Promise.all(numbered(20, () => runJob(scene, 60, true))));
   // Like `zkCli.sh get`, this job exits without closing its session.
   scene.every(9_000, () => runJob(scene, 61, false));
+  const deploy = await startService(scene);
+  scene.every(240_000, () => scene.wait(30_000).then(deploy));
 }
 
 const ORDINARY = {
-  cause: 'Nothing is wrong: 40 copies of services create a znode if it is absent, and cron jobs come and go.',
+  cause:
+    'Nothing is wrong: 40 copies of services create a znode if it is absent, cron jobs come and go, and a service is deployed.',
   rule: null,
   says: [],
 } as const;

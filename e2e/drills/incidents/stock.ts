@@ -8,7 +8,7 @@ import type { Scene } from '../scene.ts';
 import { openShop, startWithShop } from '../shop.ts';
 import { OF_OUTAGE } from './faults.ts';
 
-/** Gives the members Apache's default whitelist and an AdminServer. Returns its port. */
+/** Gives the members Apache's default whitelist and an AdminServer, as up to 3.9. Returns its port. */
 async function useDefaults(scene: Scene): Promise<number> {
   await installAdminServer();
   const port = await freePort();
@@ -39,7 +39,7 @@ export const stockDrills: readonly Drill[] = [
     alsoNamedBy: ['later-zxid'],
     consequences: ['reconnect-loop'],
     setsNoTime: true,
-    problemsIn: uncheckedBy(/(?<!hash) is blocked|needs more answers/),
+    problemsIn: uncheckedBy(/(?<!hash) (?:is|are) blocked|only srvr|needs more answers/),
     async stage(scene) {
       const slow = await Relay.before(await useDefaults(scene));
       slow.latencyMs = 6_000;

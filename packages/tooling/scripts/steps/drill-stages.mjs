@@ -32,4 +32,8 @@ export const DRILL_STAGES = [
   })),
   { name: 'no false alarm: recipes of kazoo and Curator', long: drills('recipes') },
   { name: 'no false alarm: ordinary clients', long: drills('soak', 'ordinary', '--for', '900') },
+  {
+    name: 'no false alarm: ordinary clients, only srvr',
+    long: drills('soak', 'ordinary', '--for', '900', '--whitelist', 'srvr', '--members', '3'),
+  },
 ];

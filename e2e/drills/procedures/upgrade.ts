@@ -1,0 +1,50 @@
+import { startChromium } from '../../harness/chromium.ts';
+import { NEWEST_APACHE, NEWEST_KIND } from '../../harness/index.ts';
+import { expect, newPage } from '../../harness/page.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import type { Exercise } from './exercise.ts';
+
+const OLD = '3.9.7';
+
+/** Upgrades stock members one by one beside a writer, the leader last, under the pages Failover and Health. */
+export const UPGRADE: Exercise = {
+  name: 'upgrade',
+  members: 3,
+  async follow(scene, writer) {
+    scene.configure({ '4lw.commands.whitelist': 'srvr' });
+    for (const member of scene.members) member.kind = `apache-${OLD}`;
+    await scene.start();
+    writer.start();
+    const vivarium = await Vivarium.connectedTo(scene.addresses.join());
+    scene.atEnd(() => vivarium.discard());
+    const browser = await startChromium();
+    scene.atEnd(() => browser.close());
+    const failover = await newPage(browser, { reducedMotion: 'reduce' });
+    await vivarium.open(failover, '/c/local/failover');
+    const health = await newPage(browser, { reducedMotion: 'reduce' });
+    await vivarium.open(health, '/c/local/health');
+    const heading = failover.getByRole('heading', { level: 1 });
+    const mixed = health.locator('main [data-rule="bad-version"]');
+    const first = await scene.leader();
+    await expect(heading).toHaveText(`3 members serve, ${first.address} leads.`);
+
+    for (const member of [...scene.members.filter((each) => each !== first), first]) {
+      const lane = failover.getByTestId(`lane-${member.address}`);
+      await member.server.stop();
+      await expect(lane).toHaveAttribute('data-state', 'down');
+      const written = writer.tree.size;
+      await scene.until('the writer goes on', () => writer.tree.size > written + 5);
+      if (member === first)
+        await expect(heading).toContainText(
+          `${first.address} went down, ${(await scene.leader()).address} became leader.`,
+        );
+      member.kind = NEWEST_KIND;
+      await scene.start([member]);
+      await expect(lane).toHaveAttribute('data-state', 'follower');
+      if (member === first) await expect(mixed).toHaveCount(0);
+      else await expect(mixed).toContainText([new RegExp(`${OLD}.*${NEWEST_APACHE}`)]);
+    }
+    await expect(health.getByTestId('health-verdict')).toContainText('No problem found');
+    return writer.expectServed();
+  },
+};
