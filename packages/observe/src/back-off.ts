@@ -13,3 +13,33 @@ export class BackOff {
     return this.pauseMs;
   }
 }
+
+/** Handshakes also fail for a moment while a server starts or changes its role, ms. */
+const GRACE_MS = 2_000;
+/** Just below the slowest pace of polls during an outage, so that none of those is skipped, ms. */
+const APART_MAX_MS = 2_900;
+
+/**
+ * Spaces the connections to a server whose handshakes fail, because each one adds to its load. They are a quarter of
+ * the time apart for which it has been failing. A closed port costs a server nothing, and is no such failure.
+ */
+export class HandshakeBackOff {
+  private failingSinceMs: number | null = null;
+  private dueAtMs = Number.NEGATIVE_INFINITY;
+
+  isDue(nowMs: number): boolean {
+    return nowMs >= this.dueAtMs;
+  }
+
+  failed(dialledAtMs: number): void {
+    this.failingSinceMs ??= dialledAtMs;
+    const failingMs = dialledAtMs - this.failingSinceMs;
+    if (failingMs >= GRACE_MS) this.dueAtMs = dialledAtMs + Math.min(failingMs / 4, APART_MAX_MS);
+  }
+
+  /** Call after a handshake that succeeded, or at any other sign that the server may be back. */
+  reset(): void {
+    this.failingSinceMs = null;
+    this.dueAtMs = Number.NEGATIVE_INFINITY;
+  }
+}

@@ -168,6 +168,7 @@ export class StatusPoller {
   }
 
   private shake(each: Watched): void {
+    each.backOff.reset();
     each.shakenAtMs = this.options.clock.nowMs();
     this.pace.restart();
   }
@@ -184,7 +185,7 @@ export class StatusPoller {
   }
 
   private async poll(each: Watched, isBusy: boolean): Promise<void> {
-    if (each.busy) return;
+    if (each.busy || !each.backOff.isDue(this.options.clock.nowMs())) return;
     const isSpared = this.options.busyIntervalMs !== undefined;
     if (!isBusy) each.turns += 1;
     const isAtRest = each.last === 'text' && this.sessionSign(each) !== 'broken';
@@ -291,6 +292,7 @@ export class StatusPoller {
     if ('reason' in answer && answer.reason.code === 'nothingListens') each.closedAtMs = askedAtMs;
     else if (!isMissed(answer)) each.closedAtMs = null;
     if (!isMissed(answer)) each.askedAtMs = askedAtMs;
+    this.space(each, answer, askedAtMs);
     this.planMntr(each, answer);
     this.events.tell(each, answer, answeredAtMs - askedAtMs, seen);
     each.changes = answer.outcome === 'text' ? 0 : each.changes + Number(isNews);
@@ -298,6 +300,14 @@ export class StatusPoller {
     // The other members are the witnesses of a change, so ask them now.
     else if (isNews && each.changes <= CHANGES_MAX) this.shake(each);
     this.updateState();
+  }
+
+  /** Backs off from a member whose handshake has failed. When one member serves again, the others may do so too. */
+  private space(each: Watched, answer: Answer, askedAtMs: number): void {
+    const isStarting = each.closedAtMs !== null && askedAtMs - each.closedAtMs < STARTING_MS;
+    if (isMissed(answer) && !isStarting) each.backOff.failed(askedAtMs);
+    else if (answer.outcome !== 'text' || each.last === 'text') each.backOff.reset();
+    else for (const { backOff } of this.watched) backOff.reset();
   }
 
   /** A member that leaves its role closes a pending command unanswered, so ask once more before calling it silent. */

@@ -1,4 +1,5 @@
 import type { Mode } from '@vivarium/timeline';
+import { HandshakeBackOff } from './back-off.ts';
 import type { Answer, Ask, Where } from './four-letter-word.ts';
 import { MonitorReading } from './monitor-reading.ts';
 import { SessionSigns } from './session-signs.ts';
@@ -47,6 +48,7 @@ export interface Watched {
   closedAtMs: number | null;
   /** How often its outcome has changed since it last served. */
   changes: number;
+  readonly backOff: HandshakeBackOff;
   cancelRetry: (() => void) | null;
   /** Whether its last connection broke without an answer, and that waits to be reported. */
   wasDropped: boolean;
@@ -73,6 +75,7 @@ export function watch(member: PolledMember): Watched {
     absentAtMs: null,
     closedAtMs: null,
     changes: 0,
+    backOff: new HandshakeBackOff(),
     cancelRetry: null,
     wasDropped: false,
     linesPerCommand: 1,

@@ -36,7 +36,8 @@ export async function openLiveSource(
   const watch = await watchEnsemble(watched, hub, wallMs, ask, hides);
   const { status, transactions, writer } = watch;
   polled = status.members;
-  const versionOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id)?.version;
+  const memberOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id);
+  const versionOf = (id: number) => memberOf(id)?.version;
   const isKeeper = (id: number) => versionOf(id)?.startsWith('ClickHouse Keeper') === true;
   const endKeepers =
     adminPorts === undefined
@@ -48,6 +49,7 @@ export async function openLiveSource(
       admin,
       isKeeper,
       versionOf,
+      failureOf: (id) => memberOf(id)?.failure,
       route,
       inTurn: status.inTurn,
     }),

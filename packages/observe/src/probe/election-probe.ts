@@ -9,6 +9,7 @@ import {
   type TimelineEvent,
   type VoteFacts,
 } from '@vivarium/timeline';
+import { HandshakeBackOff } from '../back-off.ts';
 import { type Clock, systemClock } from '../clock.ts';
 import { isRefused, proxyReason } from '../four-letter-word.ts';
 import { isItself } from '../is-itself.ts';
@@ -60,6 +61,7 @@ interface Probed {
   /** Whether the next answer is the first one on a connection that replaces another. */
   isRedialled: boolean;
   dialledAtMs: number;
+  readonly backOff: HandshakeBackOff;
   heard: Heard | null;
   sourceState: DataSourceState;
 }
@@ -91,6 +93,7 @@ export class ElectionProbe {
       isAnswered: true,
       isRedialled: false,
       dialledAtMs: Number.NEGATIVE_INFINITY,
+      backOff: new HandshakeBackOff(),
       heard: null,
       sourceState: { name: 'off' },
     }));
@@ -140,7 +143,7 @@ export class ElectionProbe {
   private ask(each: Probed): void {
     const nowMs = this.clock.nowMs();
     if (each.socket === null) {
-      if (nowMs - each.dialledAtMs >= REDIAL_MS) this.dial(each);
+      if (nowMs - each.dialledAtMs >= REDIAL_MS && each.backOff.isDue(nowMs)) this.dial(each);
       return;
     }
     if (!each.isAnswered) {
@@ -186,6 +189,8 @@ export class ElectionProbe {
     socket.once('close', () => {
       if (each.socket === socket) each.socket = null;
       if (this.cancel === null) return;
+      if (each.isOpen && each.heard === null) each.backOff.failed(each.dialledAtMs);
+      else each.backOff.reset();
       const code = each.heard === null ? 'electionPortClosedFirst' : 'electionPortClosed';
       this.fail(each, { code, at: whereOf(each) });
       // Poll faster: the member that closed the connection may have been the leader.

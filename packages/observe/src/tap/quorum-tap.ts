@@ -9,7 +9,7 @@ import {
   type Reason,
   type TimelineEvent,
 } from '@vivarium/timeline';
-import { BackOff } from '../back-off.ts';
+import { BackOff, HandshakeBackOff } from '../back-off.ts';
 import { type Clock, systemClock } from '../clock.ts';
 import { isRefused, proxyReason } from '../four-letter-word.ts';
 import type { TreeHistory } from '../history/tree-history.ts';
@@ -28,6 +28,12 @@ const CONNECT_TIMEOUT_MS = 1_000;
 const BUSY_MS = 20;
 const IDLE_MS = 1_000;
 const TICK_MS = 500;
+/** `quoted` is an error of the socket, such as a reset. */
+const FAILED_HANDSHAKES: readonly Reason['code'][] = [
+  'quorumPortClosedAtGreeting',
+  'quorumPortBusy',
+  'quoted',
+];
 /** How long to keep retrying every `BUSY_MS` after losing the leader, ms. */
 const BUSY_FOR_MS = 30_000;
 /**
@@ -92,6 +98,8 @@ export class QuorumTap {
   private busyUntilMs = 0;
   private streamed: { readonly member: number; readonly epoch: number; readonly lag: LagMeter } | null = null;
   private backlog = new TapBacklog();
+  /** By server id, the members that accept connections but do not stream, each with its last attempt. */
+  private readonly failing = new Map<number, { backOff: HandshakeBackOff; attempt: Attempt }>();
   private readonly backOff = new BackOff();
   private toldAtMs = Number.NEGATIVE_INFINITY;
   private copies = 0;
@@ -166,6 +174,7 @@ export class QuorumTap {
    */
   leaderChanged(id: number): void {
     this.busyUntilMs = this.clock.nowMs() + BUSY_FOR_MS;
+    this.failing.clear();
     // A full sync may be unnecessary: the new leader's log may still have all the transactions that we lack.
     this.needsCopy = false;
     if (this.streamed !== null && this.streamed.member !== id) this.socket?.destroy();
@@ -199,13 +208,26 @@ export class QuorumTap {
     let said: Attempt = { outcome: 'refused', reason: { code: 'noQuorumPort' } };
     for (const target of this.options.targets()) {
       if (!this.running) break;
-      const attempt = await this.converse(target);
+      const attempt = await this.tryOne(target);
       if (attempt.outcome === 'streamed' || attempt.reason.code === 'tapTooSlow') return attempt;
       // Report a lost connection rather than a refused one. Only the leader accepts connections, so a refusal from a
       // follower is normal.
       if (said.outcome !== 'lost') said = attempt;
     }
     return said;
+  }
+
+  private async tryOne(target: TapTarget): Promise<Attempt> {
+    const dialledAtMs = this.clock.nowMs();
+    const last = this.failing.get(target.id);
+    if (last?.backOff.isDue(dialledAtMs) === false) return last.attempt;
+    const attempt = await this.converse(target);
+    if (FAILED_HANDSHAKES.includes(attempt.reason.code)) {
+      const backOff = this.failing.get(target.id)?.backOff ?? new HandshakeBackOff();
+      backOff.failed(dialledAtMs);
+      this.failing.set(target.id, { backOff, attempt });
+    } else this.failing.delete(target.id);
+    return attempt;
   }
 
   /** Runs one connection, from dialling to its end. */

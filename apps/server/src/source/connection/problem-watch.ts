@@ -9,6 +9,8 @@ const PATIENCE_MS = 500;
 /** Interval between checks while a problem lasts. A check may connect to as many as `SERVERS_MAX` servers. */
 const AGAIN_MS = 10_000;
 const SERVERS_MAX = 5;
+/** The same for a server that keeps failing handshakes. The client's own attempts notice its return. */
+const STRUGGLING_MS = 30_000;
 
 /**
  * Steps of a connection check, in order. If the check fails for all servers, the server that passed the most steps is
@@ -75,11 +77,13 @@ export class ProblemWatch {
       return;
     }
     const text = JSON.stringify(problem);
+    const isStruggling = text === this.#told && (problem?.kind === 'noAnswer' || problem?.kind === 'closed');
     if (text !== this.#told) {
       this.#told = text;
       this.#options.onProblem(problem);
     }
-    if (this.#isOutdated) this.#plan(PATIENCE_MS);
+    if (isStruggling) this.#plan(STRUGGLING_MS);
+    else if (this.#isOutdated) this.#plan(PATIENCE_MS);
     else if (!wasConnected || problem !== null) this.#plan(AGAIN_MS);
   }
 

@@ -1,6 +1,7 @@
 import type { Route } from '@vivarium/client';
 import { type BlindSpot, type WhitelistView, WORDS, type Word } from '@vivarium/contract';
 import { type Answer, type Ask, fourLetterWord, type PolledMember } from '@vivarium/observe';
+import type { MemberView } from '@vivarium/timeline';
 import type { AdminAnswer, AdminServers } from './admin-server.ts';
 import { emptyAnswer, isEmpty, isRefusal, keeperAllows, keeperLine } from './refusals.ts';
 
@@ -12,6 +13,8 @@ const LIST_LIMITS = { timeoutMs: 5_000, maxBytes: 16 * 1_048_576 };
  * whitelist changes only with a restart.
  */
 const REFUSAL_KEPT_MS = 20_000;
+/** A member that has left the status poll unanswered for this long is asked for no lists until it answers, ms. */
+const SPARED_AFTER_MS = 2_000;
 
 /**
  * The commands that Vivarium sends by itself, and `ruok`, without which the usual liveness probes would restart a member.
@@ -73,6 +76,8 @@ export interface FourLetterClientOptions {
   readonly isKeeper?: (id: number) => boolean;
   /** Returns the version that a member has reported, such as `3.4.14`. Default: every member knows every command. */
   readonly versionOf?: (id: number) => string | null | undefined;
+  /** Returns why the status polls of a member fail. */
+  readonly failureOf?: (id: number) => MemberView['failure'] | undefined;
   readonly route?: Route;
   /** See `Status.inTurn`. Default: commands never wait. */
   readonly inTurn?: (member: PolledMember, word: string, ask: Ask) => Promise<Answer>;
@@ -95,6 +100,7 @@ export class FourLetterClient {
   readonly #admin: AdminServers | null;
   readonly #isKeeper: (id: number) => boolean;
   readonly #versionOf: FourLetterClientOptions['versionOf'];
+  readonly #failureOf: FourLetterClientOptions['failureOf'];
   readonly #ask: Ask;
   readonly #askList: Ask;
   readonly #refusals = new Map<string, { readonly heard: Heard; readonly untilMs: number }>();
@@ -104,6 +110,7 @@ export class FourLetterClient {
     admin = null,
     isKeeper = () => false,
     versionOf,
+    failureOf,
     route,
     inTurn,
   }: FourLetterClientOptions) {
@@ -114,6 +121,7 @@ export class FourLetterClient {
     this.#askList = fourLetterWord(LIST_LIMITS, route);
     this.#isKeeper = isKeeper;
     this.#versionOf = versionOf;
+    this.#failureOf = failureOf;
   }
 
   /**
@@ -209,7 +217,7 @@ export class FourLetterClient {
     const key = `${word} ${member.host} ${member.port}`;
     const kept = this.#refusals.get(key);
     if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
-    const instead = await this.#unlessKnown(member, word);
+    const instead = this.#unlessAnswering(member) ?? (await this.#unlessKnown(member, word));
     if (instead !== null) return { answer: instead, line: null };
     const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;
     const ask: Ask = inTurn === undefined ? send : (_, each) => inTurn(member, each, send);
@@ -219,6 +227,14 @@ export class FourLetterClient {
       this.#refusals.set(key, { heard, untilMs: performance.now() + REFUSAL_KEPT_MS });
     else this.#refusals.delete(key);
     return heard;
+  }
+
+  /** Returns the failure of the status poll as the answer of a member that is spared; null for any other. */
+  #unlessAnswering({ id }: PolledMember): Answer | null {
+    const failure = this.#failureOf?.(id);
+    if (!failure || Date.now() - failure.sinceMs < SPARED_AFTER_MS) return null;
+    const { kind, cause, reason } = failure;
+    return kind === 'timeout' || kind === 'unreachable' ? { outcome: kind, cause, reason } : null;
   }
 
   /** Returns the answer to use instead of sending a command that the member may not know; null if it knows it. */
