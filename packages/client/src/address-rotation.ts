@@ -1,5 +1,5 @@
 import { type LookupAddress, type LookupOptions, lookup as resolveName } from 'node:dns';
-import type { LookupFunction } from 'node:net';
+import { isIPv6, type LookupFunction } from 'node:net';
 
 type Resolve = (
   name: string,
@@ -9,6 +9,13 @@ type Resolve = (
 
 /** Returns the addresses of a host name, or rejects. */
 export type ResolveHost = (name: string) => Promise<readonly LookupAddress[]>;
+
+/** Returns a lookup function that gives this address for every name. */
+export function fixedLookup(address: string): LookupFunction {
+  const family = isIPv6(address) ? 6 : 4;
+  return (_name, { all }, callback) =>
+    all === true ? callback(null, [{ address, family }]) : callback(null, address, family);
+}
 
 /** Returns a lookup function with its own `AddressRotation`. By default, it uses the system's resolver. */
 export function rotatingLookup(

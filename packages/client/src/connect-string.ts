@@ -41,6 +41,20 @@ export function parseConnectString(text: string): ConnectString {
   }
 }
 
+/** A connect string, or the name of SRV records. In that case `hosts` is empty. */
+export interface SessionTarget extends ConnectString {
+  readonly service?: string;
+}
+
+/** Like `parseConnectString`, but also accepts `dns-srv://name/chroot`, as Apache's client does from 3.10 on. */
+export function parseSessionTarget(text: string): SessionTarget {
+  const [, name, path = ''] = /^dns-srv:\/\/([^/]*)(.*)$/is.exec(unwrapped(text)) ?? [];
+  if (name === undefined) return parseConnectString(text);
+  if (!/^[\w.-]+$/.test(name))
+    throw new TypeError('dns-srv:// takes one DNS name without a port, such as _zookeeper._tcp.example.com');
+  return { service: name, hosts: [], chroot: chrootOf(path) };
+}
+
 function parse(text: string): ConnectString {
   const { servers, chroot } = split(text);
   const hosts = new Map<string, Endpoint>();
@@ -64,17 +78,25 @@ export function formatConnectString({ hosts, chroot }: ConnectString): string {
   return hosts.map(formatEndpoint).join(',') + chroot;
 }
 
-function split(text: string): { readonly servers: string; readonly chroot: string } {
+function unwrapped(text: string): string {
   let rest = text.replace(INVISIBLE, '').trim();
   rest = (IN_MAPPING.exec(rest) ?? IN_LIST.exec(rest))?.[2] ?? rest;
   // Strip a leading key such as Kafka's `zookeeper.connect=`, surrounding quotes and trailing separators.
-  rest = rest
+  return rest
     .replace(/^[\w.-]+\s*=\s*/, '')
     .replace(/^(["'])(.*)\1$/s, '$2')
     .replace(/[\s,;，、]+$/, '');
+}
+
+function split(text: string): { readonly servers: string; readonly chroot: string } {
+  let rest = unwrapped(text);
   const scheme = SCHEME.exec(rest);
   if (scheme !== null) {
     const name = (scheme[1] as string).toLowerCase();
+    if (name === 'dns-srv')
+      throw new TypeError(
+        'dns-srv:// works only in the client and in vivarium cli: write host:port of a member',
+      );
     if (!SCHEMES.includes(name))
       throw new TypeError(`${name}:// is not a ZooKeeper address: write host:port, or zk://host:port`);
     rest = withBackups(rest.slice(scheme[0].length));

@@ -16,6 +16,7 @@ export {
   formatEndpoint,
   isInChroot as isWithin,
   parseConnectString,
+  parseSessionTarget,
   withChroot,
   withoutChroot,
 } from './connect-string.ts';

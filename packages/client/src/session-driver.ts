@@ -1,7 +1,6 @@
-import { isIPv6, type LookupFunction } from 'node:net';
-import { OpCode, type Stat, ZERO_ZXID } from '@vivarium/jute';
+import { type Stat, ZERO_ZXID } from '@vivarium/jute';
 import { AbandonedSession } from './abandoned-session.ts';
-import { type ResolveHost, rotatingLookup } from './address-rotation.ts';
+import { fixedLookup, type ResolveHost, rotatingLookup } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
 import { Call, Turn } from './call.ts';
 import { callEach } from './call-each.ts';
@@ -14,13 +13,14 @@ import { type Endpoint, HostList } from './machine/host-list.ts';
 import type { MachineLimits } from './machine/limits.ts';
 import { Login, type LoginPlan, LoginRefused, type SaslExchange } from './machine/login.ts';
 import { ServerAbilities } from './machine/server-abilities.ts';
-import type { WireOp } from './multi.ts';
 import { SYNC } from './operations.ts';
+import { reportReads } from './report-reads.ts';
 import type { ServerChoice } from './server-choice.ts';
 import { ServerMemory } from './server-memory.ts';
 import { SessionConfirmation } from './session-confirmation.ts';
 import { Connection, type TlsSource } from './socket.ts';
 import type { SocksProxy } from './socks-tunnel.ts';
+import { SrvRecords } from './srv-records.ts';
 import type { WatchCallback, WatchEvent } from './watch-event.ts';
 import { watchEventName } from './watch-event.ts';
 
@@ -39,18 +39,13 @@ const FRESH_BUFFER_BYTES = 16 * 1024;
 /** Four-letter command that a member answers with `ro` or `rw`. */
 const IS_READ_ONLY = new TextEncoder().encode('isro');
 
-const READS: ReadonlySet<number> = new Set([
-  OpCode.getData,
-  OpCode.exists,
-  OpCode.getChildren,
-  OpCode.getChildren2,
-]);
-
 /** Cache of server versions, shared by all clients of this process so that each server is asked only once. */
 const memory = new ServerMemory();
 
 export interface DriverOptions {
   readonly hosts: readonly Endpoint[];
+  /** The name whose SRV records replace `hosts`. */
+  readonly service?: string | undefined;
   readonly limits: MachineLimits;
   readonly tls: TlsSource;
   readonly proxy?: SocksProxy | undefined;
@@ -69,17 +64,6 @@ export interface DriverOptions {
   readonly onCallbackError: (error: unknown) => void;
 }
 
-function fixedLookup(address: string): LookupFunction {
-  const family = isIPv6(address) ? 6 : 4;
-  return (_name, { all }, callback) =>
-    all === true ? callback(null, [{ address, family }]) : callback(null, address, family);
-}
-
-function reportReads({ shape: { op }, body }: Call, onRead: (path: string) => void): void {
-  if (READS.has(op)) onRead((body as Pick<WireOp, 'path'>).path);
-  else if (op === OpCode.multiRead) for (const { path } of body as readonly WireOp[]) onRead(path);
-}
-
 /** Connects the pure state machine to a socket, a clock and its callers. */
 export class SessionDriver {
   readonly machine: ConnectionMachine<Call>;
@@ -90,6 +74,7 @@ export class SessionDriver {
   private readonly route: Route;
   private readonly login: Login;
   private readonly outbox = new MachineOutbox<Call>();
+  private records: SrvRecords | null = null;
   private connection: Connection | null = null;
   private abilities = new ServerAbilities();
   private probing: Connection | null = null;
@@ -109,7 +94,10 @@ export class SessionDriver {
     this.turn = new Turn(options.strip, options.statOf);
     this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
     this.login = new Login(options.login);
-    this.hostList = new HostList(options.hosts, options.random, () => options.choice?.spares() ?? []);
+    if (options.service !== undefined && options.proxy !== undefined)
+      throw new TypeError('a SOCKS proxy cannot look up dns-srv:// names: write host:port');
+    const hosts = options.service === undefined ? options.hosts : null;
+    this.hostList = new HostList(hosts, options.random, () => options.choice?.spares() ?? []);
     if (options.choice?.first !== undefined) this.prefer(options.choice.first);
     this.machine = new ConnectionMachine(this.hostList, options.limits, this.login);
     this.confirmation = new SessionConfirmation(
@@ -124,7 +112,19 @@ export class SessionDriver {
     this.started = true;
     this.tickEvery(TICK_MS);
     this.step({ type: 'tick', nowMs: this.nowMs() });
-    this.step({ type: 'start' });
+    if (this.options.service === undefined) this.step({ type: 'start' });
+    else this.lookUp(this.options.service);
+  }
+
+  private lookUp(service: string): void {
+    this.records = new SrvRecords(service, {
+      changed: (servers) => {
+        this.hostList.replace(servers);
+        this.step({ type: 'start' });
+      },
+      failed: (cause) => this.stateChanged({ name: 'connecting', cause }),
+    });
+    this.records.refresh();
   }
 
   get hosts(): readonly Endpoint[] {
@@ -251,6 +251,7 @@ export class SessionDriver {
   }
 
   private dial(server: Endpoint): void {
+    this.records?.refresh();
     this.connection?.hangUp();
     this.connection = new Connection(server, this.options.tls, this.route, {
       up: () => this.admit(server),
@@ -426,6 +427,7 @@ export class SessionDriver {
     if (state.name === 'expired' || state.name === 'auth-failed' || state.name === 'closed') {
       if (this.ticking !== null) clearInterval(this.ticking);
       this.ticking = null;
+      this.records?.stop();
       this.probing?.hangUp();
       // The client may end before `start` is called. Set the flag, so that a later `start` does not start the timer.
       this.started = true;

@@ -3,7 +3,7 @@ import { badArguments, dataFault, pathFault, rootFault, versionFault, watchFault
 import { Call, type CallOptions, type CallShape } from './call.ts';
 import { callEach, surface } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
-import { parseConnectString, withChroot, withoutChroot } from './connect-string.ts';
+import { parseSessionTarget, withChroot, withoutChroot } from './connect-string.ts';
 import { loginPlan } from './login/credentials.ts';
 import type { Endpoint } from './machine/host-list.ts';
 import { limitsOf } from './machine/limits.ts';
@@ -67,14 +67,14 @@ export class ZooKeeper {
   /** Throws a TypeError if the connect string is invalid. Connects only on `connect` or the first request. */
   constructor(connectString: string, given: ZooKeeperOptions = {}, ...stray: []) {
     const options = readOptions('new ZooKeeper(connectString, options)', CLIENT, given, stray);
-    const { hosts, chroot } = parseConnectString(connectString);
+    const { chroot, ...servers } = parseSessionTarget(connectString);
     this.connectString = connectString;
     this.options = options;
     this.chroot = chroot;
     this.requestDeadlineMs = options.requestDeadlineMs ?? 30_000;
     const onCallbackError = options.onCallbackError ?? surface;
     this.driver = new SessionDriver({
-      hosts,
+      ...servers,
       tls: options.tls ?? null,
       proxy: options.proxy,
       resolve: options.resolve,

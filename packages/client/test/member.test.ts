@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ClientState, oneShotWatch, ZooKeeper, type ZooKeeperOptions } from '../src/index.ts';
+import { serveSrvRecords } from './name-server.ts';
 import { untilState } from './until-state.ts';
 
 // Tests the client against a Vivarium server, with real sockets and files.
@@ -174,5 +175,36 @@ describe('a member that restarts', () => {
     expect(await client.exists('/e')).not.toBeNull();
     const { mzxid } = await client.setData('/e', 'x');
     expect(await fired).toEqual({ type: 'dataChanged', path: '/e', zxid: mzxid });
+  });
+});
+
+describe('a client with a dns-srv:// name', () => {
+  const NAME = 'dns-srv://_zookeeper._tcp.vivarium.test';
+
+  it('uses the chroot, and keeps its session when the records change', async () => {
+    let server = await member();
+    await serveSrvRecords(() => [server.clientPort ?? 0]);
+    await (await connected(NAME)).create('/app');
+    const client = await connected(`${NAME}/app`);
+    await client.create('/mine', null, { mode: 'ephemeral' });
+    await server.stop();
+    server = await member();
+    await expect.poll(() => client.peer?.address).toBe(`localhost:${server.clientPort}`);
+    expect((await client.getChildren('/')).children).toEqual(['mine']);
+  });
+
+  it('says that there are no records, and connects once there are', async () => {
+    const ports: number[] = [];
+    await serveSrvRecords(() => ports);
+    const client = new ZooKeeper(NAME);
+    ends.push(() => client.close());
+    const read = client.exists('/');
+    await expect.poll(() => client.state).toMatchObject({ cause: expect.stringContaining('SRV records') });
+    ports.push((await member()).clientPort ?? 0);
+    expect(await read).not.toBeNull();
+  });
+
+  it.each(['dns-srv://', 'dns-srv://a:2181', 'dns-srv://a,b'])('refuses %s', (name) => {
+    expect(() => new ZooKeeper(name)).toThrow('one DNS name');
   });
 });

@@ -22,6 +22,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
 export const OWN_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['close', ''],
   ['connect', 'host:port'],
+  ['exit', ''],
   ['help', ''],
   ['history', ''],
   ['printwatches', 'on|off'],
@@ -46,9 +47,9 @@ const usageOf = (commands: readonly CommandUsage[]): string[] => [
   ...commands.map(({ name, usage }) => `\t${name} ${usage}`),
 ];
 
-/** Usage text that zkCli.sh prints for an unknown command. */
+/** Usage text that zkCli.sh prints for an unknown command, up to 3.9. */
 export const USAGE_LINES: readonly string[] = usageOf(
-  COMMAND_LIST.filter(({ name }) => COMMANDS.get(name)?.isOurs !== true),
+  COMMAND_LIST.filter(({ name }) => name !== 'exit' && COMMANDS.get(name)?.isOurs !== true),
 );
 
 /** Output of `help`, which also has the commands that zkCli.sh lacks. */

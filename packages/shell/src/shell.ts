@@ -1,4 +1,4 @@
-import { type ClientState, parseConnectString, type WatchEvent, type ZooKeeper } from '@vivarium/client';
+import { type ClientState, parseSessionTarget, type WatchEvent, type ZooKeeper } from '@vivarium/client';
 import { type Command, CommandCall, type CommandRight, type CommandWorld, type Json } from './command.ts';
 import { COMMANDS, HELP_LINES, OWN_COMMANDS, USAGE_LINES } from './command-table.ts';
 import { asShellError } from './failure.ts';
@@ -243,12 +243,12 @@ export class Shell {
     signal: AbortSignal | null,
   ): Promise<Outcome> {
     try {
-      const unavailable = this.options.unavailable?.get(command);
+      const quits = command === 'quit' || command === 'exit';
+      const unavailable = this.options.unavailable?.get(quits ? 'quit' : command);
       if (unavailable !== undefined) throw new ShellError(unavailable, { code: 'TERMINAL_ONLY' });
       const result = OWN_COMMANDS.has(command)
         ? await this.runOwn(command, words, signal)
         : await this.runOnSession(command, words, signal);
-      const quits = command === 'quit';
       return { ...NOTHING, command, result, quits, exitCode: quits ? this.exitCode : 0 };
     } catch (thrown) {
       const error = asShellError(thrown);
@@ -276,14 +276,14 @@ export class Shell {
     const { deprecated } = command;
     if (isDeprecated)
       this.err(`'${deprecated?.usage}' has been deprecated. Please use '${deprecated?.instead}' instead.`);
-    const hasChroot = parseConnectString(this.connectString).chroot !== '';
+    const hasChroot = parseSessionTarget(this.connectString).chroot !== '';
     const world: CommandWorld = { ...this.world, zk: this.client, hasChroot };
     return command.run(new CommandCall(world, parsed, signal));
   }
 
   private async runOwn(name: string, words: readonly string[], signal: AbortSignal | null): Promise<Json> {
     const result = await this.carryOut(name, words, signal);
-    if (!this.isAlive && !['close', 'quit', 'help'].includes(name)) this.notConnected();
+    if (!this.isAlive && !['close', 'quit', 'exit', 'help'].includes(name)) this.notConnected();
     return result;
   }
 

@@ -76,3 +76,17 @@ describe('shell sessions print what their transcripts say', () => {
     });
   }
 });
+
+it.each([true, false])('treats exit like quit, where that is available (%s)', async (isAvailable) => {
+  const shell = new Shell({
+    open: (connectString) => new ZooKeeper(connectString),
+    connectString: `127.0.0.1:${server.clientPort}`,
+    connectDeadlineMs: 20_000,
+    print: () => undefined,
+    version: '3.9.5-test',
+    unavailable: new Map(isAvailable ? [] : [['quit', 'not here']]),
+  });
+  await shell.connect();
+  expect((await shell.run('exit')).quits).toBe(isAvailable);
+  await shell.close();
+});

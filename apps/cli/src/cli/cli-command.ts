@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import { parseConnectString, ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import { parseSessionTarget, ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { FULL_VERSION } from '@vivarium/host';
 import { type Outcome, Shell } from '@vivarium/shell';
 import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
@@ -110,7 +110,7 @@ class CliSession {
 
   /** Reports a chroot that does not exist; otherwise every command would say that its node does not exist. */
   async #checkChroot(): Promise<void> {
-    const { chroot } = parseConnectString(this.#connectString);
+    const { chroot } = parseSessionTarget(this.#connectString);
     if (chroot === '' || (await this.#exists('/'))) return;
     process.stderr.write(`The chroot ${chroot} does not exist. Run "create /" to create it.\n`);
   }

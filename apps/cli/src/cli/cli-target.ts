@@ -1,4 +1,4 @@
-import { parseConnectString, type ZooKeeperOptions } from '@vivarium/client';
+import { parseConnectString, parseSessionTarget, type ZooKeeperOptions } from '@vivarium/client';
 import {
   connectionOf,
   isClientFile,
@@ -44,7 +44,9 @@ export async function targetOf(args: CliArguments): Promise<CliTarget> {
     );
   const connectString = connect ?? 'localhost:2181';
   try {
-    parseConnectString(connectString);
+    const { service } = parseSessionTarget(connectString);
+    if (service !== undefined && args.proxy !== undefined)
+      throw new Error('dns-srv:// does not work through --proxy');
   } catch (error) {
     throw new UsageError(`${server === null ? files.join(', ') : '-server'}: ${(error as Error).message}`);
   }

@@ -13,28 +13,35 @@ const LONGEST_BACK_OFF_MS = 3_000;
  * every pass.
  */
 export class HostList {
-  private readonly given: readonly Endpoint[];
+  private given: readonly Endpoint[] = [];
   private readonly spares: () => readonly Endpoint[];
   private readonly random: () => number;
   private next = 0;
   private asked = 0;
   private failures = 0;
 
-  /** `random` returns numbers in [0, 1). `spares` returns the servers that each pass tries after `hosts`. */
+  /**
+   * `random` returns numbers in [0, 1). `spares` returns the servers that each pass tries after `hosts`. If `hosts` is
+   * null, call `replace` before the first attempt.
+   */
   constructor(
-    hosts: readonly Endpoint[],
+    hosts: readonly Endpoint[] | null,
     random: () => number,
     spares: () => readonly Endpoint[] = () => [],
   ) {
+    this.spares = spares;
+    this.random = random;
+    if (hosts !== null) this.replace(hosts);
+  }
+
+  replace(hosts: readonly Endpoint[]): void {
     if (hosts.length === 0) throw new RangeError('a connect string needs at least one server');
     const shuffled = [...hosts];
     for (let i = shuffled.length - 1; i > 0; i--) {
-      const j = Math.floor(random() * (i + 1));
+      const j = Math.floor(this.random() * (i + 1));
       [shuffled[i], shuffled[j]] = [shuffled[j] as Endpoint, shuffled[i] as Endpoint];
     }
     this.given = shuffled;
-    this.spares = spares;
-    this.random = random;
   }
 
   private get hosts(): readonly Endpoint[] {

@@ -29,7 +29,7 @@ function clientAddresses(config: string): string {
   const version = lines.find((line) => line.startsWith('version='))?.slice('version='.length) ?? '';
   const addresses = lines
     .filter((line) => line.startsWith('server.'))
-    .map((line) => /;([^;]+)$/.exec(line)?.[1] ?? '')
+    .map((line) => line.split(';')[1] ?? '')
     .map((address) => (/^\d+$/.test(address) ? `0.0.0.0:${address}` : address));
   return `${version} ${addresses.join(',')}`;
 }

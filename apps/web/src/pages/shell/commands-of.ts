@@ -31,6 +31,7 @@ const READING: ReadonlySet<string> = new Set([
   'config',
   'connect',
   'du',
+  'exit',
   'find',
   'get',
   'getAcl',

@@ -82,6 +82,7 @@ export const en = {
   'help.listquota': 'limits and usage of a quota',
   'help.ls': 'list children; -R all descendants, -s adds the stat, -w sets a one-time watch',
   'help.printwatches': 'turn the printing of watch events on or off',
+  'help.exit': 'works only in a terminal (vivarium cli)',
   'help.quit': 'works only in a terminal (vivarium cli)',
   'help.handover': 'hand over leadership to another voter',
   'help.reconfig': 'change the members of the ensemble',

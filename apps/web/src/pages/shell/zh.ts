@@ -75,6 +75,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'help.listquota': '配额的上限与当前用量',
   'help.ls': '列出子节点；-R 列出所有下级节点，-s 附带 stat，-w 设置一次性 watch',
   'help.printwatches': '开启或关闭 watch 事件的打印',
+  'help.exit': '仅用于终端（vivarium cli）',
   'help.quit': '仅用于终端（vivarium cli）',
   'help.handover': '把 leader 角色移交给其他投票成员',
   'help.reconfig': '变更集群成员',
