@@ -48,6 +48,8 @@ async function changeToTls(report: SuiteReport): Promise<void> {
     configOf: (sid) => ({
       ...store('keyStore', sid === 1 ? 'server.p12' : 'server.jks'),
       ...store('trustStore', sid === 3 ? 'trust.p12' : 'trust.jks'),
+      ...(sid > 1 && store('server.trustStore', 'trust.jks')),
+      ...(sid > 1 && { 'ssl.quorum.client.keyStore.location': join(folder, 'client.pem') }),
     }),
   });
   const written: string[] = [];

@@ -21,6 +21,7 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 import { ODD_REQUESTS } from './null-strings.ts';
 import { restoredWatches } from './restored-watches.ts';
+import { settingsOf310 } from './settings-3-10.ts';
 
 const VERSION = NEWEST_APACHE;
 const reference: ServerKind = `apache-${VERSION}`;
@@ -81,6 +82,7 @@ export const serverDetailsSuite: Suite = {
 async function answersOf(kind: ServerKind): Promise<Answers> {
   const answers: Answers = new Map();
   await Promise.all([requests(kind, answers), smallBuffer(kind, answers), shortHandshake(kind, answers)]);
+  await settingsOf310(kind, answers);
   return answers;
 }
 

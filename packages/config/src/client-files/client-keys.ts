@@ -7,14 +7,16 @@ import {
   type WrittenSetting,
 } from './written-setting.ts';
 
+const STORE_PARTS = ['location', 'password', 'passwordPath', 'type'];
+
 /** The supported keys of Apache's ZKClientConfig, without `zookeeper.`. */
 const APACHE_KEYS = [
   'client.secure',
   // Chooses Java's socket class. Any class can do TLS here.
   'clientCnxnSocket',
   'request.timeout',
-  ...['ssl.keyStore', 'ssl.trustStore'].flatMap((store) =>
-    ['location', 'password', 'passwordPath', 'type'].map((part) => `${store}.${part}`),
+  ...['ssl.keyStore', 'ssl.client.keyStore', 'ssl.trustStore'].flatMap((store) =>
+    STORE_PARTS.map((part) => `${store}.${part}`),
   ),
   'ssl.hostnameVerification',
   'ssl.ciphersuites',
@@ -65,7 +67,7 @@ const SPELLINGS = new Map<string, string>([
 ]);
 
 const UNSUPPORTED =
-  /time\.?out|znode\.parent|set\.acl|max\.in\.flight|ssl\.(?:crl|ocsp)|maxbuffer|^socksproxy|provider|injector|readonly/;
+  /time\.?out|znode\.parent|set\.acl|max\.in\.flight|ssl\.(?:crl|ocsp)|maxbuffer|^socksproxy|provider|injector|readonly|shuffledns|reversedns/;
 /** Keys of a file that concern the connection. All others belong to the application. */
 const CONCERNS_FILE = /zookeeper|^zk|\.zk\.|^jute\.maxbuffer$|^socksproxy/;
 /** The same for JVM flags, which are often shared with a server and its logging. */
@@ -99,6 +101,7 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
       settings.set(key, each);
     }
   }
+  preferClientStore(settings);
   const [connect, port] = [settings.get('connect'), settings.get('port')];
   if (connect !== undefined && port !== undefined)
     settings.set('connect', { ...connect, value: withPort(connect.value, port.value) });
@@ -109,6 +112,18 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
   else for (const half of [user, password]) if (half !== undefined) skipped.push(skip(half, 'unsupported'));
   for (const part of ['port', 'digest.user', 'digest.password', 'clientCnxnSocket']) settings.delete(part);
   return { settings: [...settings], skipped, ...unresolved };
+}
+
+/** From Apache 3.10 on, `ssl.client.keyStore` replaces `ssl.keyStore` for clients. */
+function preferClientStore(settings: Map<string, WrittenSetting>): void {
+  const isUsed = Boolean(settings.get('ssl.client.keyStore.location')?.value);
+  for (const part of STORE_PARTS) {
+    const own = settings.get(`ssl.client.keyStore.${part}`);
+    settings.delete(`ssl.client.keyStore.${part}`);
+    if (!isUsed) continue;
+    if (own === undefined) settings.delete(`ssl.keyStore.${part}`);
+    else settings.set(`ssl.keyStore.${part}`, own);
+  }
 }
 
 /** Also reads the variables of container images, such as KAFKA_CFG_ZOOKEEPER_CONNECT. */

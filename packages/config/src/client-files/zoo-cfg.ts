@@ -6,6 +6,7 @@ const SERVER_LINE = /^server\.\d+$/i;
 const TELLING_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
 const WILDCARDS = new Set(['', '0.0.0.0', '::', '[::]']);
 const LOGIN_KEYS = /^(?:requireClientAuthScheme|sessionRequireClientSASLAuth|enforce\.auth\.)/i;
+const ADDRESS = /^(?:(.*):)?(\d+)$/;
 const STORE_KEYS = /^ssl\.(?:keyStore|trustStore)\.location$/i;
 
 export function isZooCfg(written: readonly WrittenSetting[]): boolean {
@@ -20,6 +21,9 @@ interface ServerLine extends WrittenSetting {
   /** Whether the line itself names `clientHost`. Otherwise it is `clientPortAddress`, which differs between members. */
   readonly hasClientHost: boolean;
   readonly clientPort: string | undefined;
+  /** The address for clients with TLS, if the line itself has one. */
+  readonly secureHost: string;
+  readonly securePort: string | undefined;
 }
 
 /**
@@ -33,17 +37,18 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
   const lines = [...keys.values()]
     .filter(({ key }) => SERVER_LINE.test(key))
     .map((each) => serverLine(each, keys));
-  const secure = keys.get('secureclientport');
+  const secure = keys.get('secureclientport') ?? lines.find(({ securePort }) => securePort !== undefined);
   const local = localToMembers(lines);
-  const hasPlain = keys.has('clientport') || lines.some(({ value }) => value.includes(';'));
+  const hasPlain = keys.has('clientport') || lines.some(({ value }) => /^[^;]*;[^;]/.test(value));
   const isTls = wantsTls || ((!hasPlain || local.length > 0) && secure !== undefined);
   // Without `secureClientPort`, TLS can only be on the ordinary port, with `client.portUnification`.
   const isOwnPort = isTls && secure !== undefined;
-  const common = isOwnPort ? secure : keys.get('clientport');
+  const common = keys.get(isOwnPort ? 'secureclientport' : 'clientport');
   const skipped = written
     .filter(({ key }) => LOGIN_KEYS.test(key) || (isTls && STORE_KEYS.test(key)))
     .map((each) => skip(each, 'ofServer'));
-  if (secure !== undefined && !isTls) skipped.push(skip(secure, 'tlsOff'));
+  if (secure !== undefined && !isTls)
+    skipped.push(skip(keys.get('secureclientport') ?? { ...secure, key: 'secureClientPort' }, 'tlsOff'));
   for (const { clientHost, place } of local.slice(0, 1))
     skipped.push(skip({ key: clientHost, place }, 'loopback'));
   const dynamic = keys.get('dynamicconfigfile');
@@ -58,8 +63,9 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
   };
   const servers = lines.map((line) => {
     const { key, place, quorumHost, clientHost, hasClientHost, clientPort } = line;
-    const host = hasClientHost && !local.includes(line) ? clientHost : quorumHost;
-    const port = isOwnPort ? common?.value : clientPort;
+    const plainHost = hasClientHost && !local.includes(line) ? clientHost : quorumHost;
+    const host = isOwnPort && !WILDCARDS.has(line.secureHost) ? line.secureHost : plainHost;
+    const port = isOwnPort ? (line.securePort ?? common?.value) : clientPort;
     if (host === '') throw new ConfigError(`${place}: ${key} is not host:port:port`);
     if (port === undefined) throw new ConfigError(`${place}: ${key} has no client port; add clientPort`);
     return serverAt(host, port, line);
@@ -81,12 +87,15 @@ function unquoted(setting: WrittenSetting): WrittenSetting {
 }
 
 function serverLine(line: WrittenSetting, keys: ReadonlyMap<string, WrittenSetting>): ServerLine {
-  const [quorum = '', client = ''] = line.value.split(';');
-  const [, ownHost = '', ownPort] = /^(?:(.*):)?(\d+)$/.exec(client.trim()) ?? [];
+  const [quorum = '', client = '', secure = ''] = line.value.split(';');
+  const [, ownHost = '', ownPort] = ADDRESS.exec(client.trim()) ?? [];
+  const [, secureHost = '', securePort] = ADDRESS.exec(secure.trim()) ?? [];
   const [, quorumHost = ''] = /^(\[[^\]]+\]|[^:|]+):/.exec(quorum.trim()) ?? [];
   return {
     ...line,
     quorumHost,
+    secureHost,
+    securePort,
     clientHost: ownPort === undefined ? (keys.get('clientportaddress')?.value ?? '') : ownHost,
     hasClientHost: !WILDCARDS.has(ownHost),
     clientPort: ownPort ?? keys.get('clientport')?.value,

@@ -36,6 +36,7 @@ export class ServiceViews {
       latencyMs: statistics.latency(),
       readLatency: statistics.reads.summary(),
       updateLatency: statistics.updates.summary(),
+      opCounts: statistics.ops.view(),
       received: statistics.received,
       sent: statistics.sent,
       connections: this.connections.size,

@@ -46,6 +46,7 @@ export function answerRequest(
   noteReply(state, connection, endReply(writer, start));
   const { monotonicMs } = at;
   state.statistics.reads.add(monotonicMs - arrivedMs);
+  state.statistics.ops.add(op);
   connection.answer(op, xid, zxid, arrivedMs, monotonicMs);
 }
 

@@ -44,7 +44,7 @@ export function readMultiHeader(reader: ByteReader): number | null {
 /**
  * Answers the getData and getChildren operations of a multiRead. Each operation succeeds or fails separately. The watch
  * flag is ignored, as in Apache. The whole request fails if it contains any other operation, or if the reply exceeds
- * `MULTI_READ_REPLY_BYTES_MAX`.
+ * `MULTI_READ_REPLY_BYTES_MAX` or a configured limit.
  */
 export function answerMultiRead(
   state: ServerState,
@@ -55,8 +55,11 @@ export function answerMultiRead(
   const { tree } = state;
   const { namespaces } = state.statistics;
   const limit = writer.length + MULTI_READ_REPLY_BYTES_MAX;
+  let opsLeft = state.config.multiReadMaxOps || Infinity;
+  let bytesLeft = state.config.multiReadMaxBytes || Infinity;
   for (let type = readMultiHeader(reader); type !== null; type = readMultiHeader(reader)) {
     if (type !== OpCode.getData && type !== OpCode.getChildren) return ErrorCode.marshallingError;
+    if (--opsLeft < 0) return ErrorCode.badArguments;
     const start = skipString(reader);
     if (writer.length > limit) return ErrorCode.marshallingError;
     const end = reader.offset;
@@ -68,13 +71,17 @@ export function answerMultiRead(
       writeErrorResult(writer, ErrorCode.noAuth);
     } else {
       writeMultiHeader(writer, type, false, 0);
+      let bytes: number;
       if (type === OpCode.getData) {
         tree.writeData(node, writer);
         tree.writeStat(node, writer);
-        namespaces.read(reader.bytes, start, end, tree.dataLength(node));
+        bytes = tree.dataLength(node);
       } else {
-        namespaces.read(reader.bytes, start, end, writeChildNames(tree, node, writer));
+        bytes = writeChildNames(tree, node, writer);
       }
+      namespaces.read(reader.bytes, start, end, bytes);
+      bytesLeft -= Math.max(0, bytes);
+      if (bytesLeft < 0) return ErrorCode.badArguments;
     }
   }
   writeMultiEnd(writer);

@@ -345,6 +345,7 @@ export class Pipeline {
     this.state.statistics.updates.add(at.monotonicMs - arrivedMs);
     // Like Apache, record a failed write as `OpCode.error`. The `cons` command shows this as the last operation.
     const named = header.type === OpCode.error ? OpCode.error : op;
+    this.state.statistics.ops.add(named);
     connection.answer(named, xid, header.zxid, arrivedMs, at.monotonicMs);
   }
 

@@ -14,6 +14,9 @@ export interface MemberConfig {
   readonly snapSizeLimitBytes: number;
   readonly extendedTypesEnabled: boolean;
   readonly enforceQuota: boolean;
+  /** multiRead.maxOps, and multiRead.maxResponseBytes for the data and names in a reply. 0 or absent: no limit. */
+  readonly multiReadMaxOps?: number;
+  readonly multiReadMaxBytes?: number;
   readonly skipAcl: boolean;
   /**
    * Whether clients may change the membership. A standalone server always refuses: with UNIMPLEMENTED if this is true,

@@ -1,11 +1,13 @@
 import { LatencyCounter } from './latency-counter.ts';
 import { NamespaceCounters } from './namespace-counters.ts';
+import { OpCounters } from './op-counters.ts';
 
 /** Counters behind `srvr` and `mntr`. Plain fields, because every request updates them. */
 export class Statistics {
   readonly reads: LatencyCounter;
   readonly updates: LatencyCounter;
   readonly namespaces: NamespaceCounters;
+  readonly ops = new OpCounters();
   readonly ensembleLogins = { succeeded: 0, failed: 0, skipped: 0 };
   received = 0;
   sent = 0;

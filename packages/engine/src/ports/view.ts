@@ -31,6 +31,8 @@ export interface MemberView {
   readonly connectionRequestCount: number;
   /** Number of connection requests that named an existing session, whether or not it was still alive. */
   readonly resumeRequestCount?: number;
+  /** Answered requests by operation, such as `get_data`. As in Apache, failed writes count only as a part of a multi. */
+  readonly opCounts?: Readonly<Record<string, number>>;
   readonly ensembleLogins?: EnsembleLogins;
   /** Last, minimum and maximum reply size in bytes; -1 until the first reply. */
   readonly responseBytes: { readonly last: number; readonly min: number; readonly max: number };

@@ -11,6 +11,8 @@ export interface MemberAddress {
   readonly role: 'participant' | 'observer';
   /** Client host and port, if the server line has them. */
   readonly client: { readonly host: string; readonly port: number } | null;
+  /** Host and port for clients with TLS, which server lines can have from Apache 3.10 on. */
+  readonly secureClient?: { readonly host: string; readonly port: number };
 }
 
 /** The members of an ensemble. Election notifications and NEWLEADER packets carry the membership as text. */
@@ -26,9 +28,10 @@ function bracketed(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
-function memberText({ host, quorumPort, electionPort, role, client }: MemberAddress): string {
+function memberText({ host, quorumPort, electionPort, role, client, secureClient }: MemberAddress): string {
   const server = `${bracketed(host)}:${quorumPort}:${electionPort}:${role}`;
-  return client === null ? server : `${server};${bracketed(client.host)}:${client.port}`;
+  const ports = [client, secureClient].map((each) => (each ? `${bracketed(each.host)}:${each.port}` : ''));
+  return [server, ...ports].join(';').replace(/;+$/, '');
 }
 
 /** Returns the configuration in the format of Apache's QuorumVerifier.toString, without a final newline. */

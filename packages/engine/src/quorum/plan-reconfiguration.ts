@@ -52,7 +52,8 @@ function changed(current: Membership, { joiningServers, leavingServers }: Reconf
     if (parts.length !== 2) throw new Refusal(ErrorCode.badArguments);
     const [name = '', line = ''] = parts;
     const member = readServer(readNumber(name.slice(name.lastIndexOf('.') + 1).trim()), line.trim());
-    if (member.client === null) throw new Refusal(ErrorCode.badArguments);
+    if (member.client === null && member.secureClient === undefined)
+      throw new Refusal(ErrorCode.badArguments);
     for (const other of members.values())
       if (other.sid !== member.sid && shareAddress(member, other)) throw new Refusal(ErrorCode.badArguments);
     members.set(member.sid, member);
@@ -96,9 +97,9 @@ function weightedGroups(
   return new Map(each);
 }
 
-/** Reads `host:quorumPort:electionPort[:role][;[clientHost:]clientPort]`. */
+/** Reads `host:quorumPort:electionPort[:role][;[[host:]clientPort][;[host:]secureClientPort]]`. */
 function readServer(sid: number, text: string): MemberAddress {
-  const [server = '', clientText, ...more] = text.split(';');
+  const [server = '', clientText, secureText, ...more] = text.split(';');
   const [host = '', quorum, election, roleText = 'participant', ...rest] = fieldsOf(server);
   if (more.length > 0 || rest.length > 0 || quorum === undefined || election === undefined)
     throw new Refusal(ErrorCode.badArguments);
@@ -106,11 +107,12 @@ function readServer(sid: number, text: string): MemberAddress {
   if (role !== 'participant' && role !== 'observer') throw new Refusal(ErrorCode.badArguments);
   const [quorumPort, electionPort] = [readPort(quorum), readPort(election)];
   if (quorumPort === electionPort) throw new Refusal(ErrorCode.badArguments);
-  return { sid, host, quorumPort, electionPort, role, client: readClient(clientText) };
+  const [client, secureClient] = [readClient(clientText), readClient(secureText)];
+  return { sid, host, quorumPort, electionPort, role, client, ...(secureClient && { secureClient }) };
 }
 
 function readClient(text: string | undefined): MemberAddress['client'] {
-  if (text === undefined) return null;
+  if (text === undefined || text === '') return null;
   const fields = fieldsOf(text);
   if (fields.length > 2) throw new Refusal(ErrorCode.badArguments);
   return {
@@ -160,11 +162,11 @@ function shareAddress(one: MemberAddress, other: MemberAddress): boolean {
   return addressesOf(one).some((address) => taken.has(address));
 }
 
-function addressesOf({ host, quorumPort, electionPort, client }: MemberAddress): string[] {
+function addressesOf({ host, quorumPort, electionPort, client, secureClient }: MemberAddress): string[] {
   const all = [
     { host, port: quorumPort },
     { host, port: electionPort },
-    ...(client === null ? [] : [client]),
+    ...[client, secureClient].flatMap((each) => each ?? []),
   ];
   return all.filter((each) => !isSpecial(each.host)).map((each) => `${each.host}:${each.port}`);
 }

@@ -47,15 +47,24 @@ function weighted(
 }
 
 function readAddress(sid: number, text: string): MemberAddress | null {
-  const [addresses = '', clientText] = text.split(';', 2);
+  const [addresses = '', clientText = '', secureText = ''] = text.split(';', 3);
   const first = addresses.split('|', 1)[0] ?? '';
   // If a server has several addresses, its role may stand after any of them.
   const role = /:observer(?:\||$)/.test(addresses) ? 'observer' : 'participant';
   const match = ADDRESS.exec(first);
   if (match === null) return null;
   const host = match[1] ?? match[2] ?? '';
-  const client = clientText === undefined ? null : readClient(clientText.trim());
-  return { sid, host, quorumPort: Number(match[3]), electionPort: Number(match[4]), role, client };
+  const client = readClient(clientText.trim());
+  const secureClient = readClient(secureText.trim());
+  return {
+    sid,
+    host,
+    quorumPort: Number(match[3]),
+    electionPort: Number(match[4]),
+    role,
+    client,
+    ...(secureClient && { secureClient }),
+  };
 }
 
 function readClient(text: string): MemberAddress['client'] {

@@ -4,6 +4,8 @@ import type { TlsKeys } from './zoo-config.ts';
 
 /** Configuration of the AdminServer, which answers commands over HTTP. */
 export interface AdminConfig {
+  /** Set if it is on only by default, which Apache's is not from 3.10 on. */
+  readonly isUnasked?: true;
   readonly host: string;
   /** 0 = any free port. */
   readonly port: number;
@@ -32,6 +34,7 @@ export interface AdminTls {
 export function readAdminConfig(settings: Settings, byDefault: boolean): AdminConfig | null {
   const enabled = settings.boolean('admin.enableServer', byDefault);
   const config = {
+    ...(settings.text('admin.enableServer') === null && { isUnasked: true as const }),
     host: settings.text('admin.serverAddress') ?? '0.0.0.0',
     port: settings.port('admin.serverPort') ?? 8080,
     commandUrl: (settings.text('admin.commandURL') ?? '/commands').replace(/\/+$/, ''),

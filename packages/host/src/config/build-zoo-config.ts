@@ -37,8 +37,8 @@ export function buildZooConfig(
   const servers = readServers(settings, readSettings);
   const myid = knownMyid ?? readMyid(dataDir);
   const listed = servers.servers.find((server) => server.sid === myid);
-  const clientPort = readClientPort(settings, listed?.client ?? null);
-  const secureClientPort = readListenAddress(settings, 'secureClientPort');
+  const clientPort = readClientPort(settings, 'clientPort', listed?.client ?? null);
+  const secureClientPort = readClientPort(settings, 'secureClientPort', listed?.secureClient ?? null);
   const connections = { floor: 0, unit: 'connections, 0 = no limit' };
   const hasUnifiedPort = readPortUnification(settings) && clientPort !== null;
   const ensemble = readEnsembleConfig(settings, servers, myid, dataDir);
@@ -52,7 +52,10 @@ export function buildZooConfig(
     listenBacklog: settings.integer('clientPortListenBacklog', -1, { floor: -1, unit: 'connections' }),
     maxClientCnxns: settings.integer('maxClientCnxns', 60, connections),
     maxCnxns: settings.integer('maxCnxns', MAX_CNXNS, connections),
-    tls: secureClientPort === null && !hasUnifiedPort ? null : readTlsConfig(settings),
+    tls:
+      secureClientPort === null && !hasUnifiedPort
+        ? null
+        : readTlsConfig(settings, secureClientPort !== null),
     hasUnifiedPort,
     fourLetterWords: readWhitelist(settings),
     metrics,
@@ -75,7 +78,7 @@ export function buildZooConfig(
     throw new ConfigError(
       `${file ?? 'the configuration'}: neither clientPort nor secureClientPort is set: no client could connect`,
     );
-  warnAboutOthers(settings);
+  warnAboutOthers(settings, secureClientPort !== null);
   return { ...config, warnings: settings.warnings };
 }
 
@@ -116,18 +119,16 @@ function* readDynamic(found: Map<string, Setting>, file: string): Generator<[str
 
 function readClientPort(
   settings: Settings,
+  key: 'clientPort' | 'secureClientPort',
   fromServerLine: { host: string; port: number } | null,
 ): ListenAddress | null {
-  const own = readListenAddress(settings, 'clientPort');
+  const own = readListenAddress(settings, key);
   if (fromServerLine === null) return own;
   const listed = { address: specificAddress(fromServerLine.host), port: fromServerLine.port };
   if (own !== null && own.port !== listed.port)
-    throw settings.wrong(
-      'clientPort',
-      `it differs from the client port ${listed.port} of this server's line`,
-    );
+    throw settings.wrong(key, `it differs from the client port ${listed.port} of this server's line`);
   if (own !== null && own.address !== null && !mayBeSame(own.address, fromServerLine.host))
-    throw settings.wrong('clientPortAddress', `it differs from ${fromServerLine.host} in this server's line`);
+    throw settings.wrong(`${key}Address`, `it differs from ${fromServerLine.host} in this server's line`);
   return listed;
 }
 
@@ -226,10 +227,10 @@ function readPurgeInterval(settings: Settings): number {
   return Math.max(0, Number(digits) * UNIT_MS[unit.toLowerCase()]!);
 }
 
-function warnAboutOthers(settings: Settings): void {
+function warnAboutOthers(settings: Settings, hasSecurePort: boolean): void {
   for (const prefix of ['ssl.quorum.', 'observer.', 'nio.', 'netty.', 'pathStats.'])
     settings.withPrefix(prefix);
   settings.passOver(IGNORED_KEYS);
-  if (!settings.has('secureClientPort')) settings.withPrefix('ssl.');
+  if (!hasSecurePort) settings.withPrefix('ssl.');
   settings.warnUnknown();
 }

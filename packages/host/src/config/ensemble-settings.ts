@@ -109,9 +109,9 @@ function checkAddresses(servers: readonly ServerLine[]): void {
 
 function membershipOf({ servers, groups, version }: ServerList): Membership {
   const members = new Map<number, MemberAddress>();
-  for (const { sid, role, addresses, client } of [...servers].sort((a, b) => a.sid - b.sid)) {
+  for (const { sid, role, addresses, ...clientPorts } of [...servers].sort((a, b) => a.sid - b.sid)) {
     const { host, quorum, election } = addresses[0]!;
-    members.set(sid, { sid, host, quorumPort: quorum, electionPort: election, role, client });
+    members.set(sid, { sid, host, quorumPort: quorum, electionPort: election, role, ...clientPorts });
   }
   return { members, version: version ?? 0, groups };
 }

@@ -36,6 +36,12 @@ export function readMemberConfig(settings: Settings): MemberConfig {
       ...ms,
     }),
     maxBufferBytes,
+    multiReadMaxOps: settings.integer('multiRead.maxOps', 0, { floor: 0, unit: 'operations, 0 = no limit' }),
+    multiReadMaxBytes: settings.integer('multiRead.maxResponseBytes', 0, {
+      floor: 0,
+      max: Number.MAX_SAFE_INTEGER,
+      unit: 'bytes, 0 = no limit',
+    }),
     globalOutstandingLimit: settings.integer('globalOutstandingLimit', 1000, { floor: 1, unit: 'requests' }),
     snapCount: settings.integer('snapCount', 100_000, { floor: 2, unit: 'transactions' }),
     snapSizeLimitBytes: settings.integer('snapSizeLimitInKb', 4_194_304, { floor: 0, unit: 'KB' }) * 1024,

@@ -5,6 +5,8 @@ import type { TlsKeys } from './zoo-config.ts';
 /** How the members of an ensemble use TLS with each other. */
 export interface MemberTls {
   readonly keys: TlsKeys;
+  /** Replaces `keys` when we connect to a member. */
+  readonly dialKeys?: TlsKeys;
   /** sslQuorum: use TLS when connecting to other members. */
   readonly dials: boolean;
   /** portUnification: accept connections without TLS too. */
@@ -28,5 +30,7 @@ export function readMemberTls(settings: Settings): MemberTls | null {
   const keys = readTlsKeys(settings, 'ssl.quorum', dials ? 'sslQuorum' : 'portUnification', reload);
   const checksDialled = settings.boolean('ssl.quorum.hostnameVerification', true);
   const checksAccepted = settings.boolean('ssl.quorum.clientHostnameVerification', true) && checksDialled;
-  return { keys, dials, acceptsPlain, checksDialled, checksAccepted };
+  const dialKeys = dials ? readTlsKeys(settings, 'ssl.quorum', 'sslQuorum', reload, 'client') : keys;
+  const isSplit = keys.storeNames !== undefined || dialKeys.storeNames !== undefined;
+  return { keys, ...(isSplit && { dialKeys }), dials, acceptsPlain, checksDialled, checksAccepted };
 }

@@ -18,6 +18,8 @@ export interface ServerLine {
   }[];
   /** Client address, which follows the semicolon in the line; null if there is none. */
   readonly client: HostPort | null;
+  /** Address for clients with TLS, which follows a second semicolon. */
+  readonly secureClient?: HostPort;
 }
 
 export interface ServerList {
@@ -30,7 +32,8 @@ export interface ServerList {
   readonly version?: number;
 }
 
-const SHAPE = 'server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort]';
+const SHAPE =
+  'server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort][;[clientHost:]secureClientPort]';
 
 /**
  * Parses `server.N`, `group.G` and `weight.N` lines like Apache's QuorumServer and verifiers.
@@ -90,7 +93,7 @@ function readServerLine(key: string, setting: Setting, multiAddress: boolean): S
   const fail = (why: string) => wrong(key, setting, why);
   const sid = readSid(key, setting);
   if (/^["']|["']$/.test(setting.value)) throw fail('quotes are part of the value; remove them');
-  const [servers, client, ...more] = setting.value.split(';');
+  const [servers, plain = '', secure = '', ...more] = setting.value.split(';');
   if (more.length > 0) throw fail(`${SHAPE} is allowed`);
   const parts = servers!.split('|').map((address) => {
     const fields = splitAddress(address.trim());
@@ -108,10 +111,12 @@ function readServerLine(key: string, setting: Setting, multiAddress: boolean): S
   if (role !== 'participant' && role !== 'observer')
     throw fail(`the role "${role}" is neither participant nor observer`);
   const addresses = parts.map(({ host, quorum, election }) => ({ host, quorum, election }));
-  return { sid, role, addresses, client: client === undefined ? null : readClientAddress(client, fail) };
+  const [client, secureClient] = [readClientAddress(plain, fail), readClientAddress(secure, fail)];
+  return { sid, role, addresses, client, ...(secureClient && { secureClient }) };
 }
 
-function readClientAddress(text: string, fail: (why: string) => ConfigError): HostPort {
+function readClientAddress(text: string, fail: (why: string) => ConfigError): HostPort | null {
+  if (text === '') return null;
   const fields = splitAddress(text.trim());
   const port = readPort(fields.at(-1) ?? '');
   if (fields.length > 2 || port === null) throw fail('after ";" [host:]port is allowed');

@@ -13,12 +13,12 @@ const MAX_HANDSHAKES = 250;
 const STORE_TYPES = { jks: 'JKS', pem: 'PEM', pkcs12: 'PKCS12' };
 
 /** Reads the zoo.cfg settings of the TLS client port. */
-export function readTlsConfig(settings: Settings): TlsConfig {
+export function readTlsConfig(settings: Settings, hasSecurePort: boolean): TlsConfig {
   const reload = settings.boolean('client.certReload', false);
   const tls = readTlsKeys(
     settings,
     'ssl',
-    settings.has('secureClientPort') ? 'secureClientPort' : 'client.portUnification',
+    hasSecurePort ? 'secureClientPort' : 'client.portUnification',
     reload,
   );
   const checksNames = settings.boolean('ssl.hostnameVerification', true);
@@ -37,8 +37,11 @@ export function readTlsKeys(
   prefix: TlsKeys['prefix'],
   needs: string,
   reload: boolean,
+  side: 'server' | 'client' = 'server',
 ): TlsKeys {
-  const keyStorePath = storePath(settings, `${prefix}.keyStore`);
+  const storeNames = storesOfSide(settings, prefix, side);
+  const { keyStore = `${prefix}.keyStore`, trustStore = `${prefix}.trustStore` } = storeNames ?? {};
+  const keyStorePath = storePath(settings, keyStore);
   if (keyStorePath === null)
     throw new ConfigError(
       `${needs} needs ${prefix}.keyStore.location: a file with the private key and its certificates`,
@@ -48,7 +51,7 @@ export function readTlsKeys(
     { none: 'none' as const, want: 'want' as const, need: 'need' as const },
     'need',
   );
-  const trustStorePath = storePath(settings, `${prefix}.trustStore`);
+  const trustStorePath = storePath(settings, trustStore);
   if (trustStorePath === null && clientAuth !== 'none')
     throw new ConfigError(
       `${prefix}.clientAuth=${clientAuth} needs ${prefix}.trustStore.location: a file with the certificates of those who sign ${prefix === 'ssl' ? 'clients' : 'members'}`,
@@ -57,12 +60,13 @@ export function readTlsKeys(
     if (settings.boolean(key, false)) throw settings.wrong(key, 'revocation checks are not available');
   return {
     prefix,
+    ...(storeNames && { storeNames }),
     keyStorePath,
-    keyStorePassword: storePassword(settings, `${prefix}.keyStore`),
-    keyStorePasswordPath: settings.text(`${prefix}.keyStore.passwordPath`),
+    keyStorePassword: storePassword(settings, keyStore),
+    keyStorePasswordPath: settings.text(`${keyStore}.passwordPath`),
     trustStorePath,
-    trustStorePassword: storePassword(settings, `${prefix}.trustStore`),
-    trustStorePasswordPath: settings.text(`${prefix}.trustStore.passwordPath`),
+    trustStorePassword: storePassword(settings, trustStore),
+    trustStorePasswordPath: settings.text(`${trustStore}.passwordPath`),
     clientAuth,
     ...readVersions(settings, prefix),
     ciphers: settings.list(`${prefix}.ciphersuites`)?.join(':') ?? null,
@@ -72,6 +76,20 @@ export function readTlsKeys(
     }),
     reload,
   };
+}
+
+/**
+ * From Apache 3.10 on, the side that dials can have its own key store, and the side that accepts its own trust store.
+ * Source: X509Util.
+ */
+function storesOfSide(settings: Settings, prefix: string, side: 'server' | 'client'): TlsKeys['storeNames'] {
+  for (const store of ['trustStore', 'client.keyStore', 'server.trustStore'])
+    settings.passOver(
+      ['location', 'password', 'passwordPath', 'type'].map((part) => `${prefix}.${store}.${part}`),
+    );
+  const store = side === 'client' ? 'keyStore' : 'trustStore';
+  const name = `${prefix}.${side}.${store}`;
+  return settings.text(`${name}.location`) === null ? undefined : { [store]: name };
 }
 
 function storePath(settings: Settings, store: string): string | null {

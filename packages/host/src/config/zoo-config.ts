@@ -14,6 +14,8 @@ export interface ListenAddress {
 export interface TlsKeys {
   /** Prefix of the keys, for error messages. */
   readonly prefix: 'ssl' | 'ssl.quorum';
+  /** The keys of the stores, such as `ssl.server.trustStore`. Default: `keyStore` and `trustStore` below `prefix`. */
+  readonly storeNames?: { readonly keyStore?: string; readonly trustStore?: string };
   /** Path of the key store. Key and trust stores may be PEM, PKCS#12 or JKS files. */
   readonly keyStorePath: string;
   readonly keyStorePassword: string | null;

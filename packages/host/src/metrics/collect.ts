@@ -60,6 +60,7 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     counter('stale_sessions_expired', view.staleSessionsExpired),
     counter('unsuccessful_handshake', connections.unsuccessfulHandshakes),
     counter('tls_handshake_exceeded', connections.handshakesExceeded),
+    ...Object.entries(view.opCounts ?? {}).map(([name, count]) => counter(`op_count_${name}`, count)),
     counter('digest_mismatches_count', 0),
     counter('unrecoverable_error_count', 0),
     // Apache has no `disk_full` metric. It is left out of `mntr`, which lists no metrics while the member is not

@@ -27,9 +27,12 @@ export class TlsFiles {
    * @throws ConfigError that names the file, if a store is unreadable or lacks a usable key or certificate
    */
   read(): SecureContextOptions {
-    const { keyStorePath, trustStorePath, prefix } = this.tls;
+    const { keyStorePath, trustStorePath } = this.tls;
     const keyStorePassword = this.passwordOf('keyStore');
-    const [keyStore, trustStore] = [`${prefix}.keyStore.location`, `${prefix}.trustStore.location`];
+    const [keyStore, trustStore] = [
+      `${this.nameOf('keyStore')}.location`,
+      `${this.nameOf('trustStore')}.location`,
+    ];
     const own = this.stores.read(keyStorePath, keyStorePassword, keyStore);
     const missing =
       own.privateKey === null ? 'private key' : own.certificates === null ? 'certificate' : null;
@@ -77,10 +80,14 @@ export class TlsFiles {
     }
   }
 
+  private nameOf(store: 'keyStore' | 'trustStore'): string {
+    return this.tls.storeNames?.[store] ?? `${this.tls.prefix}.${store}`;
+  }
+
   private passwordOf(store: 'keyStore' | 'trustStore'): string | null {
     const { tls } = this;
     const file = tls[`${store}PasswordPath` as const];
-    return file == null ? tls[`${store}Password` as const] : passwordIn(file, `${tls.prefix}.${store}`);
+    return file == null ? tls[`${store}Password` as const] : passwordIn(file, this.nameOf(store));
   }
 
   private stateNow(): string {

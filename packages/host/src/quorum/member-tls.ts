@@ -27,17 +27,26 @@ export async function memberTls(
   hostsOf: () => Iterable<string>,
   logger: Logger,
 ): Promise<SocketStep> {
-  const files = await TlsFiles.open(tls.keys);
-  let context = files.read();
+  const accepting = await contextOf(tls.keys, logger);
+  const dialling = tls.dialKeys === undefined ? accepting : await contextOf(tls.dialKeys, logger);
   return async (stream, end) => {
     if (!(stream instanceof Socket)) throw new Error('TLS must be the first step');
-    if (tls.keys.reload) context = files.renewed(logger) ?? context;
-    if (end.side === 'dialled') return tls.dials ? dial(stream, end, context, tls) : stream;
+    if (end.side === 'dialled') return tls.dials ? dial(stream, end, dialling(), tls) : stream;
     const first = await firstByte(stream);
     if (first === null) throw new ReasonedError({ code: 'closedByOther' });
-    if (first === TLS_HANDSHAKE) return accept(stream, end, context, tls, hostsOf);
+    if (first === TLS_HANDSHAKE) return accept(stream, end, accepting(), tls, hostsOf);
     if (tls.acceptsPlain) return stream;
     throw new ReasonedError({ code: 'tlsMissing' });
+  };
+}
+
+/** Reads the stores, and returns a function that gives their current content. */
+async function contextOf(keys: MemberTls['keys'], logger: Logger): Promise<() => SecureContextOptions> {
+  const files = await TlsFiles.open(keys);
+  let context = files.read();
+  return () => {
+    if (keys.reload) context = files.renewed(logger) ?? context;
+    return context;
   };
 }
 
@@ -45,7 +54,7 @@ async function dial(
   socket: Socket,
   { host }: MemberEnd,
   context: SecureContextOptions,
-  { checksDialled, keys }: MemberTls,
+  { checksDialled, keys, dialKeys = keys }: MemberTls,
 ): Promise<Duplex> {
   const address = plainAddress(socket.remoteAddress ?? '');
   const secure = connect({
@@ -60,7 +69,7 @@ async function dial(
   try {
     await once(secure, 'secureConnect');
   } catch (error) {
-    throw explained(error as NodeJS.ErrnoException, keys.trustStorePath);
+    throw explained(error as NodeJS.ErrnoException, dialKeys.trustStorePath);
   }
   return secure;
 }

@@ -92,6 +92,10 @@ export class ServerPorts {
         openAdminServer(admin, () => this.adminContext),
       );
       this.logger.info(`the AdminServer answers on port ${this.admin.port} below ${admin.commandUrl}`);
+      if (admin.isUnasked)
+        this.logger.warn(
+          `the AdminServer listens on ${admin.host} although admin.enableServer is not set; Apache 3.10 leaves it off. Set it to false, or to true to keep it`,
+        );
     } catch (error) {
       this.logger.warn(`no AdminServer: ${(error as Error).message}`);
     }

@@ -19,6 +19,7 @@ export interface KnownConfiguration {
 }
 
 const LINES_OF_ENSEMBLE = /^(?:server\.|group|weight|dynamicConfigFile$|peerType$)/;
+const SECURE_ADDRESS = /^secureClientPort(?:Address)?$/;
 const CLIENT_ADDRESS = /^clientPort(?:Address)?$/;
 
 /**
@@ -92,11 +93,15 @@ export class ConfigurationFiles {
     await replaceFile(dynamic, sorted(text, false));
     const before = await readFile(file, 'latin1');
     if (!/^\s*dynamicConfigFile\b/m.test(before)) await replaceFile(`${file}.bak`, before);
-    // If this member's server line has a client address, remove clientPort and clientPortAddress from zoo.cfg.
+    // Remove the client addresses from zoo.cfg that this member's server line has.
     const hasClient = (members.get(this.sid)?.client ?? null) !== null;
+    const hasSecure = members.get(this.sid)?.secureClient !== undefined;
     const rest = withoutKeys(
       before,
-      (key) => LINES_OF_ENSEMBLE.test(key) || (hasClient && CLIENT_ADDRESS.test(key)),
+      (key) =>
+        LINES_OF_ENSEMBLE.test(key) ||
+        (hasClient && CLIENT_ADDRESS.test(key)) ||
+        (hasSecure && SECURE_ADDRESS.test(key)),
     );
     const end = rest === '' || rest.endsWith('\n') ? '' : '\n';
     await replaceFile(file, `${rest}${end}dynamicConfigFile=${escaped(await realpath(dynamic))}\n`);

@@ -43,6 +43,8 @@ describe('the defaults of zoo.cfg', () => {
   it('equal those of Apache, except where ours are stricter on purpose', () => {
     expect(config.member).toEqual({
       sid: 1,
+      multiReadMaxOps: 0,
+      multiReadMaxBytes: 0,
       tickTimeMs: 3000,
       minSessionTimeoutMs: 6000,
       maxSessionTimeoutMs: 60_000,

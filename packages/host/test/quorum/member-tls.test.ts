@@ -74,6 +74,15 @@ async function expectExchange(one: LinksFixture, two: LinksFixture): Promise<voi
 }
 
 describe('TLS between members', () => {
+  it('dials with the key store for clients, and accepts with the other one', async () => {
+    const dialKeys = { ...settings.keys, keyStorePath: stranger.store };
+    await expectExchange(
+      await openLinks({ dialKeys }),
+      await openLinks({}, { trustStorePath: foreign.trustStore }),
+    );
+    await expectExchange(await openLinks(), await openLinks({ dialKeys }));
+  });
+
   it('carries messages, the last one before a link closes included', async () => {
     await expectExchange(await openLinks(), await openLinks());
   });

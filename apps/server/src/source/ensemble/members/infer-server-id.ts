@@ -2,12 +2,15 @@ import { formatEndpoint } from '@vivarium/client';
 import { EVERYWHERE, type Where } from '@vivarium/observe';
 import { isLoopback, type ServerLine, type ServerLines } from './server-lines.ts';
 
-const hostsOf = ({ host, client }: ServerLine): string[] =>
-  [host, client?.host ?? ''].filter((each) => !EVERYWHERE.has(each));
+const hostsOf = ({ host, client, secureClient }: ServerLine): string[] =>
+  [host, client?.host ?? '', secureClient?.host ?? ''].filter((each) => !EVERYWHERE.has(each));
 
 /** Returns the server id of the only line that fits; among several on one host, the client port decides. */
 function onlyOf(fitting: readonly ServerLine[], port: number): number | null {
-  const [line, other] = fitting.length > 1 ? fitting.filter(({ client }) => client?.port === port) : fitting;
+  const [line, other] =
+    fitting.length > 1
+      ? fitting.filter(({ client, secureClient }) => client?.port === port || secureClient?.port === port)
+      : fitting;
   return line === undefined || other !== undefined ? null : line.sid;
 }
 

@@ -4,7 +4,14 @@ import { EVERYWHERE, type PolledMember, readConfiguration, type Where } from '@v
 import { atAddress } from '../../connection/member-resolver.ts';
 import type { ProvenMember } from '../../connection/proven-members.ts';
 import type { ServerIdentity } from '../../connection/same-ensemble.ts';
-import { addressesBehind, isLoopback, lineAddress, type ServerLines, serverIdOf } from './server-lines.ts';
+import {
+  addressesBehind,
+  isLoopback,
+  lineAddress,
+  type ServerLines,
+  serverIdOf,
+  statedAddress,
+} from './server-lines.ts';
 
 /** Pauses between attempts at one address, ms. They double, because each attempt adds lines to a server's log. */
 const FIRST_RETRY_MS = 1_000;
@@ -216,8 +223,8 @@ export class MemberFinder {
     if (stated !== null || shared === null) return stated;
     const found = this.#found.get(sid);
     if (found?.origin === 'line') return found.where;
-    const { client } = line;
-    return client === null || model.tls !== undefined ? null : { host: shared, port: client.port };
+    const client = statedAddress(line, model);
+    return client && { ...client, host: shared };
   }
 
   /**

@@ -10,19 +10,23 @@ export function hasServerLines(config: string): boolean {
   return /^server\.\d+=/m.test(config);
 }
 
+/** Returns the client address of a line that is of the same kind as `given`: with TLS or without. */
+export function statedAddress({ client, secureClient }: ServerLine, { tls }: Where): Where | null {
+  if (tls === undefined) return client;
+  return secureClient === undefined ? null : { ...secureClient, tls };
+}
+
 /** Returns the address at which to look for a member; null if its line gives none that can work from here. */
 export function lineAddress(line: ServerLine, lines: ServerLines, given: Where): Where | null {
-  const { client } = line;
-  const { tls } = given;
-  // The port in a server line is never a TLS port.
-  const isStated = client !== null && tls === undefined;
+  const client = statedAddress(line, given);
+  const isStated = client !== null;
   const host = isStated && !EVERYWHERE.has(client.host) ? client.host : line.host;
   if (EVERYWHERE.has(host)) return null;
   // The loopback address of another machine is not this machine's.
   if (isLoopback(host) && !(isLoopback(given.host) && isLoopback(line.host))) return null;
-  if (isStated) return { host, port: client.port };
+  if (isStated) return { ...client, host };
   if ([...lines.values()].some((other) => other.sid !== line.sid && other.host === host)) return null;
-  return { host, port: given.port, ...(tls === undefined ? {} : { tls }) };
+  return { host, port: given.port, ...(given.tls && { tls: given.tls }) };
 }
 
 /**
