@@ -219,3 +219,16 @@ it('keeps one placement for all leader epochs of a partition', async () => {
   expect([before?.cells?.epoch, after?.cells?.epoch]).toEqual([7, 8]);
   expect(after?.copies).toBe(before?.copies);
 });
+
+it('says when a tree was created that no broker has ever joined, and does not offer to forget it', async () => {
+  const tree = (childChanges: number) =>
+    new RecordedTree({})
+      .add('/brokers/topics')
+      .add('/brokers/ids', { stat: { createdMs: HOUR_MS, childChanges } });
+  const [found] = await problemsIn(kafka, tree(0), '/', 0);
+  expect(found?.words.en.text).toContain('no broker has ever joined');
+  expect(found?.words.en.evidence).toContain('1970-01-01 01:00:00 UTC');
+  expect(found?.words.en.fix).not.toContain('Forget');
+  for (const used of [tree(2), tree(0).add('/controller_epoch', { text: '1' })])
+    expect(await texts(used)).toEqual(['Kafka: no broker is running']);
+});
