@@ -68,6 +68,7 @@ export class KafkaCluster {
     const process = this.#processes.get(id);
     if (process === undefined) throw new Error(`broker ${id} does not run`);
     this.#processes.delete(id);
+    if (process.exitCode !== null) return;
     const ended = once(process, 'exit');
     process.kill(signal);
     await ended;

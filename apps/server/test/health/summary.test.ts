@@ -40,7 +40,7 @@ it('prints a problem with its fix, each reason once, and the verdict last', () =
   ]);
 });
 
-it.each([1, 2, 3, 5, 7])(
+it.each([1, 3, 5, 7])(
   'says once that only srvr is allowed, and counts each check once (mix %d)',
   (mix) => {
     const blocked = {

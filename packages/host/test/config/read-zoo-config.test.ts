@@ -219,7 +219,7 @@ describe('errors in zoo.cfg name file, line, key, value and what is allowed', ()
     ],
     [
       'server.1=localhost:2888',
-      'zoo.cfg line 3: server.1=localhost:2888: server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort] is allowed',
+      'zoo.cfg line 3: server.1=localhost:2888: server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort][;[clientHost:]secureClientPort] is allowed',
     ],
     [
       'server.1=h:2888:2888',

@@ -19,5 +19,5 @@ export function blockedAsOne(all: readonly Gap[]): (gap: Gap) => Gap {
       })
       .join(language === 'zh' ? '' : ' '),
   );
-  return (gap) => (gap.code === 'blocked' ? { ...gap, reason } : gap);
+  return (gap) => (gap.code === 'blocked' && gap.members !== undefined ? { ...gap, reason } : gap);
 }

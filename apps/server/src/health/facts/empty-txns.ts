@@ -33,7 +33,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
     const metrics = follow(mntr);
     const samples = new Samples<Counts['value']>({ windowMs: WINDOW_MS });
     // At rest, the walk of the other rules can be half an hour older than the storm.
-    const walker = treeWalk.open(deps, follow);
+    let walker: FactReader<TreeWalk> | undefined;
     let walked: { readonly atMs: number; readonly sight: Sight } | null = null;
     let changes = 0;
     const stopEvents = hub.followEach((change) => {
@@ -65,6 +65,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
         const each = serving.reduce((sum, { connections }) => sum + (connections ?? 0), 0) / serving.length;
         if (perSecond <= ORDINARY_PER_CONNECTION * each * members.length) return { value: null };
         if (walked === null || round.nowMs - walked.atMs > WALK_AGAIN_MS) {
+          walker ??= treeWalk.open(deps, follow);
           const sight = demandAt(round, deps.index) && (await sightOf(walker, round));
           walked = sight && { atMs: round.nowMs, sight };
         }

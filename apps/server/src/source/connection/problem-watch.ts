@@ -77,7 +77,7 @@ export class ProblemWatch {
       return;
     }
     const text = JSON.stringify(problem);
-    const isStruggling = text === this.#told && (problem?.kind === 'noAnswer' || problem?.kind === 'closed');
+    const isStruggling = text === this.#told && problem !== null && isOfHandshake(problem);
     if (text !== this.#told) {
       this.#told = text;
       this.#options.onProblem(problem);
@@ -133,6 +133,10 @@ export class ProblemWatch {
     });
     return problems.sort((a, b) => ORDER.indexOf(b.step) - ORDER.indexOf(a.step))[0] ?? null;
   }
+}
+
+function isOfHandshake({ step, kind }: ConnectionProblem): boolean {
+  return step === 'tls' || (step === 'srvr' && (kind === 'noAnswer' || kind === 'closed'));
 }
 
 function problemIn(server: string, steps: readonly ReachStep[]): ConnectionProblem | null {

@@ -138,6 +138,8 @@ export async function watch(
     source,
     aliases: { of: (id: bigint) => `s-${id}`, idOf: (alias: string) => BigInt(alias.slice(2)) },
     sessionEnds: endsBench().ends,
+    hub: { followEach: () => () => undefined },
+    audit: { listen: () => () => undefined },
     index: { readsInBackground: true },
     applications: {
       list: async () => ({ applications: [] }),

@@ -120,7 +120,7 @@ it('judges the releases of Apache, and no other servers', () => {
     expect(running(release).findings).toMatchObject([
       {
         evidence: { en: expect.stringMatching(/by CVE-2026-115448, .*100235\./) },
-        fix: { en: expect.stringMatching(/list of 2026-12 is 3.9.7/) },
+        fix: { en: expect.stringMatching(/list of 2026-12 is 3.10.0, or 3.9.7/) },
       },
     ]);
   expect(running('3.8.8').passed).toMatchObject([{ summary: { en: '3.8.8, by the list of 2026-12' } }]);
