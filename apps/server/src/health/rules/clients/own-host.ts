@@ -1,5 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
-import { closesAtOnce, isSilent } from '../../facts/status.ts';
+import { closesAtOnce, isSilent, type StatusFact } from '../../facts/status.ts';
 import { hasLogs, isRecent, type LogFacts, type Logged, logged } from '../logs/logged.ts';
 
 export const WINDOW_MS = 60_000;
@@ -24,6 +24,12 @@ export function locksUsOut({ member }: Refusal): boolean {
  * Whether the limit of connections is a fair guess for a silent member. A log would show it. The limit closes no open
  * connection, so a member that Vivarium has lost has more probably stopped.
  */
-export function mayBeAtLimit(member: MemberView, logs: LogFacts['serverLogs'] | undefined): boolean {
+export function mayBeAtLimit(
+  member: MemberView,
+  { client }: StatusFact,
+  logs: LogFacts['serverLogs'] | undefined,
+): boolean {
+  // A TLS port closes a plain connection too, which the check of the connection finds out.
+  if (client.problem !== undefined && client.problem.kind !== 'closed') return false;
   return closesAtOnce(member) && member.polledAtMs === null && !hasLogs(logs, [member]);
 }

@@ -71,10 +71,10 @@ export const en = {
         : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
     }),
   },
-  maybeAtLimit: (name: string | null): Pick<Wording, 'text' | 'fix'> => ({
-    text: `${name ?? 'The ensemble'} is not observed: this host may have reached its limit of connections`,
-    fix: 'Count the connections from this host; by default maxClientCnxns allows 60. "Too many connections" in the server’s log confirms it. If a tunnel, a proxy or Docker forwards the port, the server behind it may have stopped instead.',
-  }),
+  maybeAtLimit: {
+    text: 'The ensemble is not observed: this host may have reached its limit of connections',
+    fix: 'Count the connections from this host; by default maxClientCnxns allows 60. "Too many connections" in the server’s log confirms that limit. If a tunnel, a proxy or Docker forwards the port, the server behind it may have stopped instead.',
+  },
   twoLeaders: {
     title: 'Only one leader',
     found: (names: string) => ({

@@ -40,7 +40,7 @@ export const memberSilent = defineRule({
     const unknown = members.filter((each) => each.state === 'unknown' && !isSilent(each));
     return {
       found: [
-        ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, logs))),
+        ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, fact, logs))),
         ...missingFollowers(fact),
       ],
       gaps: unanswered('srvr', unknown).map((gap) => ({ ...gap, isPending: unknown.some(isAwaited) })),
@@ -62,7 +62,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
       ...found,
       ...(isUnobserved ? t.memberSilent.unreachable(name, isCounted) : {}),
       ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
-      ...(isUnobserved && isLimitLikely ? t.maybeAtLimit(name) : {}),
+      ...(isUnobserved && isLimitLikely ? { fix: t.maybeAtLimit.fix } : {}),
       ...(member.embedded ? { fix: t.embedded } : {}),
     };
   });

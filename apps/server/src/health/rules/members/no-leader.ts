@@ -31,8 +31,8 @@ export const noLeader = defineRule({
     // The usual alert speaks of a leader, which a single server does not have.
     const isUnobserved = isPartlySeen(verdict) || (members.length === 1 && members.every(isSilent));
     const general = wordsOf(fact);
-    const words = members.every((each) => mayBeAtLimit(each, logs))
-      ? say((t, language) => ({ ...general[language], ...t.maybeAtLimit(null) }))
+    const words = members.every((each) => mayBeAtLimit(each, fact, logs))
+      ? say((t, language) => ({ ...general[language], ...t.maybeAtLimit }))
       : general;
     return { found: [{ ...aboutEnsemble(members), words, isUnobserved }] };
   },

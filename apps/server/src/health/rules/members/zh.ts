@@ -59,10 +59,10 @@ export const zh: typeof en = {
         : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
     }),
   },
-  maybeAtLimit: (name) => ({
-    text: `无法观测${name === null ? '集群' : ` ${name}`}：本机的连接数可能已达上限`,
+  maybeAtLimit: {
+    text: '无法观测集群：本机的连接数可能已达上限',
     fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务器日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
-  }),
+  },
   twoLeaders: {
     title: '只有一个 leader',
     found: (names) => ({
