@@ -78,6 +78,8 @@ export function answerMultiRead(
         bytes = tree.dataLength(node);
       } else {
         bytes = writeChildNames(tree, node, writer);
+        // Apache also counts the length field of each name.
+        bytesLeft -= 4 * tree.numChildren(node);
       }
       namespaces.read(reader.bytes, start, end, bytes);
       bytesLeft -= Math.max(0, bytes);
