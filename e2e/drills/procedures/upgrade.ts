@@ -1,4 +1,5 @@
 import { startChromium } from '../../harness/chromium.ts';
+import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { NEWEST_APACHE, NEWEST_KIND } from '../../harness/index.ts';
 import { expect, newPage } from '../../harness/page.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
@@ -34,16 +35,20 @@ export const UPGRADE: Exercise = {
       await expect(lane).toHaveAttribute('data-state', 'down');
       const written = writer.tree.size;
       await scene.until('the writer goes on', () => writer.tree.size > written + 5);
-      if (member === first)
-        await expect(heading).toContainText(
-          `${first.address} went down, ${(await scene.leader()).address} became leader.`,
-        );
+      const { address } = await scene.leader();
+      await expect(heading).toContainText(new RegExp(`${member.address} (is|went) down`));
+      await expect(heading).toContainText(new RegExp(`${address} (leads|became leader)`));
       member.kind = NEWEST_KIND;
       await scene.start([member]);
       await expect(lane).toHaveAttribute('data-state', 'follower');
       if (member === first) await expect(mixed).toHaveCount(0);
       else await expect(mixed).toContainText([new RegExp(`${OLD}.*${NEWEST_APACHE}`)]);
     }
+    const { failovers, members } = await (await DashboardClient.enter(vivarium)).view();
+    const addressOf = (id: number | null) => members.find((each) => each.id === id)?.address;
+    expect(failovers.map(({ fromLeader, toLeader }) => [fromLeader, toLeader].map(addressOf))).toEqual([
+      [first.address, (await scene.leader()).address],
+    ]);
     await expect(health.getByTestId('health-verdict')).toContainText('No problem found');
     return writer.expectServed();
   },
