@@ -40,26 +40,23 @@ it('prints a problem with its fix, each reason once, and the verdict last', () =
   ]);
 });
 
-it.each([1, 3, 5, 7])(
-  'says once that only srvr is allowed, and counts each check once (mix %d)',
-  (mix) => {
-    const blocked = {
-      code: 'blocked',
-      reason: plain(''),
-      members: ['zk'],
-      setting: '4lw.commands.whitelist=*',
-    };
-    const kinds = [
-      ...['conf', 'cons', 'dump', 'envi', 'mntr'].map((about) => ({ ...blocked, about })),
-      { code: 'staged', reason: plain('No answer.') },
-      { code: 'staged', reason: plain('No log.'), setting: '--server-log FILE' },
-    ];
-    const gaps = RULES.map((rule, at) => [rule, kinds.filter((_, bit) => ((at * mix) >> bit) & 1)] as const);
-    const lines = linesOf({ found: [], gaps: Object.fromEntries(gaps) });
-    const counts = lines.map((line) => Number(/^Not checked \((\d+)\)/.exec(line)?.[1] ?? 0));
-    expect(counts.reduce((a, b) => a + b)).toBe(gaps.filter(([, own]) => own.length > 0).length);
-    expect(lines.filter((line) => line.includes('4lw'))).toEqual([
-      expect.stringContaining('only srvr is allowed on zk.'),
-    ]);
-  },
-);
+it.each([1, 3, 5, 7])('says once that only srvr is allowed, and counts each check once (mix %d)', (mix) => {
+  const blocked = {
+    code: 'blocked',
+    reason: plain(''),
+    members: ['zk'],
+    setting: '4lw.commands.whitelist=*',
+  };
+  const kinds = [
+    ...['conf', 'cons', 'dump', 'envi', 'mntr'].map((about) => ({ ...blocked, about })),
+    { code: 'staged', reason: plain('No answer.') },
+    { code: 'staged', reason: plain('No log.'), setting: '--server-log FILE' },
+  ];
+  const gaps = RULES.map((rule, at) => [rule, kinds.filter((_, bit) => ((at * mix) >> bit) & 1)] as const);
+  const lines = linesOf({ found: [], gaps: Object.fromEntries(gaps) });
+  const counts = lines.map((line) => Number(/^Not checked \((\d+)\)/.exec(line)?.[1] ?? 0));
+  expect(counts.reduce((a, b) => a + b)).toBe(gaps.filter(([, own]) => own.length > 0).length);
+  expect(lines.filter((line) => line.includes('4lw'))).toEqual([
+    expect.stringContaining('only srvr is allowed on zk.'),
+  ]);
+});
