@@ -32,7 +32,7 @@ async function connect(scene: Scene): Promise<ZooKeeper> {
 
 const DRILLS: readonly Drill[] = [
   {
-    name: 'paused-client',
+    name: 'late-client',
     cause: 'A client keeps pausing beyond its timeout, and then tries to resume its session.',
     rule: 'session-expired',
     says: ['while it was running', 'with another session'],
