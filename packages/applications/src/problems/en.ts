@@ -68,7 +68,7 @@ export const en = {
   },
   unused: {
     text: (noun: Noun) => `no ${noun[0]} has ever joined this tree, so its data may be lost or elsewhere`,
-    evidence: (at: string) => `Its znodes were created at ${at}, and nothing has registered in them since.`,
+    evidence: (age: string) => `Its znodes were created ${age} ago, and nothing has registered since.`,
     fix: 'If it has run before, check whether ZooKeeper started with an empty data folder, or whether the connect string or its chroot has changed.',
   },
   noLeader: {

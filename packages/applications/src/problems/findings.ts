@@ -88,18 +88,16 @@ function advised<Kind extends keyof Problems>(
   return { kind, words, copy: own.en?.copy ?? command };
 }
 
-const utcText = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
-
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
   const { unusedSinceMs } = subject.model;
-  const general: General = (t, { process }) => ({
+  const general: General = (t, { process }, language) => ({
     ...t.gone,
     text: t.gone.text(process),
     evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
     ...(unusedSinceMs !== undefined && {
       text: t.unused.text(process),
-      evidence: t.unused.evidence(utcText(unusedSinceMs)),
+      evidence: t.unused.evidence(span(Math.max(0, nowMs - unusedSinceMs), language)),
     }),
   });
   const { words, ...rest } = advised(subject, 'gone', {}, general, inShell('ls', subject.root));

@@ -68,7 +68,7 @@ export const zh: typeof en = {
   },
   unused: {
     text: ([noun]) => joined('从未有', noun, '加入过这棵树，原有数据可能已丢失或在别处'),
-    evidence: (at) => `它的 znode 创建于 ${at}，此后没有任何进程注册过。`,
+    evidence: (age) => `它的 znode 创建于 ${age}前，此后没有任何进程注册过。`,
     fix: '如果它以前运行过，请检查 ZooKeeper 是否以空的数据目录启动，或连接串及其 chroot 是否有变。',
   },
   noLeader: {

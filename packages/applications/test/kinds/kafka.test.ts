@@ -225,9 +225,9 @@ it('says when a tree was created that no broker has ever joined, and does not of
     new RecordedTree({})
       .add('/brokers/topics')
       .add('/brokers/ids', { stat: { createdMs: HOUR_MS, childChanges } });
-  const [found] = await problemsIn(kafka, tree(0), '/', 0);
+  const [found] = await problemsIn(kafka, tree(0), '/', HOUR_MS + 20_000);
   expect(found?.words.en.text).toContain('no broker has ever joined');
-  expect(found?.words.en.evidence).toContain('1970-01-01 01:00:00 UTC');
+  expect(found?.words.en.evidence).toMatch(/created 20\ss ago/);
   expect(found?.words.en.fix).not.toContain('Forget');
   for (const used of [tree(2), tree(0).add('/controller_epoch', { text: '1' })])
     expect(await texts(used)).toEqual(['Kafka: no broker is running']);
