@@ -44,7 +44,7 @@ export const UPGRADE: Exercise = {
       if (member === first) await expect(mixed).toHaveCount(0);
       else await expect(mixed).toContainText([new RegExp(`${OLD}.*${NEWEST_APACHE}`)]);
     }
-    const { failovers, members } = await (await DashboardClient.enter(vivarium)).view();
+    const { failovers, members } = await DashboardClient.beside(vivarium).view();
     const addressOf = (id: number | null) => members.find((each) => each.id === id)?.address;
     expect(failovers.map(({ fromLeader, toLeader }) => [fromLeader, toLeader].map(addressOf))).toEqual([
       [first.address, (await scene.leader()).address],
