@@ -90,15 +90,25 @@ function advised<Kind extends keyof Problems>(
 
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
-  const general: General = (t, { process }) => ({
+  const { unusedSinceMs } = subject.model;
+  const general: General = (t, { process }, language) => ({
     ...t.gone,
     text: t.gone.text(process),
     evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
+    ...(unusedSinceMs !== undefined && {
+      text: t.unused.text(process),
+      evidence: t.unused.evidence(span(Math.max(0, nowMs - unusedSinceMs), language)),
+    }),
   });
   const { words, ...rest } = advised(subject, 'gone', {}, general, inShell('ls', subject.root));
   return {
     ...rest,
-    words: say((t, l) => ({ ...words[l], fix: t.sentences([words[l].fix, t.gone.retired]) })),
+    words: say((t, l) => ({
+      ...words[l],
+      fix: t.sentences(
+        unusedSinceMs === undefined ? [words[l].fix, t.gone.retired] : [t.unused.fix, words[l].fix],
+      ),
+    })),
     level: nowMs - sinceMs >= RETIRED_MS ? 'advice' : 'now',
     sinceMs,
   };
