@@ -15,6 +15,10 @@ export const listingQuery = Type.Object(
     evenMany: flag,
     /** Says that the caller has just seen few children. Their names are then read without asking for their number. */
     few: flag,
+    /** With the tap, lists only the first children by name, which is much faster if there are many. */
+    first: flag,
+    /** The listing that the caller shows. The new one is then made by reading only the children that have changed. */
+    after: Type.Optional(id),
   },
   closed,
 );
@@ -35,6 +39,10 @@ export const listingView = Type.Object(
     readAtMs: wallMs,
     /** The parent's `cversion` at that time. */
     cversion: version,
+    /** Set if the listing has only the first children; see `first`. */
+    isPartial: Type.Optional(Type.Literal(true)),
+    /** What may be as old as `readAtMs`, because its changes are too many or not reported. `names` includes values. */
+    behind: Type.Optional(Type.Union([Type.Literal('names'), Type.Literal('values')])),
   },
   closed,
 );
@@ -58,6 +66,8 @@ const childColumn = Type.Union([
   Type.Literal('children'),
   Type.Literal('created'),
   Type.Literal('changed'),
+  /** By the last change of data alone. */
+  Type.Literal('modified'),
   Type.Literal('owner'),
 ]);
 export type ChildColumn = Static<typeof childColumn>;
@@ -68,6 +78,8 @@ export const listingRowsQuery = Type.Object(
     ...filterFields,
     sort: Type.Optional(childColumn),
     descending: flag,
+    /** An earlier listing of the same znode, with which to compare the matches. */
+    against: Type.Optional(id),
     /** Number of rows to skip. */
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,7}$' })),
   },
@@ -88,6 +100,8 @@ const listingRow = Type.Object(
           bytes: Type.Integer(),
           children: Type.Integer(),
           createdMs: wallMs,
+          /** The `mtime`. */
+          modifiedMs: Type.Optional(wallMs),
           /**
            * The last change of data or children lies between these times. ZooKeeper stores no time for a change of
            * children, so it is dated by other znodes' transactions; `changedToMs` is null if no later one is known.
@@ -118,6 +132,8 @@ export const listingRows = Type.Object(
     undated: Type.Integer(),
     /** Children that do not match, and whose value was not searched whole: masked, unreadable or not kept. */
     unsearched: Type.Integer(),
+    /** With `against`, unless the matches and their order are the same: the number of matches that it lacks. */
+    added: Type.Optional(Type.Integer()),
   },
   closed,
 );

@@ -155,6 +155,8 @@ export const clientView = Type.Object(
     isReadOnly: Type.Optional(Type.Literal(true)),
     /** Set while the dashboard watches only the open znodes, because it could not keep up with all changes. */
     narrowedSinceMs: Type.Optional(wallMs),
+    /** Set while changes of znodes after this time may be missing, because the session is slow or disconnected. */
+    behindSinceMs: Type.Optional(wallMs),
     /**
      * Why the dashboard cannot connect, or cannot read over its connection. Absent if there is no problem or the reason
      * is unknown.

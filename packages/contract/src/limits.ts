@@ -148,6 +148,8 @@ export const HEARTBEAT_MS = 5_000;
 export const QUEUE_BYTES_MAX = 524_288;
 /** Maximum number of expanded tree nodes that one page may watch. */
 export const OPEN_PATHS_MAX = 200;
+/** Maximum number of single znodes that one page may watch, with and without their values. */
+export const SHOWN_PATHS_MAX = 1_000;
 /** Maximum size of a WebSocket message from the browser, in bytes. */
 export const MESSAGE_BYTES_MAX = 262_144;
 /** Number of entries that the server and the page keep in the list of recent znode and member events. */

@@ -17,7 +17,7 @@ import { fileProblem } from './file-problem.ts';
 import { guardView } from './guard.ts';
 import { healthState } from './health.ts';
 import { jobView } from './job.ts';
-import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX } from './limits.ts';
+import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX, SHOWN_PATHS_MAX } from './limits.ts';
 import { linkCounts } from './link-counts.ts';
 import { statView } from './node.ts';
 import { noticeView } from './notice.ts';
@@ -25,7 +25,7 @@ import { outlineView } from './outline.ts';
 import { plantView } from './plant.ts';
 import { followedRecipe, recipeView } from './recipes.ts';
 import type { Right } from './right.ts';
-import { closed, wallMs, znodePath } from './scalars.ts';
+import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 import { txnView } from './txn.ts';
 
 /**
@@ -44,12 +44,29 @@ export const helloMessage = Type.Object(
   closed,
 );
 
+/** The znodes in view. Unlike `open`, they cost the ensemble no reads for the children that are not named. */
+const inView = Type.Object(
+  {
+    /** Znodes whose created and deleted children are reported. */
+    lists: Type.Array(znodePath, { maxItems: OPEN_PATHS_MAX }),
+    /** Znodes whose stat is sent when they are first named, and after each change. */
+    stats: Type.Array(znodePath, { maxItems: SHOWN_PATHS_MAX }),
+    /** The same, with the beginning of their value. */
+    values: Type.Array(znodePath, { maxItems: SHOWN_PATHS_MAX }),
+    /** The `seq` at which the page began to read the added `lists`. Those that have changed since get `children`. */
+    seq: Type.Optional(Type.Integer({ minimum: 0 })),
+  },
+  closed,
+);
+
 /** Message in which a page lists the nodes and recipes that it shows. The page receives changes only for these. */
 export const lookMessage = Type.Object(
   {
     type: Type.Literal('look'),
     open: Type.Array(znodePath, { maxItems: OPEN_PATHS_MAX }),
     focus: Type.Union([znodePath, Type.Null()]),
+    /** With this, `focus` does not include its children. */
+    inView: Type.Optional(inView),
     /** Recipes to subscribe to. The server sends the current state of each, then every change. Default: none. */
     recipes: Type.Optional(Type.Array(followedRecipe, { maxItems: RECIPES_FOLLOWED_MAX })),
     /** Whether to send `plant` changes: the znodes drawn in the background of the Overview page. Default: no. */
@@ -67,13 +84,17 @@ export const lookMessage = Type.Object(
   closed,
 );
 
-export const pageMessage = Type.Union([helloMessage, lookMessage]);
+/** Asks for a `pong`, which queues behind all earlier changes. Its delay shows how far the page is behind. */
+const pingMessage = Type.Object({ type: Type.Literal('ping') }, closed);
+
+export const pageMessage = Type.Union([helloMessage, lookMessage, pingMessage]);
 export type PageMessage = Static<typeof pageMessage>;
 
 /** The right that a page needs to send each type of message. */
 export const PAGE_MESSAGE_RIGHTS: { readonly [T in PageMessage['type']]: Right } = {
   hello: 'view',
   look: 'view',
+  ping: 'view',
 };
 
 export const change = Type.Union([
@@ -99,8 +120,8 @@ export const change = Type.Union([
   Type.Object({ kind: Type.Literal('stratum'), stratum: txnBucket }, closed),
   /**
    * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
-   * `data` is the node's data in base64. It is included only if it is short and the dashboard received it from the
-   * leader as a ZooKeeper observer, and never for a znode without data (null).
+   * `data` is the node's data in base64. It is included only for a `focus` with short data, and never for a znode
+   * without data (null). Unless the znode is among `inView.values`, it also needs the tap.
    */
   Type.Object(
     {
@@ -109,9 +130,18 @@ export const change = Type.Union([
       path: znodePath,
       stat: Type.Union([statView, Type.Null()]),
       data: Type.Optional(Type.String()),
+      /** For `inView.values`: the beginning of the value, or null if it is not text. Missing if the value is large. */
+      text: Type.Optional(orNull(Type.String())),
+      isMasked,
+      /** The znode may not be read. With `inView`, `stat` can then be null although the znode exists. */
+      isDenied: Type.Optional(Type.Literal(true)),
+      /** Only with `inView`: the stat was read without an event, to find changes that ZooKeeper does not report. */
+      isCheck: Type.Optional(Type.Literal(true)),
     },
     closed,
   ),
+  /** For a `focus` with `inView`: the listings of its children are outdated. */
+  Type.Object({ kind: Type.Literal('listing'), path: znodePath }, closed),
   /** A job began, changed or ended. This state replaces any earlier state of the job with the same id. */
   Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
   Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
@@ -176,6 +206,7 @@ export const serverMessage = Type.Union([
     closed,
   ),
   Type.Object({ type: Type.Literal('alive'), seq: Type.Integer(), nowMs: wallMs }, closed),
+  Type.Object({ type: Type.Literal('pong'), seq: Type.Integer(), nowMs: wallMs }, closed),
   Type.Object({ type: Type.Literal('refused'), fault }, closed),
 ]);
 export type ServerMessage = Static<typeof serverMessage>;

@@ -14,6 +14,8 @@ import { Widening } from './tree-widening.ts';
 /** Number of stats requested at the same time. */
 export const STAT_CONCURRENCY = 16;
 const MAX_WINDOW = 1_000;
+/** Most znodes whose one-shot watches are remembered. A forgotten watch is only set once more. */
+const WATCHED_MAX = 10_000;
 /** Retry delay after a failed login. */
 const LOGIN_AGAIN_MS = 10_000;
 /** While narrowed, the ensemble's write rate is sampled at this interval, ms. */
@@ -86,6 +88,8 @@ export class TreeObserver {
   private readonly gate = new Gate(STAT_CONCURRENCY);
   private readonly clock: Clock;
   private readonly oneShots: OneShotWatches;
+  /** The watches of `watchNode` and `watchChildren` that have not fired yet, by path. */
+  private readonly watched = { data: new Set<string>(), children: new Set<string>() };
   private readonly widening = new Widening();
   /** `reloadedAtMs` is null until the listener has learnt of the narrowing. */
   private narrowed: { reloadedAtMs: number | null; readonly stopSampling: () => void } | null = null;
@@ -99,6 +103,8 @@ export class TreeObserver {
     this.options = options;
     this.clock = options.clock ?? systemClock;
     this.oneShots = new OneShotWatches(this.clock, (event) => {
+      if (event.type !== 'childrenChanged') this.watched.data.delete(event.path);
+      if (event.type !== 'dataChanged') this.watched.children.delete(event.path);
       // Watches that are left from a narrowed period repeat what the recursive watch reports.
       if (this.watchKind === 'one-shot') this.tell(event);
     });
@@ -156,9 +162,34 @@ export class TreeObserver {
 
   /** Makes sure that the next change of a znode's data is reported. Call it before reading the znode. */
   watchNode(path: string): void {
-    if (this.watchKind !== 'one-shot' || !this.isConnected) return;
+    this.watchOnce(this.watched.data, path, (options) => this.client.exists(path, options));
+  }
+
+  /**
+   * Makes sure that a change of a znode's children after the stat `known` is reported. A one-shot watch costs a list of
+   * all names, so a znode with more than 1,000 children gets none.
+   */
+  watchChildren(path: string, known: Pick<Stat, 'cversion' | 'numChildren'>): void {
+    if (known.numChildren > MAX_WINDOW) return;
+    this.watchOnce(this.watched.children, path, async (options) => {
+      const { stat } = await this.client.getChildren(path, options);
+      if (stat.cversion !== known.cversion) this.options.onChange({ type: 'children', path, zxid: null });
+    });
+  }
+
+  private watchOnce(
+    watched: Set<string>,
+    path: string,
+    read: (options: ReadOptions) => Promise<unknown>,
+  ): void {
+    if (this.watchKind !== 'one-shot' || !this.isConnected || watched.has(path)) return;
+    if (watched.size >= WATCHED_MAX) watched.clear();
+    watched.add(path);
     // The caller's own read meets the same error, and a lost connection ends with a reset.
-    this.oneShots.read((options) => this.client.exists(path, options)).catch(unlessFromZooKeeper);
+    this.oneShots.read(read).catch((error: unknown) => {
+      watched.delete(path);
+      unlessFromZooKeeper(error);
+    });
   }
 
   private withWatches<T>(read: (options: ReadOptions) => Promise<T>): Promise<T> {
@@ -276,6 +307,7 @@ export class TreeObserver {
   }
 
   private reset(cause: ResetCause): void {
+    for (const paths of Object.values(this.watched)) paths.clear();
     if (this.narrowed !== null) this.narrowed.reloadedAtMs = this.clock.nowMs();
     this.options.onChange({ type: 'reset', cause });
   }

@@ -81,7 +81,8 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['shared'],
     ['shared/i18n', 'shared/url', 'shared/wire'],
     ['shared/api'],
-    ['shared/applications', 'shared/stores'],
+    ['shared/stores'],
+    ['shared/applications'],
     ['shared/ui'],
     [
       'shared/actions',

@@ -141,6 +141,8 @@ function openTreeServices(
     },
     listings: {
       open: loaded(listings.open.bind(listings)),
+      openFirst: loaded(listings.openFirst.bind(listings)),
+      update: loaded(listings.update.bind(listings)),
       progress: listings.progress.bind(listings),
       get: listings.get.bind(listings),
     },

@@ -56,8 +56,7 @@ export function openReaders(context: EnsembleContext) {
   const { isFreeToAsk } = status;
   const owned = () => applications.owned();
   const recipes = stack.use(new RecipeRegistry({ hub, index, reader, tree, replica, isFreeToAsk, owned }));
-  const listings = stack.use(new Listings({ tree, replica, hides: masks.hidesSince, wallMs }));
-  masks.past.onChange(() => listings.forgetValues());
+  const listings = openListings(context);
   masks.onChange((isAffected) => {
     applications.forgetValues();
     recipes.forgetValues(isAffected);
@@ -75,6 +74,27 @@ export function openReaders(context: EnsembleContext) {
     names: new NameFinder(index, replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
+}
+
+/** Creates the listings behind the tables of children, and tells the pages when theirs are outdated. */
+function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): Listings {
+  const isShown = (path: string): boolean => hub.shown.some(({ focus }) => focus === path);
+  const listings = new Listings({
+    tree: source.writer.tree,
+    replica: () => source.transactions.replica(),
+    hides: masks.hidesSince,
+    wallMs,
+    live: {
+      seesAll: () => source.status.viewModel.view().treeMeans !== 'watches on what is open',
+      isShown,
+      onOutdated(path) {
+        if (hub.isSeen(path) && isShown(path)) hub.publish({ kind: 'listing', path });
+      },
+    },
+  });
+  stack.defer(hub.followEach((change, zxid) => listings.note(change, zxid)));
+  masks.past.onChange(() => listings.forgetValues());
+  return stack.use(listings);
 }
 
 function isOwnIn({ writer, status }: EnsembleContext['source']): (id: bigint) => boolean {

@@ -9,12 +9,15 @@ import {
 } from '@vivarium/contract';
 import { Pending } from './pending.ts';
 import { Ring } from './ring.ts';
+import type { ShownZnodes } from './shown-znodes.ts';
 
 const CHANGES_KEPT = 5_000;
 /** Maximum number of events added to the event list per second; further ones are only counted. */
 const EVENTS_PER_SECOND_MAX = 40;
 /** Time to wait for all changes caused by one transaction, so that they are sent in one batch. */
 const GATHER_MS = 4;
+/** Shortest time between two batches that are sent early, ms. */
+const HURRY_MS = 250;
 /** Maximum number of paths for which the result of `isSeen` (whether any page shows the path) is cached. */
 const SEEN_MAX = 10_000;
 
@@ -26,8 +29,7 @@ export interface Subscriber {
   sees(path: string): boolean;
   /** Name of the signed-in user; missing if the page was opened with a sign-in URL from the terminal. */
   readonly person?: string | undefined;
-  /** Path of the znode whose data the page shows, if any. */
-  readonly focus?: string | null;
+  readonly znodes?: ShownZnodes;
   /** Whether the page shows the drawing of the znode tree (the "plant") on the Overview. */
   seesPlant(): boolean;
   /** Whether the page shows the summary of the tree's largest subtrees (`OutlineView`). Default: false. */
@@ -54,6 +56,7 @@ export class Hub {
   readonly #subscribers = new Set<Subscriber>();
   readonly #followers = new Set<() => void>();
   readonly #counters = new Set<(change: Change, zxid: number | null) => void>();
+  #onShown: (paths: readonly string[]) => void = () => {};
   readonly #events: EventView[] = [];
   #eventId = 0;
   #second = { startMs: 0, listed: 0, thinned: null as EventView | null };
@@ -61,6 +64,7 @@ export class Hub {
   #unsentLine: EventView | null = null;
   #batch: ReturnType<typeof setTimeout> | undefined;
   #flushedAtMs = 0;
+  #hurriedAtMs = 0;
 
   constructor(wallMs: () => number) {
     this.#wallMs = wallMs;
@@ -132,14 +136,27 @@ export class Hub {
     return isSeen;
   }
 
-  /** Whether any page shows the data of this node. */
-  isOpen(path: string): boolean {
-    return [...this.#subscribers].some(({ focus }) => focus === path);
+  /** The znodes that each page shows. */
+  get shown(): ShownZnodes[] {
+    return [...this.#subscribers].flatMap(({ znodes }) => znodes ?? []);
   }
 
-  /** Called when a page changes what it shows. */
-  viewChanged(): void {
+  /** Called when a page changes what it shows, with the znodes whose present state it needs. */
+  viewChanged(added: readonly string[] = []): void {
     this.#seen.clear();
+    this.#onShown(added);
+  }
+
+  /** Sets the function that publishes the present state of znodes that have come into view. */
+  onShown(publish: (paths: readonly string[]) => void): void {
+    this.#onShown = publish;
+  }
+
+  /** Sends the next batch at once, so that a value does not wait a whole interval behind the event that announced it. */
+  hurry(): void {
+    if (this.#batch === undefined || performance.now() - this.#hurriedAtMs < HURRY_MS) return;
+    this.#hurriedAtMs = performance.now();
+    this.#flush();
   }
 
   isPlantSeen(): boolean {
@@ -222,16 +239,16 @@ export class Hub {
   #schedule(): void {
     if (this.#batch !== undefined) return;
     const waitedMs = performance.now() - this.#flushedAtMs;
-    this.#batch = setTimeout(
-      () => {
-        this.#batch = undefined;
-        this.#flushedAtMs = performance.now();
-        this.#seen.clear();
-        for (const flush of this.#followers) flush();
-        for (const subscriber of this.#subscribers) subscriber.flush();
-      },
-      Math.max(GATHER_MS, BATCH_MS - waitedMs),
-    );
+    this.#batch = setTimeout(() => this.#flush(), Math.max(GATHER_MS, BATCH_MS - waitedMs));
+  }
+
+  #flush(): void {
+    clearTimeout(this.#batch);
+    this.#batch = undefined;
+    this.#flushedAtMs = performance.now();
+    this.#seen.clear();
+    for (const flush of this.#followers) flush();
+    for (const subscriber of this.#subscribers) subscriber.flush();
   }
 
   /** Moves the pending changes to the ring buffer, which assigns their sequence numbers. */

@@ -12,12 +12,12 @@ import {
   type Right,
   type ServerMessage,
 } from '@vivarium/contract';
-import { parentOf } from '@vivarium/jute';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
 import { fits } from '../base/fits.ts';
 import { batchBytes, textOf } from './batch-text.ts';
 import type { Hub, PageState, Subscriber } from './hub.ts';
+import { isOnlyForInView, ShownZnodes } from './shown-znodes.ts';
 import { merged, Throttle } from './throttle.ts';
 
 /** A socket whose send buffer stays full for this long is closed. The page reconnects by itself. */
@@ -63,8 +63,8 @@ export interface PageSocketOptions {
  */
 export class PageSocket implements Subscriber {
   readonly #options: PageSocketOptions;
-  #open: ReadonlySet<string> = new Set();
-  #focus: string | null = null;
+  #znodes = new ShownZnodes();
+  #owesPong = false;
   #seesPlant = false;
   #seesOutline = false;
   #recipes: readonly FollowedRecipe[] = [];
@@ -96,14 +96,12 @@ export class PageSocket implements Subscriber {
     this.#beat = setInterval(() => this.#tick(), HEARTBEAT_MS / 5);
   }
 
-  get focus(): string | null {
-    return this.#focus;
+  get znodes(): ShownZnodes {
+    return this.#znodes;
   }
 
   sees(path: string): boolean {
-    if (path === this.#focus || this.#open.has(path)) return true;
-    const parent = parentOf(path);
-    return parent === this.#focus || this.#open.has(parent);
+    return this.#znodes.has(path);
   }
 
   seesPlant(): boolean {
@@ -120,6 +118,13 @@ export class PageSocket implements Subscriber {
 
   flush(): void {
     if (!this.#isAdmitted) return;
+    this.#sendDue();
+    if (!this.#owesPong || this.#held !== null || this.#stuckAtMs !== null) return;
+    this.#owesPong = false;
+    this.#send({ type: 'pong', seq: this.#seq, nowMs: this.#options.hub.nowMs });
+  }
+
+  #sendDue(): void {
     const { hub, socket } = this.#options;
     if (this.#stuckAtMs !== null) {
       if (socket.bufferedAmount > 0) return;
@@ -165,7 +170,7 @@ export class PageSocket implements Subscriber {
       const { path, as } = change.recipe;
       return this.#recipes.some((followed) => followed.path === path && followed.as === as);
     }
-    return change.kind !== 'znode' || this.sees(change.path);
+    return (change.kind !== 'znode' && change.kind !== 'listing') || this.#znodes.concerns(change);
   }
 
   #receive(text: string): void {
@@ -195,9 +200,19 @@ export class PageSocket implements Subscriber {
       socket.close(1008, 'hello first');
       return;
     }
-    this.#open = new Set(message.open);
-    this.#focus = message.focus;
-    this.#options.hub.viewChanged();
+    if (message.type === 'ping') this.#owesPong = true;
+    else this.#look(message);
+    this.flush();
+  }
+
+  #look(message: PageMessage & { type: 'look' }): void {
+    const { hub } = this.#options;
+    const before = this.#znodes;
+    this.#znodes = new ShownZnodes(message);
+    hub.viewChanged(this.#znodes.addedSince(before));
+    const seq = message.inView?.seq;
+    const missed = seq === undefined ? [] : this.#znodes.missedSince(before, hub.since(seq));
+    if (missed.length > 0 && this.#stuckAtMs === null) this.#sendBatch(missed);
     const saw = this.#seesPlant;
     this.#seesPlant = message.plant === true;
     if (this.#seesPlant && !saw) this.#options.onPlant?.();
@@ -207,7 +222,6 @@ export class PageSocket implements Subscriber {
     this.#recipes = message.recipes ?? [];
     if (this.#recipes.length > 0) this.#options.onRecipes?.();
     this.#throttle.set(message.figuresMs ?? 0, message.hidden === true, message.outline === true);
-    this.flush();
   }
 
   #greet(message: PageMessage & { type: 'hello' }): void {
@@ -227,7 +241,9 @@ export class PageSocket implements Subscriber {
     }
     // Send all missed znode changes: the server does not know which znodes the page showed before it reconnected.
     this.#seq = hub.seq;
-    this.#sendBatch(missed.filter((change) => change.kind !== 'job' || this.#concerns(change)));
+    this.#sendBatch(
+      missed.filter((change) => (change.kind === 'job' ? this.#concerns(change) : !isOnlyForInView(change))),
+    );
   }
 
   #reset(): void {
@@ -251,13 +267,14 @@ export class PageSocket implements Subscriber {
     this.#throttle.sent(message.nowMs);
     this.#send(message);
     // A reset message does not contain these, and their changes may have been skipped.
+    hub.viewChanged([...this.#znodes.named]);
     if (this.#seesPlant) this.#options.onPlant?.();
     if (this.#seesOutline) this.#options.onOutline?.();
   }
 
   #sendBatch(changes: readonly Change[]): void {
     const { hub, hide, shown, socket } = this.#options;
-    if (socket.bufferedAmount > 0) {
+    if (socket.bufferedAmount > 0 || this.#held !== null) {
       this.#hold(changes);
       return;
     }

@@ -43,11 +43,13 @@ function keyOf(change: Change): string | null {
       return `job ${change.job.id}`;
     case 'recipe':
       return `recipe ${change.recipe.as} ${change.recipe.path}`;
+    case 'listing':
+      return `listing ${change.path}`;
     case 'znode':
       // Never merge creates or deletes; each one is sent.
       return change.change === 'created' || change.change === 'deleted'
         ? null
-        : `${change.change} ${change.path}`;
+        : `${change.isCheck ? 'check' : change.change} ${change.path}`;
     case 'standing':
     case 'means':
     case 'client':

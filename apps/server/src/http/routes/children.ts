@@ -7,16 +7,22 @@ import { implement, implementSome, type Routes, type SomeHandlers } from './impl
 import { startJob } from './start-job.ts';
 
 interface ChildrenReadingDeps {
-  readonly listings: Pick<Listings, 'open' | 'progress' | 'get'>;
+  readonly listings: Pick<Listings, 'open' | 'update' | 'openFirst' | 'progress' | 'get'>;
 }
 
 const childrenReading = (deps: ChildrenReadingDeps) =>
   ({
-    'GET /api/children/listing': ({ query: { path, id, evenMany, few } }) =>
-      id === undefined
+    'GET /api/children/listing': ({ query: { path, id, after, evenMany, few, first } }) => {
+      if (id !== undefined) return deps.listings.progress(id);
+      if (first !== undefined) return deps.listings.openFirst(path);
+      return after === undefined
         ? deps.listings.open(path, evenMany === 'true', few === 'true')
-        : deps.listings.progress(id),
-    'GET /api/children/rows': ({ query }) => deps.listings.get(query.listing).rows(query),
+        : deps.listings.update(path, after, evenMany === 'true');
+    },
+    'GET /api/children/rows': ({ query }) => {
+      const listing = deps.listings.get(query.listing);
+      return listing.rows(query, query.against ? deps.listings.get(query.against, listing.path) : undefined);
+    },
   }) satisfies SomeHandlers<'children'>;
 
 export const childrenReadingRoutes = (deps: ChildrenReadingDeps): Routes =>

@@ -23,6 +23,8 @@ const RESULTS_KEPT = 4;
 export interface Child {
   readonly name: string;
   readonly stat: Stat | null;
+  /** The value or its beginning, unless it stays in the replica. As Latin-1 text, it takes a fraction of the memory. */
+  readonly value?: string;
 }
 
 export interface ListingParts {
@@ -31,7 +33,7 @@ export interface ListingParts {
   /** In the order of `compareNames`. */
   readonly children: readonly Child[];
   readonly readAtMs: number;
-  /** Returns a child's value, or its beginning; null if it is unknown. It need not apply masks. */
+  /** Returns the value of a child that has no `value`; null if it is unknown. It need not apply masks. */
   readonly dataOf: (name: string) => Uint8Array | null;
   readonly hides: Hides;
 }
@@ -52,11 +54,44 @@ export class Listing {
     for (const { stat } of parts.children) if (stat !== null) this.#times.see(stat);
   }
 
-  async rows(query: Omit<ListingRowsQuery, 'listing'>): Promise<ListingRows> {
-    const { found, ...counts } = await this.#result(query, query.sort ?? 'name', query.descending === 'true');
+  get parent(): Stat {
+    return this.#parts.parent;
+  }
+
+  get children(): readonly Child[] {
+    return this.#parts.children;
+  }
+
+  child(name: string): Child | undefined {
+    const found = this.children[placeOf(this.children, name)];
+    return found?.name === name ? found : undefined;
+  }
+
+  /** Returns a later listing, without the children in `dropped`, and with those in `read`, which are sorted by name. */
+  updated(
+    dropped: ReadonlySet<string>,
+    read: readonly Child[],
+    now: Pick<ListingParts, 'parent' | 'readAtMs'>,
+  ): Listing {
+    const kept = this.children.filter(({ name }) => !dropped.has(name));
+    const places = read.map(({ name }) => placeOf(kept, name));
+    const runs = read.flatMap((child, at) => [[child], kept.slice(places[at], places[at + 1])]);
+    return new Listing({ ...this.#parts, ...now, children: kept.slice(0, places[0]).concat(...runs) });
+  }
+
+  /** @param against the listing that `query.against` names */
+  async rows(query: Omit<ListingRowsQuery, 'listing'>, against?: Listing): Promise<ListingRows> {
+    const resultOf = (of: Listing): Promise<Matched> =>
+      of.#result(query, query.sort ?? 'name', query.descending === 'true');
+    const { found, ...counts } = await resultOf(this);
     const from = Number(query.from ?? 0);
     const rows = found.slice(from, from + LISTING_PAGE).map((child) => this.#row(child));
-    return { rows, matches: found.length, ...counts };
+    return {
+      rows,
+      matches: found.length,
+      ...counts,
+      ...(against && addedTo((await resultOf(against)).found, found)),
+    };
   }
 
   /** Returns the selected children in the order of an export, which is by UTF-16 code units. */
@@ -152,14 +187,17 @@ export class Listing {
       case 'changed':
         // Zxids give the exact order, also where the time is unknown.
         return Math.max(stat.mzxid, stat.pzxid);
+      case 'modified':
+        return stat.mzxid;
       case 'owner':
         return isSession(stat.ephemeralOwner) ? stat.ephemeralOwner : null;
     }
   }
 
   /** The only access to values, so that a masked one affects neither rows nor matches nor order. */
-  #value({ name, stat }: Child): Buffer | null {
+  #value({ name, stat, value }: Child): Buffer | null {
     if (stat === null || this.#isMasked(name)) return null;
+    if (value !== undefined) return Buffer.from(value, 'latin1');
     const data = stat.dataLength === 0 ? NO_DATA : this.#parts.dataOf(name);
     return data && Buffer.from(data.buffer, data.byteOffset, data.length);
   }
@@ -181,6 +219,7 @@ export class Listing {
         bytes: stat.dataLength,
         children: stat.numChildren,
         createdMs: stat.ctime,
+        modifiedMs: stat.mtime,
         changedFromMs: fromMs,
         changedToMs: toMs,
         owner: isSession(stat.ephemeralOwner) ? hex64(stat.ephemeralOwner) : null,
@@ -191,13 +230,30 @@ export class Listing {
 
 const NO_DATA = new Uint8Array(0);
 
+/** Returns the index of a name among sorted children, or that at which it would be inserted. */
+function placeOf(children: readonly Child[], name: string): number {
+  let [low, high] = [0, children.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (compareNames((children[middle] as Child).name, name) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function addedTo(before: readonly Child[], now: readonly Child[]): Pick<ListingRows, 'added'> {
+  if (before.length === now.length && before.every(({ name }, at) => name === now[at]?.name)) return {};
+  const known = new Set(before.map(({ name }) => name));
+  return { added: now.filter(({ name }) => !known.has(name)).length };
+}
+
 function compareKeys(a: string | number | bigint, b: string | number | bigint): number {
   if (typeof a === 'string' && typeof b === 'string') return compareNames(a, b);
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
 /** Returns the beginning of a value; null unless it is UTF-8 without control characters. */
-function beginningOf(value: Buffer): string | null {
+export function beginningOf(value: Uint8Array): string | null {
   const start = value.subarray(0, SHOWN_BYTES);
   if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return null;
   try {

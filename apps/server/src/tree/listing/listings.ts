@@ -1,26 +1,28 @@
 import { randomBytes } from 'node:crypto';
-import { type Visit, walk, ZooKeeperError } from '@vivarium/client';
-import { LISTING_MAX, LISTING_UNASKED_MAX, type ListingView } from '@vivarium/contract';
-import { joinPath, type Stat, sortByName } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
-import type { ReplicaSource } from '../replica.ts';
+import { ZooKeeperError } from '@vivarium/client';
 import {
-  type DataRead,
-  inBulk,
-  orNull,
-  orRefusal,
-  orThrow,
-  type TreeReader,
-  valueBytes,
-} from '../tree-reader.ts';
-import { type Child, Listing, type ListingParts, SHOWN_BYTES } from './listing.ts';
+  type Change,
+  LISTING_MAX,
+  LISTING_PAGE,
+  LISTING_UNASKED_MAX,
+  type ListingView,
+} from '@vivarium/contract';
+import { joinPath, nameOf, parentOf, type Stat } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import { TAP_WITHIN_MS } from '../changed-nodes.ts';
+import type { Replica, ReplicaSource } from '../replica.ts';
+import { preferReplica } from '../replica-tree.ts';
+import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
+import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
+import { Listing, type ListingParts } from './listing.ts';
+import { FEW_CHILDREN, keptBytesOf, readChildren } from './read-children.ts';
 
-/** A listing of up to this many children is answered only when it is ready. */
-const AWAITED_MAX = 128;
-/** The values of so few children are read together, up to this many bytes at a time. */
-const ROUND_BYTES = 16_777_216;
-/** Without a replica, a listing keeps this many bytes of values, and only the beginning of each further one. */
-const VALUE_BYTES_MAX = 67_108_864;
+/** Most children that one update reads. A page asks for at most one update a second. */
+const UPDATED_MAX = { ensemble: 250, replica: 10_000 };
+/** After a gap in the events, a folder with up to this many children is read whole. */
+const REREAD_MAX = 2_000;
+/** Number of updates of one folder that are kept for the pages that still show them. */
+const UPDATES_KEPT = 12;
 /** Reading stops if nobody has asked for its progress for this long, ms. */
 const ABANDONED_MS = 30_000;
 const IDLE_MS = 1_800_000;
@@ -28,6 +30,8 @@ const IDLE_MS = 1_800_000;
 const CHILD_BYTES = 256;
 const KEPT_BYTES_MAX = 201_326_592;
 const LISTINGS_MAX = 500;
+/** Estimated memory of a child that a listing shares with another, bytes. */
+const SHARED_BYTES = 32;
 
 export interface ListingsDeps {
   /** Reads from the ensemble. */
@@ -36,11 +40,21 @@ export interface ListingsDeps {
   /** Whether the value that was read from `path` at `readAtMs` is masked. */
   readonly hides: (path: string, readAtMs: number) => boolean;
   readonly wallMs: () => number;
+  /** Not needed for a tree that never changes. */
+  readonly live?: {
+    /** Whether `note` receives the changes of all znodes, and not only of those in view. */
+    readonly seesAll: () => boolean;
+    readonly isShown: (path: string) => boolean;
+    readonly onOutdated: (path: string) => void;
+  };
 }
 
 interface Entry {
   readonly path: string;
   readonly view: ListingView;
+  /** Shared by a listing and its updates. */
+  readonly folder: FollowedFolder;
+  readonly isUpdate?: true;
   usedAtMs: number;
   valueBytes: number;
   listing?: Listing;
@@ -49,11 +63,29 @@ interface Entry {
 
 type Read = Pick<ListingParts, 'children' | 'dataOf'>;
 
+/** Values stay in the replica, so they may be newer than the listing. */
+function valuesIn(replica: Replica, path: string): Read['dataOf'] {
+  return (name) => {
+    try {
+      return replica.node(joinPath(path, name)).data ?? null;
+    } catch (error) {
+      if (error instanceof ZooKeeperError) return null;
+      throw error;
+    }
+  };
+}
+
+const newId = (): string => randomBytes(12).toString('hex');
+
 /** Reads the children of znodes into listings, and keeps those that were used last. */
 export class Listings {
   readonly #deps: ListingsDeps;
   /** Least recently used first. */
   readonly #entries = new Map<string, Entry>();
+  /** The folder of the listing that was opened last, by path. All pages update from it. */
+  readonly #folders = new Map<string, FollowedFolder>();
+  /** Zxid of the last change; null if it is unknown. */
+  #zxid: number | null = null;
   readonly #sweeper = setInterval(() => this.#makeRoom(), 60_000).unref();
 
   constructor(deps: ListingsDeps) {
@@ -70,22 +102,92 @@ export class Listings {
     for (const { listing } of this.#entries.values()) listing?.forgetValues();
   }
 
+  /** Notes a change of the stream, and reports the folders whose listings it outdates. */
+  note(change: Change, zxid: number | null): void {
+    if (change.kind === 'reread') {
+      this.#zxid = null;
+      for (const folder of this.#folders.values()) folder.noteGap();
+    }
+    if (change.kind !== 'znode') return;
+    if (change.change !== 'stat') this.#zxid = zxid;
+    const { path } = change;
+    this.#tell(path, change, (folder) => folder.noteOwn(change));
+    if (path === '/') return;
+    const parent = parentOf(path);
+    this.#tell(parent, change, (folder) => folder.noteChild(change));
+    if (parent !== '/' && (change.change === 'created' || change.change === 'deleted'))
+      this.#tell(parentOf(parent), change, (folder) => folder.touch(nameOf(parent)));
+  }
+
+  #tell(path: string, change: Change & { kind: 'znode' }, note: (folder: FollowedFolder) => void): void {
+    const folder = this.#folders.get(path);
+    if (folder !== undefined) note(folder);
+    // A page may still show a listing that was dropped to make room.
+    if (folder?.isOutdated ?? change.change !== 'stat') this.#deps.live?.onOutdated(path);
+  }
+
+  /** Like `open`, but reads only what has changed if it can. The listing `shown` counts as used. */
+  async update(path: string, shown: string, evenMany: boolean): Promise<ListingView> {
+    if (this.#entries.has(shown)) this.#use(shown);
+    const folder = this.#folders.get(path);
+    const view = await folder?.turns.run(() => this.#update(folder));
+    return view ?? this.open(path, evenMany);
+  }
+
+  /** Returns null if all children must be read. */
+  async #update(folder: FollowedFolder): Promise<ListingView | null> {
+    const { tree, replica, wallMs } = this.#deps;
+    const base = folder.latest;
+    const entry = [...this.#entries.values()].find((each) => each.folder === folder && each.listing === base);
+    if (entry === undefined || entry.view.total > LISTING_MAX) return null;
+    if (base === undefined || !folder.isOutdated) return this.progress(entry.view.id);
+    if (folder.hasGap && (replica() !== null || entry.view.total <= REREAD_MAX)) return null;
+    const seesAll = this.#deps.live?.seesAll() !== false;
+    const readAtMs = seesAll ? wallMs() : folder.completeAtMs;
+    const source = async (): Promise<UpdateSource> =>
+      seesAll && this.#zxid !== null && (await replica()?.reaches(this.#zxid, TAP_WITHIN_MS))
+        ? { tree: preferReplica(replica, tree), most: UPDATED_MAX.replica }
+        : { tree, most: UPDATED_MAX.ensemble };
+    const { listing, left } = await folder.update(base, source, readAtMs);
+    const { length: total } = listing.children;
+    const behind = left ?? (folder.hasGap || !seesAll ? 'values' : undefined);
+    const view: ListingView = {
+      id: newId(),
+      state: 'ready',
+      total,
+      done: total,
+      readAtMs: folder.completeAtMs,
+      cversion: listing.parent.cversion,
+      ...(behind && { behind }),
+    };
+    const valueBytes = keptBytesOf(listing.children);
+    this.#entries.set(view.id, { ...entry, view, listing, isUpdate: true, usedAtMs: wallMs(), valueBytes });
+    this.#makeRoom();
+    if (folder.isOutdated) this.#deps.live?.onOutdated(base.path);
+    return view;
+  }
+
   /** Starts a listing. From the replica it is ready at once. @throws NONODE, NOAUTH, CONNECTIONLOSS */
   async open(path: string, evenMany: boolean, hasFew = false): Promise<ListingView> {
     const { tree, wallMs } = this.#deps;
     const readAtMs = wallMs();
+    if (this.#zxid !== null) await this.#deps.replica()?.reaches(this.#zxid, TAP_WITHIN_MS);
     const copied = await this.#fromReplica(path);
     const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
     const parent = copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path));
     const { numChildren: total, cversion } = parent;
-    const id = randomBytes(12).toString('hex');
+    const id = newId();
     const view: ListingView = { id, state: 'reading', total, done: 0, readAtMs, cversion };
     if (total > LISTING_MAX) return { ...view, state: 'tooMany' };
     if (copied === null && total > LISTING_UNASKED_MAX && !evenMany) return { ...view, state: 'unread' };
-    const entry: Entry = { path, view, usedAtMs: readAtMs, valueBytes: 0 };
+    if (this.#deps.live?.seesAll() === false) view.behind = 'values';
+    const folder = new FollowedFolder(readAtMs);
+    this.#folders.set(path, folder);
+    const entry: Entry = { path, view, folder, usedAtMs: readAtMs, valueBytes: 0 };
     const finish = (read: Read): void => {
       const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
       entry.listing = new Listing({ ...read, path, parent, readAtMs, hides });
+      folder.latest = entry.listing;
       Object.assign(view, { state: 'ready', total: read.children.length, done: read.children.length });
       this.#makeRoom();
     };
@@ -96,9 +198,41 @@ export class Listings {
       const reading = this.#fromEnsemble(entry, listed?.children).then(finish, (error: unknown) => {
         entry.error = error;
       });
-      if (total <= AWAITED_MAX) await reading;
+      if (total <= FEW_CHILDREN) await reading;
     }
     return this.progress(id);
+  }
+
+  /** Lists a little more than one page of children from the replica. Without it, does the same as `open`. */
+  async openFirst(path: string): Promise<ListingView> {
+    const replica = this.#deps.replica();
+    const asked = { after: null, limit: LISTING_PAGE + 1, order: 'name', isDescending: false } as const;
+    const page = replica && orNull(await orRefusal(() => replica.children(path, asked)));
+    if (replica === null || page === null || page.total > LISTING_MAX) return this.open(path, false);
+    const { stat: parent, rows: children, total } = page;
+    const readAtMs = this.#deps.wallMs();
+    const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
+    const listing = new Listing({ path, parent, children, readAtMs, hides, dataOf: valuesIn(replica, path) });
+    const [done, { cversion }] = [children.length, parent];
+    const view: ListingView = {
+      id: newId(),
+      state: 'ready',
+      total,
+      done,
+      readAtMs,
+      cversion,
+      isPartial: true,
+    };
+    this.#entries.set(view.id, {
+      path,
+      view,
+      listing,
+      folder: new FollowedFolder(readAtMs),
+      usedAtMs: readAtMs,
+      valueBytes: 0,
+    });
+    this.#makeRoom();
+    return view;
   }
 
   /** @throws LISTING_GONE, and the error that ended the reading */
@@ -125,12 +259,23 @@ export class Listings {
 
   #makeRoom(): void {
     let [bytes, count] = [0, 0];
-    for (const [id, { view, usedAtMs, valueBytes }] of [...this.#entries].reverse()) {
-      bytes += view.total * CHILD_BYTES + valueBytes;
+    const kept = new Map<FollowedFolder, number>();
+    for (const [id, { path, view, folder, isUpdate, usedAtMs, valueBytes }] of [...this.#entries].reverse()) {
+      const newer = kept.get(folder) ?? 0;
+      if (isUpdate && newer >= UPDATES_KEPT) {
+        this.#entries.delete(id);
+        continue;
+      }
+      const children = view.isPartial ? view.done : view.total;
+      bytes += newer === 0 ? children * CHILD_BYTES + valueBytes : children * SHARED_BYTES;
       count += 1;
       const isTooMuch = count > LISTINGS_MAX || (count > 1 && bytes > KEPT_BYTES_MAX);
-      if (isTooMuch || this.#deps.wallMs() - usedAtMs > IDLE_MS) this.#entries.delete(id);
+      const isIdle =
+        this.#deps.wallMs() - usedAtMs > IDLE_MS && !(newer === 0 && this.#deps.live?.isShown(path));
+      if (isTooMuch || isIdle) this.#entries.delete(id);
+      else kept.set(folder, newer + 1);
     }
+    for (const [path, folder] of this.#folders) if (!kept.has(folder)) this.#folders.delete(path);
   }
 
   /** Returns null if the ensemble must be asked: it may have a newer znode, and checks logins that the replica cannot. */
@@ -140,54 +285,20 @@ export class Listings {
     if (replica === null || found === null) return null;
     const { stat: parent, children } = found;
     if (children.length <= LISTING_UNASKED_MAX && children.some(({ stat }) => stat === null)) return null;
-    // Values stay in the replica, so they may be newer than the listing.
-    const dataOf = (name: string): Uint8Array | null => {
-      try {
-        return replica.node(joinPath(path, name)).data ?? null;
-      } catch (error) {
-        if (error instanceof ZooKeeperError) return null;
-        throw error;
-      }
-    };
-    return { parent, children, dataOf };
+    return { parent, children, dataOf: valuesIn(replica, path) };
   }
 
   async #fromEnsemble(entry: Entry, listed: string[] | undefined): Promise<Read> {
     const { path, view } = entry;
     const tree = inBulk(this.#deps.tree, { prefersFollower: true });
-    const names = (listed ?? orThrow(await tree.children(path)).children).sort();
+    const names = listed ?? orThrow(await tree.children(path)).children;
     view.total = names.length;
-    // The walk starts at the parent, which has no name here, so that it samples the size of the children's values.
-    const visit: Visit<[name: string, read: DataRead | 'NOAUTH'] | null> = async (name) => {
-      if (name === '') return { found: null, next: names };
-      const read = await tree.data(joinPath(path, name));
-      view.done += 1;
-      return read === 'NONODE' ? null : { found: [name, read], next: [], bytes: orNull(read)?.data?.length };
-    };
-    const children: Child[] = [];
-    // As Latin-1 text, a small value takes a fraction of the memory of a byte array.
-    const values = new Map<string, string>();
-    const sizeOf = (name: string) => valueBytes(tree, joinPath(path, name));
-    // A walk that samples sizes begins with short rounds. With all sizes known, small values need only one.
-    const largest =
-      names.length > AWAITED_MAX ? null : Math.max(1, ...(await Promise.all(names.map(sizeOf))));
-    const pace = largest === null ? { sizeOf } : { size: Math.ceil(ROUND_BYTES / largest) };
-    for await (const { found } of walk([''], visit, pace)) {
+    const onProgress = (done: number, keptBytes: number): void => {
       const isWanted = this.#entries.has(view.id) && this.#deps.wallMs() - entry.usedAtMs < ABANDONED_MS;
       if (!isWanted) throw refuse('LISTING_GONE');
-      for (const [name, read] of found.filter((each) => each !== null)) {
-        const { data, stat } = orNull(read) ?? { data: null, stat: null };
-        children.push({ name, stat });
-        if (data === null || data.length === 0) continue;
-        const kept = entry.valueBytes < VALUE_BYTES_MAX ? data : data.subarray(0, SHOWN_BYTES);
-        values.set(name, Buffer.from(kept).toString('latin1'));
-        entry.valueBytes += kept.length;
-      }
-    }
-    const dataOf = (name: string): Uint8Array | null => {
-      const value = values.get(name);
-      return value === undefined ? null : Buffer.from(value, 'latin1');
+      view.done = done;
+      entry.valueBytes = keptBytes;
     };
-    return { children: sortByName(children), dataOf };
+    return { children: await readChildren(tree, path, names, { onProgress }), dataOf: () => null };
   }
 }

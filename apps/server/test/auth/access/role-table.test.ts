@@ -92,7 +92,7 @@ describe.each(cases)('$who, who is $role on $ensemble,', ({ who, ensemble, role 
 
   it('may send exactly the messages of the role', async () => {
     const messages = Object.entries(paths['/api/stream']?.get?.['x-messages'] ?? {});
-    expect(messages.map(([type]) => type)).toEqual(['hello', 'look']);
+    expect(messages.map(([type]) => type)).toEqual(['hello', 'look', 'ping']);
     const { headers } = asker(who, ensemble);
     const url = `${page.base.replace('http', 'ws')}/api/c/${ensemble}/stream`;
     const socket = new WebSocket(url, { headers });

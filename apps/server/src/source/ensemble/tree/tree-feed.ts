@@ -1,12 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import type { EventView, ZnodeChange } from '@vivarium/contract';
 import { CANARY_PATH, type TreeChange } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
 import type { ChangedNodes } from '../../../tree/changed-nodes.ts';
 
-const STATS_IN_FLIGHT = 16;
 /**
  * Stats of changed znodes are read in rounds: one round every `ROUND_MS`, with at most `ROUND_MAX` stats. A znode that
  * changes constantly is therefore read only once per round.
@@ -30,19 +28,25 @@ const CHANGES = {
 
 /**
  * Forwards znode changes to the connected browsers. A watch event contains no stat, so the stat is read afterwards if a
- * browser shows the znode. Several changes of the same path need only one read.
+ * browser shows the znode. Several changes of the same path need only one read. A znode that comes into view is read in
+ * the same way, so a page has its present state whenever it was loaded.
  */
 export class TreeFeed {
   readonly #hub: Hub;
   readonly #readChanged: ChangedNodes;
-  /** Paths whose stat must be read again, each with the zxid of its last change. */
-  readonly #dirty = new Map<string, number | null>();
+  /** Paths that must be read again. */
+  readonly #dirty = new Set<string>();
+  /** Paths whose read has failed. They are read again after the next check that is answered. */
+  readonly #failed = new Set<string>();
+  /** Zxid of the last change; null if it is unknown. */
+  #zxid: number | null = null;
   #isReading = false;
   #rereadAtMs = 0;
 
   constructor(hub: Hub, readChanged: ChangedNodes) {
     this.#hub = hub;
     this.#readChanged = readChanged;
+    hub.onShown((paths) => this.#markDirty(paths));
   }
 
   /**
@@ -51,29 +55,63 @@ export class TreeFeed {
    */
   add(told: ZnodeTold, isRecursive: boolean): void {
     const { path, zxid } = told;
+    this.#zxid = zxid;
     if (told.type === 'children') {
       if (!isRecursive) this.#hub.publish({ kind: 'znode', change: 'children', path, stat: null });
-      this.#markDirty(path, zxid);
+      this.#markDirty([path]);
       return;
     }
     const { change, what } = CHANGES[told.type];
     // The dashboard periodically writes to `CANARY_PATH` as a health check. Leave these writes out of the event list.
     if (path !== CANARY_PATH) this.#hub.addEvent(what, { path });
     this.#hub.publish({ kind: 'znode', change, path, stat: null }, zxid);
-    if (told.type !== 'deleted') this.#markDirty(path, zxid);
+    // The read of a deleted znode follows any that is under way, and sets the one-shot watch for its return.
+    if (told.type !== 'deleted' || (this.#hub.isSeen(path) && this.#isNamed(path))) this.#markDirty([path]);
   }
 
   /** Asks the connected browsers to reload the znodes that they show, because changes may have been missed. */
   reread(isAfterLoss: boolean): void {
     this.#dirty.clear();
+    this.#zxid = null;
     if (isAfterLoss) this.#hub.addEvent('changesMissed');
     this.#hub.publish({ kind: 'reread' });
+    this.#markDirty(this.#hub.shown.flatMap(({ named }) => [...named]));
   }
 
-  #markDirty(path: string, zxid: number | null): void {
-    if (!this.#hub.isSeen(path)) return;
-    this.#dirty.set(path, zxid);
-    void this.#readStats();
+  /** Reads a stat from the ensemble although no event has come, and publishes it. Returns whether it was answered. */
+  async check(path: string): Promise<boolean> {
+    const node = await this.#readChanged(path, null, {}).catch(nullIfFromZooKeeper);
+    if (node === null) return false;
+    this.#hub.publish({ kind: 'znode', change: 'stat', path, ...node, isCheck: true });
+    this.#markDirty([...this.#failed]);
+    this.#failed.clear();
+    return true;
+  }
+
+  #isNamed(path: string): boolean {
+    return this.#hub.shown.some(({ named }) => named.has(path));
+  }
+
+  /** Named znodes do not count, because a reload would only queue them again. */
+  #isOverrun(): boolean {
+    return this.#dirty.size > this.#hub.shown.reduce((most, { named }) => most + named.size, DIRTY_MAX);
+  }
+
+  #markDirty(paths: readonly string[]): void {
+    for (const path of paths) if (this.#hub.isSeen(path)) this.#dirty.add(path);
+    if (this.#dirty.size > 0) void this.#readStats();
+  }
+
+  /** Removes the paths of the next round from the queue. Open values go first, and rows that have left the view not at all. */
+  #nextRound(): Set<string> {
+    const round = new Set(
+      this.#hub.shown.flatMap(({ focus }) => (focus && this.#dirty.delete(focus) ? focus : [])),
+    );
+    for (const path of this.#dirty) {
+      this.#dirty.delete(path);
+      if (this.#hub.isSeen(path) && round.add(path).size >= ROUND_MAX) break;
+    }
+    return round;
   }
 
   async #readStats(): Promise<void> {
@@ -82,13 +120,12 @@ export class TreeFeed {
     try {
       while (this.#dirty.size > 0) {
         const untilMs = performance.now() + ROUND_MS;
-        if (this.#dirty.size > DIRTY_MAX && untilMs - this.#rereadAtMs > REREAD_MS) {
+        if (untilMs - this.#rereadAtMs > REREAD_MS && this.#isOverrun()) {
           this.#rereadAtMs = untilMs;
           this.reread(false);
         }
-        const changed = [...this.#dirty].slice(0, ROUND_MAX);
-        for (const [path] of changed) this.#dirty.delete(path);
-        await inParallel(changed, STATS_IN_FLIGHT, ([path, zxid]) => this.#readStat(path, zxid));
+        await Promise.all([...this.#nextRound()].map((path) => this.#readStat(path)));
+        if (this.#dirty.size === 0) this.#hub.hurry();
         const leftMs = Math.max(0, untilMs - performance.now());
         if (this.#dirty.size > 0) await delay(leftMs, undefined, { ref: false });
       }
@@ -97,13 +134,17 @@ export class TreeFeed {
     }
   }
 
-  async #readStat(path: string, zxid: number | null): Promise<void> {
-    try {
-      const node = await this.#readChanged(path, zxid, this.#hub.isOpen(path));
-      this.#hub.publish({ kind: 'znode', change: 'stat', path, ...node });
-    } catch (error) {
-      // If the connection is lost, skip the stat. After a reconnect, browsers reload all znodes that they show.
-      if (!(error instanceof ZooKeeperError)) throw error;
-    }
+  async #readStat(path: string): Promise<void> {
+    const { shown } = this.#hub;
+    const text = shown.some(({ values }) => values.has(path));
+    const data = shown.some(({ focus }) => focus === path);
+    const node = await this.#readChanged(path, this.#zxid, { text, data }).catch(nullIfFromZooKeeper);
+    if (node !== null) this.#hub.publish({ kind: 'znode', change: 'stat', path, ...node });
+    else if (this.#isNamed(path)) this.#failed.add(path);
   }
+}
+
+function nullIfFromZooKeeper(error: unknown): null {
+  if (error instanceof ZooKeeperError) return null;
+  throw error;
 }

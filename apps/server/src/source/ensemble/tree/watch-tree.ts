@@ -13,6 +13,7 @@ import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import { ProblemWatch } from '../../connection/problem-watch.ts';
 import type { EnsembleViewModel } from '../views/view-model.ts';
 import { TreeFeed } from './tree-feed.ts';
+import { checkViews } from './view-check.ts';
 
 /** Also limits how long a server queues watch events for a dashboard that is suspended. */
 const SESSION_TIMEOUT_MS = 15_000;
@@ -67,10 +68,17 @@ export function watchTree(
   const server = () => tree.session.peer ?? undefined;
   const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown, server });
   const readChanged = changedNodes(replica, ensembleTree, hides);
-  const feed = new TreeFeed(hub, (path, zxid, wantsData) => {
+  const feed = new TreeFeed(hub, async (path, zxid, wanted) => {
     tree.watchNode(path);
     // A one-shot watch has missed the changes after `zxid`, and the replica may lack them too.
-    return readChanged(path, tree.watching === 'one-shot' ? null : zxid, wantsData);
+    const node = await readChanged(path, tree.watching === 'one-shot' ? null : zxid, wanted);
+    if (node.stat !== null && hub.shown.some(({ named }) => named.has(path)))
+      tree.watchChildren(path, node.stat);
+    return node;
+  });
+  const stopChecks = checkViews(hub, feed, (sinceMs) => {
+    if (tree.isConnected && sinceMs !== (viewModel.view().client.behindSinceMs ?? null))
+      hub.publish({ kind: 'client', client: viewModel.behind(sinceMs) });
   });
   const onChange = (change: TreeChange): void => {
     if (change.type === 'state') {
@@ -103,6 +111,7 @@ export function watchTree(
     client,
     replaceSession: () => tree.replaceSession(),
     async stop() {
+      stopChecks();
       problems.close();
       await tree.stop();
     },

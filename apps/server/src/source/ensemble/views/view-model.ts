@@ -140,7 +140,8 @@ export class EnsembleViewModel {
   }
 
   client(state: ClientView['state'], session: string | null, wallMs: number, isReadOnly = false): ClientView {
-    const { problem, narrowedSinceMs } = this.#client;
+    const { problem, narrowedSinceMs, state: before } = this.#client;
+    const behindSinceMs = this.#client.behindSinceMs ?? (before === 'connected' ? wallMs : undefined);
     this.#client = {
       state,
       session,
@@ -148,6 +149,7 @@ export class EnsembleViewModel {
       ...(isReadOnly ? { isReadOnly } : {}),
       ...(problem === undefined ? {} : { problem }),
       ...(narrowedSinceMs === undefined ? {} : { narrowedSinceMs }),
+      ...(state === 'connected' || behindSinceMs === undefined ? {} : { behindSinceMs }),
     };
     return this.#client;
   }
@@ -163,6 +165,13 @@ export class EnsembleViewModel {
   narrowed(sinceMs: number | null): ClientView {
     const { narrowedSinceMs: _before, ...client } = this.#client;
     this.#client = sinceMs === null ? client : { ...client, narrowedSinceMs: sinceMs };
+    return this.#client;
+  }
+
+  /** Records since when changes of znodes may be missing. Pass null once the session answers in time again. */
+  behind(sinceMs: number | null): ClientView {
+    const { behindSinceMs: _before, ...client } = this.#client;
+    this.#client = sinceMs === null ? client : { ...client, behindSinceMs: sinceMs };
     return this.#client;
   }
 

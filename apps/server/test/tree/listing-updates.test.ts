@@ -1,0 +1,80 @@
+import type { ListingView } from '@vivarium/contract';
+import { nameOf, type Stat } from '@vivarium/jute';
+import { expect, it, onTestFinished } from 'vitest';
+import { Listings } from '../../src/tree/listing/listings.ts';
+import type { TreeReader } from '../../src/tree/tree-reader.ts';
+
+const CHILDREN = 3_000;
+
+async function folder() {
+  const values = new Map(Array.from({ length: CHILDREN }, (_, at) => [`k${at}`, 'old']));
+  const stat = (numChildren = 0) =>
+    ({ mzxid: 1, pzxid: 1, dataLength: 3, ephemeralOwner: 0n, numChildren }) as Stat;
+  const reads: string[] = [];
+  const tree: TreeReader = {
+    stat: async () => stat(values.size),
+    children: async () => ({ children: [...values.keys()], stat: stat(values.size) }),
+    acl: async () => 'NOAUTH',
+    async data(path) {
+      reads.push(nameOf(path));
+      const value = values.get(nameOf(path));
+      return value === undefined ? 'NONODE' : { data: Buffer.from(value), stat: stat() };
+    },
+  };
+  const listings = new Listings({ tree, replica: () => null, hides: () => false, wallMs: () => 0 });
+  onTestFinished(() => listings.close());
+  const { id } = await listings.open('/f', false);
+  await expect.poll(() => listings.progress(id).state).toBe('ready');
+  reads.length = 0;
+  const write = (change: 'created' | 'changed' | 'deleted', name: string): void => {
+    if (change === 'deleted') values.delete(name);
+    else values.set(name, 'new');
+    listings.note({ kind: 'znode', change, path: `/f/${name}`, stat: null }, null);
+  };
+  return {
+    listings,
+    id,
+    values,
+    reads,
+    write,
+    update: (): Promise<ListingView> => listings.update('/f', id, true),
+  };
+}
+
+it('updates a listing by reading only the changed children, and leaves the shown one as it was', async () => {
+  const { listings, id, reads, write, update } = await folder();
+  write('created', 'k1a');
+  write('changed', 'k1');
+  write('deleted', 'k0');
+  const { rows, added } = await listings.get((await update()).id).rows({}, listings.get(id));
+  expect(rows.slice(0, 3).map(({ name, text }) => `${name} ${text}`)).toEqual([
+    'k1 new',
+    'k1a new',
+    'k2 old',
+  ]);
+  expect([reads, added]).toEqual([['k1', 'k1a'], 1]);
+  for (let updates = 0; updates < 20; updates += 1) {
+    write('changed', 'k1');
+    await update();
+  }
+  expect((await listings.get(id).rows({})).rows[1]).toMatchObject({ name: 'k1', text: 'old' });
+});
+
+it('says what a listing lacks until it has caught up with a burst of writes', async () => {
+  const { write, update } = await folder();
+  for (let at = 0; at < 300; at += 1) {
+    write('changed', `k${at}`);
+    write('created', `n${at}`);
+  }
+  const views = [await update(), await update(), await update()];
+  expect(views.map(({ behind }) => behind)).toEqual(['names', 'values', undefined]);
+  expect(views[1]?.total).toBe(CHILDREN + 300);
+});
+
+it('reads only the names of a large folder after a gap in the events, and says so', async () => {
+  const { listings, values, reads, update } = await folder();
+  values.delete('k5');
+  listings.note({ kind: 'reread' }, null);
+  expect(await update()).toMatchObject({ total: CHILDREN - 1, behind: 'values' });
+  expect(reads).toEqual([]);
+});
