@@ -18,9 +18,9 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
 const queries = createQueryClient();
-const tree = new TreeStore(queries);
+const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.
-if (!isHome) tree.start();
+if (!isHome) tree.session.start();
 if (location.pathname === pageAddress(`/c/${here}`) && location.search === '') readOverviewAhead(queries);
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void speak(languageAtStart(), false).then(() =>

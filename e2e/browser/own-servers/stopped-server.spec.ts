@@ -9,7 +9,9 @@ test('the page shows a server that stops answering as stale, and as live when it
     await vivarium.open(page);
     await expect(page.getByText('live', { exact: true })).toBeVisible();
     vivarium.process.kill('SIGSTOP');
-    await expect(page.getByRole('alert').filter({ hasText: /No updates for \d+ s/ })).toBeVisible();
+    await expect(
+      page.getByRole('alert').filter({ hasText: /Updates are delayed.* \d+ s ago/ }),
+    ).toBeVisible();
     vivarium.process.kill('SIGCONT');
     await expect(page.getByText('live', { exact: true })).toBeVisible();
     await expect(page.getByRole('alert')).toHaveCount(0);

@@ -47,12 +47,12 @@ export function LinkBanner() {
         <Unplug size={16} />
         <strong>
           {link.state === 'stale'
-            ? t('link.stale', { s: silentS ?? 0 })
+            ? t('link.stale')
             : retryS > 0
               ? t('link.lost', { s: retryS })
               : t('link.lostNow')}
         </strong>
-        {heardAtMs !== null && silentS !== null && link.state === 'lost' ? (
+        {heardAtMs !== null && silentS !== null ? (
           <span>{t('link.asOf', { time: formatTime(heardAtMs), s: silentS })}</span>
         ) : null}
         {link.state === 'lost' ? <Button onClick={tree.session.retryNow}>{t('link.retry')}</Button> : null}

@@ -2,12 +2,12 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { isVague } from '@vivarium/timeline';
 import { useMemo } from 'react';
-import { formatSpan, formatTime } from '../../shared/i18n/format.ts';
+import { formatAge, formatSpan, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
-import { live, useLive } from '../../shared/stores/live.ts';
+import { live, treeAsOfMs, useLive } from '../../shared/stores/live.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { here } from '../../shared/wire/address.ts';
 import css from './timeline-bar.module.css';
@@ -122,9 +122,7 @@ export function TimelineBar() {
       <div className={css.now}>
         <span className={`label ${css.detail}`}>{t('timeline.now')}</span>
         <span className="mono">{time}</span>
-        <span className={`mono ${css.live}`} data-link={link}>
-          {link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—'}
-        </span>
+        <Liveness />
       </div>
     </section>
   );
@@ -154,5 +152,18 @@ function Hatching({
         />
       ))}
     </>
+  );
+}
+
+/** Says "live", or how old the page is. */
+function Liveness() {
+  const t = useTranslate();
+  const link = useLive((now) => now.link.state);
+  const asOfMs = useLive(treeAsOfMs);
+  const age = useOfNow((nowMs) => asOfMs && formatAge(nowMs - asOfMs, t));
+  return (
+    <span className={`mono ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>
+      {age ?? (link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—')}
+    </span>
   );
 }

@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
 import type { FindingLevel, RecognisedApplication } from '@vivarium/contract';
-import { applicationsQuery } from '../../shared/api/applications.ts';
+import { applicationsQuery, FRESH_MS } from '../../shared/api/applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useFindings } from '../../shared/health/findings.ts';
 import { compareNames } from '../../shared/path.ts';
+import { useRefetchAfterNews } from '../../shared/stores/after-news.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
 export interface Listed extends Pick<RecognisedApplication, 'id' | 'root' | 'certainty' | 'facts'> {
@@ -19,7 +20,8 @@ export function useListed(isPolled = false) {
   const local = useLocalText();
   const at = usePastMoment()?.at ?? null;
   const findings = useFindings();
-  const { data, error } = useQuery(applicationsQuery(at, isPolled));
+  const { data, error } = useQuery(applicationsQuery(at));
+  useRefetchAfterNews(applicationsQuery(at), isPolled && at === null ? FRESH_MS : null);
   const listed = data?.applications
     .map(({ id, root, certainty, facts, name, worst }, _, all): Listed => {
       const level =

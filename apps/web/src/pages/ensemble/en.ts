@@ -73,6 +73,7 @@ export const en = {
   'stop.quorumLost': ({ after, needed }) =>
     `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
   'stop.quorumLost.bare': 'Do not stop: the other voters would have no quorum',
+  'stop.behind': 'Not known: this page is not up to date',
   'stop.unknown': 'Not known: that depends on members that are not observed',
   'stop.noQuorum': 'Do not stop: there is no quorum',
   ifPressed: ({ button, effect }) => `If you press “${button}”: ${effect}`,

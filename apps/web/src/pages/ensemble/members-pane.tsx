@@ -15,6 +15,7 @@ import {
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { keeperRelease } from '../../shared/stores/keeper.ts';
+import { isBehind, useLive } from '../../shared/stores/live.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -187,6 +188,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const et = useEnsembleTexts();
   const { members, standing } = ensemble;
   const { cuts, verdict } = standing;
+  const isLate = useLive(isBehind);
   const leader = verdict.kind === 'led' ? verdict.leader : null;
   const safety = stopSafetyOf(
     { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' },
@@ -194,7 +196,10 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   );
   if (safety === null || isUnreachable(member))
     return member.polledAtMs === null ? null : <Age member={member} />;
-  const { outcome, after, needed } = safety;
+  const { after, needed } = safety;
+  // A warning stays, but an old state must not encourage anybody to stop a member.
+  const isWithheld = isLate && (safety.outcome === 'safe' || safety.outcome === 'newElection');
+  const outcome = isWithheld ? 'unknown' : safety.outcome;
   // Head counts explain the outcome only if all voters are observed and weigh the same.
   const isBare = outcome === 'quorumLost' && safety.margin !== undefined;
   const key = isBare ? 'quorumLost.bare' : outcome === 'safe' && isObserver(member) ? 'observer' : outcome;
@@ -202,7 +207,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   return (
     <span data-testid="stop" data-outcome={outcome} className={css.stop}>
       <Icon size={15} />
-      {et(`stop.${key}`, { after, needed })}
+      {et(isWithheld ? 'stop.behind' : `stop.${key}`, { after, needed })}
     </span>
   );
 }

@@ -7,6 +7,6 @@ import { LiveDrawing } from './drawing/live-drawing.ts';
 /** Requests what the live Overview draws, without waiting for the stream. */
 export function readOverviewAhead(queries: QueryClient): void {
   if (!sourceHas('changes')) return;
-  void queries.prefetchQuery(applicationsQuery(null, false));
+  void queries.prefetchQuery(applicationsQuery(null));
   if (!isPhone()) LiveDrawing.of(queries);
 }

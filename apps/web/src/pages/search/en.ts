@@ -31,7 +31,7 @@ export const en = {
   znodes: ({ n }) => `${n} znodes`,
   tooLong: ({ max, n }) => `The text has ${n} characters; at most ${max} can be searched for.`,
   atLeast: 'Choose where to search: node names, node data or both.',
-  outdated: 'Some of these znodes have changed since the search.',
+  outdated: ({ time }) => `Some of these znodes have changed since the search at ${time}.`,
   again: 'Search again',
   copyPaths: 'Copy paths',
   pathsCopied: ({ n }) => `Copied ${many(n, 'path', 'paths')}`,

@@ -1,7 +1,9 @@
-import type { JobView } from '@vivarium/contract';
+import type { JobItem, JobView } from '@vivarium/contract';
 import { Replace } from 'lucide-react';
+import { useState } from 'react';
 import { WriteButton } from '../../shared/guard/write-button.tsx';
-import { ItemList } from '../../shared/jobs/item-list.tsx';
+import { formatTime } from '../../shared/i18n/format.ts';
+import { ItemList, SHORT_ROWS_MAX } from '../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { useJobItems } from '../../shared/jobs/use-job.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -25,7 +27,8 @@ interface SearchResultsProps {
 export function SearchResults({ job, onAgain, onReplace }: SearchResultsProps) {
   const t = useSearchTexts();
   const items = useJobItems(job);
-  const isOutdated = useFollowChanges(job, items, onAgain);
+  const [inView, setInView] = useState<readonly JobItem[] | null>(null);
+  const isOutdated = useFollowChanges(job, items, inView ?? items.slice(0, SHORT_ROWS_MAX), onAgain);
   const hits = useHits(job, items);
   const isSizes = job.kind === 'sizes';
   const value = job.state === 'done' ? items.find(({ what }) => what === 'data') : undefined;
@@ -50,13 +53,14 @@ export function SearchResults({ job, onAgain, onReplace }: SearchResultsProps) {
         <JobProgress job={job} />
         {isOutdated ? (
           <p className={css.outdated} role="status">
-            {t('outdated')} <Button onClick={() => onAgain?.()}>{t('again')}</Button>
+            {t('outdated', { time: formatTime(job.startedAtMs) })}{' '}
+            <Button onClick={() => onAgain?.()}>{t('again')}</Button>
           </p>
         ) : null}
         {isSizes ? (
           <SizeLists job={job} items={items} />
         ) : (
-          <ItemList job={job} items={hits} mark={job.query ?? ''} />
+          <ItemList job={job} items={hits} mark={job.query ?? ''} onShow={setInView} />
         )}
       </div>
     </Pane>

@@ -29,7 +29,7 @@ export const zh: Record<keyof typeof en, Message> = {
   znodes: ({ n }) => `${n} 个节点`,
   tooLong: ({ max, n }) => `文本有 ${n} 个字符，最多可搜索 ${max} 个。`,
   atLeast: '请选择搜索内容：节点名称、节点数据或两者。',
-  outdated: '其中一些 znode 在搜索之后发生了变化。',
+  outdated: ({ time }) => `其中一些 znode 在 ${time} 的搜索之后发生了变化。`,
   again: '重新搜索',
   copyPaths: '复制路径',
   pathsCopied: ({ n }) => `已复制 ${n} 个路径`,

@@ -24,6 +24,7 @@ import type { CopyDialogProps } from './node/copy-dialog.tsx';
 import { type NodeAct, RowActs } from './node/node-acts.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import type { Template } from './node/template.ts';
+import { useLiveNode } from './node/use-live-node.ts';
 import type { TreeAct } from './tree-keys.ts';
 import { TreePane } from './tree-pane.tsx';
 import { rowId } from './tree-row.tsx';
@@ -65,6 +66,7 @@ function LiveTreePage() {
   const tree = useTree();
   const { path, search, go } = usePlace();
   const { data: node } = useQuery(nodeQuery(path));
+  useLiveNode(path);
   const block = useRightBlock('edit', path);
   const { copy = '', source, target = '' } = search;
   const [asked, setAsked] = useState<Asked | null>(
@@ -83,7 +85,6 @@ function LiveTreePage() {
   const isNodeLinked = path === linked && (node?.stat.numChildren === 0 || search.tab === 'children');
   const pane: Pane = search.pane ?? (isNodeLinked ? 'node' : 'tree');
   useEffect(() => {
-    tree.focus(path);
     void tree.reveal(path);
   }, [tree, path]);
   const { tab, sort } = search;

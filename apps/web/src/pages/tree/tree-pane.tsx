@@ -1,11 +1,12 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { KEEPER_SYSTEM_PATH, LISTING_PAGE } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
-import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import { listingQuery } from '../../shared/api/children.ts';
 import { lineageOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
+import { changes } from '../../shared/stores/changes.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
@@ -36,6 +37,10 @@ export function TreePane({ onAct }: TreePaneProps) {
   const isPhone = useIsPhone();
   const filter = useRef<HTMLInputElement>(null);
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
+  useLayoutEffect(() => {
+    tree.follow('rows');
+    return () => tree.stop();
+  }, [tree]);
   const q = search.q ?? '';
   useEffect(() => tree.model.setFilter(q), [tree, q]);
   const sort = search.sort ?? 'name';
@@ -83,7 +88,7 @@ export function TreePane({ onAct }: TreePaneProps) {
         <span>{nt('column.children')}</span>
         <span>{nt('column.size')}</span>
       </div>
-      <TreeRows rows={rows} cursor={path} onAct={act} />
+      <TreeRows rows={rows} cursor={path} onAct={act} onShow={(paths) => tree.show(paths)} />
       {q.trim() === '' ? null : <FurtherMatches text={q.trim()} rows={rows} />}
       {isBare ? (
         <div className={css.hint}>
@@ -102,17 +107,18 @@ function TreeMenu() {
   const tree = useTree();
   const { search, path, go } = usePlace();
   const collapse = (): void => {
-    for (const open of tree.model.openPaths()) if (open !== '/') tree.model.close(open);
+    tree.close(...tree.model.openPaths().filter((open) => open !== '/'));
     // Move the selection to the ancestor that stays visible, so that the keys have a row to start from.
     const top = lineageOf(path)[1] ?? '/';
-    tree.focus(top);
     void go({ path: top, q: undefined, pane: 'tree' });
   };
   const expand = useExpandItems(path);
   const items = [
     ...expand,
     { id: 'collapse', text: nt('tree.collapse'), run: collapse },
-    ...(sourceHas('changes') ? [{ id: 'refresh', text: nt('tree.refresh'), run: () => tree.reread() }] : []),
+    ...(sourceHas('changes')
+      ? [{ id: 'refresh', text: nt('tree.refresh'), run: () => changes.tell({ kind: 'reread' }) }]
+      : []),
     ...SORTS.filter((sort) => sort !== (search.sort ?? 'name')).map((sort) => ({
       id: sort,
       text: nt(`tree.sort.${sort}`),

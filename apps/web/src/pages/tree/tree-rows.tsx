@@ -26,10 +26,12 @@ export interface TreeRowsProps {
   readonly rows: readonly Row[];
   readonly cursor: string;
   readonly onAct: (act: TreeAct) => void;
+  /** Receives the paths of the rendered rows. */
+  readonly onShow?: (paths: readonly string[]) => void;
 }
 
 /** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
-export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
+export function TreeRows({ rows, cursor, onAct: act, onShow }: TreeRowsProps) {
   const nt = useNodeTexts();
   const onAct = useSteady(act);
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
@@ -73,6 +75,7 @@ export function TreeRows({ rows, cursor, onAct: act }: TreeRowsProps) {
     onAct(act);
   };
   useMoreInSight(rows.slice(from, to + 1), cursor, onAct);
+  useEffect(() => onShow?.(rows.slice(from, to).map(({ path }) => path)), [onShow, rows, from, to]);
   const names = useMemo(() => namesByParent(rows.slice(from, to)), [rows, from, to]);
   const toTop = () => list.current?.scrollTo({ top: 0 });
   return (

@@ -2,14 +2,17 @@ import { useQuery } from '@tanstack/react-query';
 import type { LatestQuery } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { latestQuery } from '../api/activity.ts';
+import { useRefetchAfterNews } from '../stores/after-news.ts';
 import { changes } from '../stores/changes.ts';
 
 /** Shortest pause between two reads after news on the stream, ms. */
 const PAUSE_MS = 1_000;
+const POLL_MS = 5_000;
 
 /** Reads the newest entries of the record of events, and keeps them current. */
 export function useLatest(query: LatestQuery, enabled = true) {
   const latest = useQuery({ ...latestQuery(query), enabled });
+  useRefetchAfterNews(latestQuery(query), enabled ? POLL_MS : null);
   const { refetch } = latest;
   const isImportant = query.level === 'important';
   useEffect(() => {

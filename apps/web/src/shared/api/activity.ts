@@ -34,12 +34,11 @@ export function activityQuery(
   });
 }
 
-/** The newest entries of the record of events. No message announces all of them, so they are polled too. */
+/** The newest entries of the record of events. */
 export const latestQuery = (query: LatestQuery) =>
   queryOptions({
     queryKey: ['activity latest', query],
     queryFn: ({ signal }) => get('/api/activity/latest', query, signal),
-    refetchInterval: 5_000,
     staleTime: 0,
     gcTime: 60_000,
   });

@@ -2,15 +2,14 @@ import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import { get } from '../wire/call.ts';
 
 /** Cache lifetime and polling interval of the application list, ms. */
-const FRESH_MS = 10_000;
+export const FRESH_MS = 10_000;
 
 /** The applications that were recognised by their znodes, at the past time `at` or, if that is null, now. */
-export const applicationsQuery = (at: string | null, isPolled: boolean) =>
+export const applicationsQuery = (at: string | null) =>
   queryOptions({
     queryKey: ['applications', at],
     queryFn: ({ signal }) => get('/api/applications', { at }, signal),
     staleTime: at === null ? FRESH_MS : Number.POSITIVE_INFINITY,
-    refetchInterval: isPolled && at === null && FRESH_MS,
   });
 
 /** Fetches the live list again, without waiting for the next poll. */

@@ -1,40 +1,62 @@
-import { keepPreviousData, queryOptions } from '@tanstack/react-query';
-import { LISTING_PAGE, type ListingRowsQuery } from '@vivarium/contract';
+import { type QueryClient, queryOptions } from '@tanstack/react-query';
+import { LISTING_PAGE, type ListingRowsQuery, type ListingView } from '@vivarium/contract';
 import { get, postMutation } from '../wire/call.ts';
-import { faultOf } from '../wire/fault.ts';
 
 const PROGRESS_MS = 250;
-const RETRY_MS = 2_000;
 /** How long rows stay cached after they have left the screen, ms. */
 const ROWS_KEPT_MS = 30_000;
 
-/** Has the server read all children of a znode. Another `round` reads them again. `count` is their last known number. */
-export const listingQuery = (path: string, count: number, round = 0, evenMany = false) =>
+/** Has the server read all children of a znode. `count` is their last known number. */
+export const listingQuery = (path: string, count: number, evenMany = false) =>
   queryOptions({
-    queryKey: ['listing', path, round, evenMany],
-    queryFn: ({ signal }) =>
-      get(
-        '/api/children/listing',
-        { path, evenMany: evenMany ? 'true' : null, few: count <= LISTING_PAGE ? 'true' : null },
-        signal,
-      ),
-    placeholderData: keepPreviousData,
-    refetchInterval: ({ state: { error } }) =>
-      error !== null && !['NONODE', 'NOAUTH'].includes(faultOf(error).code) && RETRY_MS,
-    gcTime: 0,
+    queryKey: ['listing', path, evenMany],
+    queryFn: () =>
+      get('/api/children/listing', {
+        path,
+        evenMany: evenMany ? 'true' : null,
+        few: count <= LISTING_PAGE ? 'true' : null,
+      }),
+    // Long enough for the table to take over a listing that a click in the tree has asked for.
+    gcTime: 250,
   });
 
-/** Follows a listing that is being read; `id` is null if there is none. */
-export const listingProgressQuery = (path: string, id: string | null) =>
-  queryOptions({
-    queryKey: ['listing progress', path, id],
-    queryFn: ({ signal }) => get('/api/children/listing', { path, id }, signal),
-    enabled: id !== null,
-    refetchInterval: ({ state }) => state.error === null && state.data?.state === 'reading' && PROGRESS_MS,
-    // The server stops reading if nobody asks.
-    refetchIntervalInBackground: true,
-    gcTime: 0,
-  });
+/** Lists the first children of a large folder, and fetches their rows before the server is busy with the others. */
+export async function fetchFirstChildren(
+  queries: QueryClient,
+  path: string,
+  signal: AbortSignal,
+): Promise<ListingView> {
+  const listing = await get('/api/children/listing', { path, first: 'true' }, signal);
+  if (listing.isPartial) await queries.prefetchQuery(listingRowsQuery({ listing: listing.id }, 0));
+  return listing;
+}
+
+/** Has the server read the children that have changed. `after` is the listing that is shown. */
+export const fetchListingUpdate = (path: string, after: string, signal: AbortSignal): Promise<ListingView> =>
+  get('/api/children/listing', { path, after, evenMany: 'true' }, signal);
+
+/** Waits a moment, and asks how far a listing has been read. The server stops reading if nobody asks. */
+export async function fetchListingProgress(
+  path: string,
+  id: string,
+  signal: AbortSignal,
+): Promise<ListingView> {
+  await new Promise((resolve) => setTimeout(resolve, PROGRESS_MS));
+  return get('/api/children/listing', { path, id }, signal);
+}
+
+/** Fetches from the listing `next` the pages that are shown of the listing `shown`, so that they can change at once. */
+export async function prefetchShownRows(queries: QueryClient, shown: string, next: string): Promise<void> {
+  const pages = queries
+    .getQueryCache()
+    .findAll({ queryKey: ['listing rows', { listing: shown }], type: 'active' });
+  await Promise.all(
+    pages.map(({ queryKey }) => {
+      const [, query, page] = queryKey as [string, ListingRowsQuery, number];
+      return query.against ?? queries.prefetchQuery(listingRowsQuery({ ...query, listing: next }, page));
+    }),
+  );
+}
 
 export const listingRowsQuery = (query: ListingRowsQuery, page: number) =>
   queryOptions({
@@ -42,6 +64,14 @@ export const listingRowsQuery = (query: ListingRowsQuery, page: number) =>
     queryFn: ({ signal }) =>
       get('/api/children/rows', { ...query, from: String(page * LISTING_PAGE) }, signal),
     gcTime: ROWS_KEPT_MS,
+  });
+
+/** The matches of `query` in the listing `newer`, compared with those in its own. */
+export const newerRowsQuery = (query: ListingRowsQuery, newer: string) =>
+  queryOptions({
+    ...listingRowsQuery({ ...query, listing: newer, against: query.listing }, 0),
+    placeholderData: (before, asked) =>
+      (asked?.queryKey[1] as ListingRowsQuery | undefined)?.against === query.listing ? before : undefined,
   });
 
 export const planCleanupMutation = postMutation('/api/bulk/cleanup-plan');

@@ -1,7 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { AclView, AuthBody } from '@vivarium/contract';
 import { get, post } from '../wire/call.ts';
-import { invalidateNodeAccess } from './tree.ts';
 
 const KEY = 'identity';
 
@@ -17,6 +16,5 @@ export const authenticateMutation = mutationOptions({
   mutationFn: (body: AuthBody) => post('/api/identity', body),
   onSuccess: (_identity, _body, _, { client }) => {
     void client.invalidateQueries({ queryKey: [KEY] });
-    invalidateNodeAccess(client);
   },
 });

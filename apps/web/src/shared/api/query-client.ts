@@ -1,4 +1,4 @@
-import { QueryClient } from '@tanstack/react-query';
+import { type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
 
 /** Creates the cache of the page's queries. */
 export function createQueryClient(): QueryClient {
@@ -13,4 +13,13 @@ export function createQueryClient(): QueryClient {
       },
     },
   });
+}
+
+export interface KeyedQuery {
+  readonly queryKey: QueryKey;
+}
+
+/** Returns the cache's entry of a query. Its `fetch()` joins a request that is under way. */
+export function cachedQuery<T>(queries: QueryClient, { queryKey }: KeyedQuery): Query<T> | undefined {
+  return queries.getQueryCache().find<T>({ queryKey });
 }

@@ -1,10 +1,4 @@
-import {
-  keepPreviousData,
-  mutationOptions,
-  type QueryClient,
-  type QueryKey,
-  queryOptions,
-} from '@tanstack/react-query';
+import { keepPreviousData, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
 import {
   type AclBody,
   CHILD_LISTS_MAX,
@@ -106,12 +100,6 @@ export const largestNodesQuery = queryOptions({
   gcTime: 0,
 });
 
-/** Returns a cached znode; undefined while it is being fetched, because the response would overwrite any update. */
-export function settledNode(queries: QueryClient, path: string): NodeView | undefined {
-  const { queryKey } = nodeQuery(path);
-  return queries.isFetching({ queryKey }) > 0 ? undefined : queries.getQueryData(queryKey);
-}
-
 export function cacheNode(queries: QueryClient, path: string, node: NodeView): void {
   queries.setQueryData(nodeQuery(path).queryKey, node);
 }
@@ -119,22 +107,10 @@ export function cacheNode(queries: QueryClient, path: string, node: NodeView): v
 export const invalidateNode = (queries: QueryClient, path: string) =>
   queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey });
 
-/** Invalidates everything whose answer depends on the identities of the dashboard's ZooKeeper session. */
-export function invalidateNodeAccess(queries: QueryClient): void {
-  for (const queryKey of [NODE_ACCESS, NODES]) void queries.invalidateQueries({ queryKey });
-}
-
-/**
- * Refetches the znode at `path`, or all znodes, after a change. Waits for an initial fetch in flight first, because its
- * result may predate the change.
- */
-export async function refetchNodes(queries: QueryClient, path?: string): Promise<void> {
-  const queryKey: QueryKey = path === undefined ? NODES : nodeQuery(path).queryKey;
-  const fetching = queries.getQueryCache().findAll({ queryKey, fetchStatus: 'fetching' });
-  // `invalidateQueries` does not restart an initial fetch, so wait for it. `fetch()` returns its pending promise.
-  const first = fetching.filter(({ state }) => state.data === undefined).map((query) => query.fetch());
-  await Promise.allSettled(first);
-  await queries.invalidateQueries({ queryKey });
+/** Reads a znode again, also what is shown of it if its data may not be read. Rejects if that fails. */
+export function refetchNode(queries: QueryClient, path: string): Promise<void> {
+  void queries.invalidateQueries({ queryKey: nodeAccessQuery(path).queryKey });
+  return queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey }, { throwOnError: true });
 }
 
 /** Invalidates nothing: the WebSocket reports the new znode. */

@@ -1,26 +1,29 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { OutlineView, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
 import { useEffect } from 'react';
-import { applicationsQuery, refreshApplications } from '../api/applications.ts';
+import { applicationsQuery, FRESH_MS, refreshApplications } from '../api/applications.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { isWithin } from '../path.ts';
+import { useRefetchAfterNews } from '../stores/after-news.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 
 /**
  * Returns the applications (such as Kafka) that were recognised by their znodes; undefined while loading. If the page
  * shows a past time, the list is for that time. Keeps the last result if a fetch fails.
  *
- * `isLive` turns on polling. Set it in only one component per page, because each caller has its own timer.
+ * `isLive` keeps it current.
  */
 export function useApplications(isLive = false, isEnabled = true): RecognisedApplications | undefined {
   const at = usePastMoment()?.at ?? null;
-  return useQuery({ ...applicationsQuery(at, isLive), enabled: isEnabled }).data;
+  const query = useQuery({ ...applicationsQuery(at), enabled: isEnabled });
+  useRefetchAfterNews(applicationsQuery(at), isLive && isEnabled && at === null ? FRESH_MS : null);
+  return query.data;
 }
 
 /** Returns the names of the roles that sessions can have. Other changes of the applications cause no render. */
 export function useRoleNames(): RecognisedApplications['roles'] | undefined {
   const at = usePastMoment()?.at ?? null;
-  return useQuery({ ...applicationsQuery(at, false), select: ({ roles }) => roles }).data;
+  return useQuery({ ...applicationsQuery(at), select: ({ roles }) => roles }).data;
 }
 
 /** Returns a function that names a kind of application. A kind that this server does not know is named by its id. */

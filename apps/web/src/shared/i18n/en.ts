@@ -68,7 +68,7 @@ export const en = {
 
   'link.connecting': 'connecting',
   'link.live': 'live',
-  'link.stale': ({ s }) => `No updates for ${s} s`,
+  'link.stale': 'Updates are delayed',
   'link.lost': ({ s }) => `Vivarium server unreachable, retrying in ${s} s`,
   'link.lostNow': 'Vivarium server unreachable, retrying now',
   'link.ended': 'Your sign-in has ended. Your unsaved edits are kept in this tab.',

@@ -66,7 +66,7 @@ export const zh = {
 
   'link.connecting': '连接中',
   'link.live': '实时',
-  'link.stale': ({ s }) => `已 ${s} 秒没有更新`,
+  'link.stale': '更新有延迟',
   'link.lost': ({ s }) => `无法连接 Vivarium 服务，${s} 秒后重试`,
   'link.lostNow': '无法连接 Vivarium 服务，正在重试',
   'link.ended': '登录已失效。未保存的修改仍保留在此标签页中。',

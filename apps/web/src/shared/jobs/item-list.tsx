@@ -23,10 +23,12 @@ export interface ItemListProps {
   readonly items: readonly JobItem[];
   /** The search text, which is highlighted in paths and excerpts. */
   readonly mark?: string;
+  /** Receives the rendered rows of a list that is not rendered whole. */
+  readonly onShow?: (items: readonly JobItem[]) => void;
 }
 
 /** Lists the results of a job. */
-export function ItemList({ job, items, mark = '' }: ItemListProps) {
+export function ItemList({ job, items, mark = '', onShow }: ItemListProps) {
   const t = useJobTexts();
   const tt = useTranslate();
   const transfer = useTransferTexts();
@@ -56,6 +58,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     <List<JobItem>
       label={t('items.label')}
       testId="job-items"
+      {...(onShow && { onShow })}
       className={`${css.items} ${List === LongTable ? css.long : ''}`}
       rows={items.length === 0 && job.items > 0 ? undefined : items}
       rowData={(item) => ({ 'data-what': isSizes ? undefined : whatOf(item), 'data-path': item.path })}

@@ -3,6 +3,7 @@ import type { Fault, FoundRecipes } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { fetchFoundRecipes, pastRecipesQuery } from '../api/recipes.ts';
 import { createStore, useStore } from '../store.ts';
+import { mayHaveChanged } from '../stores/after-news.ts';
 import { changes } from '../stores/changes.ts';
 import { everyWhileSeen } from '../stores/while-seen.ts';
 import { usePastMoment } from '../url/past-moment.ts';
@@ -37,7 +38,7 @@ export async function lookEverywhere(): Promise<void> {
 }
 
 export async function lookForRecipes(): Promise<void> {
-  searchedAtMs = performance.now();
+  searchedAtMs = Date.now();
   try {
     found.set({ list: await fetchFoundRecipes(isAll), fault: null });
   } catch (error) {
@@ -51,7 +52,8 @@ let stopChecking = () => {};
 
 function check(): void {
   const intervalMs = Math.min(...[...needs].map((need) => need.intervalMs));
-  if (performance.now() - searchedAtMs >= intervalMs - EARLY_MS) void lookForRecipes();
+  if (Date.now() - searchedAtMs >= intervalMs - EARLY_MS && mayHaveChanged(searchedAtMs))
+    void lookForRecipes();
 }
 
 /**

@@ -7,6 +7,8 @@ export type Mark = 'created' | 'changed' | 'deleted';
 export interface Known {
   readonly path: string;
   stat: StatView | null;
+  /** Set for a znode that only an event has named. Its stat is read when it comes into view. */
+  isUnread: boolean;
   /** When viewing a past tree: how the znode has changed since. */
   since: ChildRow['since'];
   mark: Mark | null;
@@ -59,7 +61,8 @@ export type Row = NodeRow | NoteRow;
 
 /** Returns the existing row if nothing has changed, so that components can compare it by identity. */
 export function rowOf(node: Known, depth: number, position: number, setSize: number): NodeRow {
-  const { path, stat, since, mark, open, loading, row } = node;
+  const { path, stat, since, mark, open, row } = node;
+  const loading = node.loading || (node.isUnread && stat === null);
   const isSame =
     row !== null &&
     row.stat === stat &&
@@ -80,6 +83,7 @@ export function blank(path: string): Known {
   return {
     path,
     stat: null,
+    isUnread: false,
     since: undefined,
     mark: null,
     markedAtMs: 0,

@@ -23,7 +23,7 @@ import { createStore, useStore } from '../store.ts';
 export type Link =
   | { readonly state: 'connecting' }
   | { readonly state: 'live' }
-  /** The socket is open, but the server has been silent for two heartbeat intervals. */
+  /** The socket is open, but the page is more than two heartbeat intervals behind the server. */
   | { readonly state: 'stale' }
   /** `isBlocked`: the server answers requests, but no WebSocket opens. */
   | { readonly state: 'lost'; readonly retryAtMs: number; readonly isBlocked?: boolean }
@@ -31,7 +31,7 @@ export type Link =
 
 export interface Live {
   readonly link: Link;
-  /** Time of the last message, by the browser's clock. */
+  /** Time up to which the page is current, by the browser's clock. */
   readonly heardAtMs: number | null;
   /** Server's clock minus the browser's clock. */
   readonly skewMs: number;
@@ -72,6 +72,22 @@ export const live = createStore<Live>(BEFORE_FIRST);
 /** Selects from the state that the WebSocket reports. `select` must not create a new object. */
 export function useLive<S>(select: (state: Live) => S): S {
   return useStore(live, select);
+}
+
+/** Returns the time of the znodes on the page while they are not live, by the server's clock; otherwise null. */
+export function treeAsOfMs({ link, heardAtMs, skewMs, ensemble }: Live): number | null {
+  return (
+    ensemble?.client.behindSinceMs ??
+    (link.state === 'live' || heardAtMs === null ? null : heardAtMs + skewMs)
+  );
+}
+
+/** Whether news reaches the page late. A lost session is no such delay, because the members are polled without it. */
+export function isBehind({ link, ensemble }: Live): boolean {
+  return (
+    link.state !== 'live' ||
+    (ensemble?.client.state === 'connected' && ensemble.client.behindSinceMs !== undefined)
+  );
 }
 
 /** Returns whether too few voters answer to elect a leader. */
@@ -126,16 +142,25 @@ export function showsNoQuorum(verdict: VerdictView | undefined): boolean {
 /**
  * Applies a server message to the state that all pages share. Other updates in the message, such as znode changes, are
  * ignored here: components subscribe to `changes` for those.
+ *
+ * @param behindSinceMs set if the message may be late: the time up to which the page is known to be current
  */
-export function foldMessage(state: Live, message: ServerMessage, nowMs: number): Live {
+export function foldMessage(
+  state: Live,
+  message: ServerMessage,
+  nowMs: number,
+  behindSinceMs: number | null = null,
+): Live {
   if (message.type === 'refused') return { ...state, link: { state: 'refused', fault: message.fault } };
+  const link = behindSinceMs === null ? 'live' : 'stale';
+  if (message.type === 'pong' && state.link.state === link && link === 'live') return state;
   const heard: Live = {
     ...state,
-    link: state.link.state === 'live' ? state.link : { state: 'live' },
-    heardAtMs: nowMs,
-    skewMs: skewOf(state, message.nowMs - nowMs),
+    link: state.link.state === link ? state.link : { state: link },
+    heardAtMs: behindSinceMs ?? nowMs,
+    skewMs: link === 'live' ? skewOf(state, message.nowMs - nowMs) : state.skewMs,
   };
-  if (message.type === 'alive') return heard;
+  if (message.type === 'alive' || message.type === 'pong') return heard;
   if (message.type === 'reset') {
     return {
       ...heard,

@@ -1,24 +1,32 @@
 import type { Fault, PageMessage, ServerMessage, Since } from '@vivarium/contract';
-import { HEARTBEAT_MS, OPEN_PATHS_MAX } from '@vivarium/contract';
+import { HEARTBEAT_MS } from '@vivarium/contract';
 import { fetchTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { foldMessage, live } from './live.ts';
+import { type Look, lookOf } from './look.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
+import { shownByView } from './znode-view.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
 /** One socket can fail because the server stopped right after it sent the ticket. */
 const BLOCKED_AFTER = 2;
+/** Shortest time between two reports of what the page shows, ms. The server limits the rate of messages. */
+const LOOK_MS = 80;
+/** A message is answered with a ping if the last one is older than this, ms. A hidden tab's timers would be too slow. */
+const PING_MS = 2_000;
+/** The page is not live once it may lack changes that are older than this, ms. */
+const BEHIND_MS = 2 * HEARTBEAT_MS;
 
-/**
- * The message that describes to the server what the page displays. It lacks `figuresMs` and `hidden`, which apply to
- * the whole browser tab; `Session` adds those two fields when it sends the message.
- */
-type Look = Omit<Extract<PageMessage, { type: 'look' }>, 'type' | 'figuresMs' | 'hidden'>;
+/** What the page shows besides znodes. */
+type Topics = Pick<Look, 'recipes' | 'outline'>;
 
 /**
  * The page's WebSocket. It authenticates with a ticket and reconnects with backoff. On a reconnect it sends its
  * position in the change stream (`since`), so after a short gap the server sends only the missed changes.
+ *
+ * A message may have waited in the server, the network or the browser. So the page counts as current only up to the
+ * time at which it sent its last answered ping.
  */
 export class Session {
   #socket: WebSocket | null = null;
@@ -31,14 +39,18 @@ export class Session {
   #unfound = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
-  #look: Look = { open: ['/'], focus: null };
-  #drawn: readonly string[] = [];
-  /** Collects the znodes that are opened together, because the server limits the rate of messages. */
-  #drawing: ReturnType<typeof setTimeout> | undefined;
+  #topics: Topics = {};
+  /** Set while the server has not been told what the page shows, with the position at which that began. */
+  #untold: { readonly seq: number | undefined } | null = null;
+  #telling: ReturnType<typeof setTimeout> | undefined;
+  #toldAtMs = Number.NEGATIVE_INFINITY;
+  /** When the unanswered ping was sent; null if there is none. */
+  #pingedAtMs: number | null = null;
+  #currentAtMs = 0;
   #closed = false;
   /** Channel on which other tabs announce a sign-in. That sign-in is valid for this tab too. */
   #entered: BroadcastChannel | null = null;
-  #stopMotion: () => void = () => undefined;
+  #unsubscribe: (() => void)[] = [];
 
   start(): void {
     this.#closed = false;
@@ -48,7 +60,7 @@ export class Session {
     };
     addEventListener('online', this.retryNow);
     document.addEventListener('visibilitychange', this.#woken);
-    this.#stopMotion = onMotion(() => this.#sendLook());
+    this.#unsubscribe = [onMotion(this.#lookSoon), shownByView.subscribe(this.#lookSoon)];
     // The server has just served the page, so the socket need not wait until the ticket shows that it is reachable.
     void this.#connect(new WebSocket(streamAddress()));
   }
@@ -58,23 +70,16 @@ export class Session {
     this.#entered?.close();
     removeEventListener('online', this.retryNow);
     document.removeEventListener('visibilitychange', this.#woken);
-    this.#stopMotion();
+    for (const end of this.#unsubscribe) end();
     clearTimeout(this.#retry);
     clearTimeout(this.#watchdog);
     this.#socket?.close();
   }
 
   /** Reports to the server what the page displays, so that the server sends only the relevant changes. */
-  look(part: Partial<Look>): void {
-    this.#look = { ...this.#look, ...part };
-    this.#sendLook();
-  }
-
-  /** Reports the open znodes of a second tree, which is shown instead of that of the Tree page. */
-  draw(open: readonly string[]): void {
-    this.#drawn = open;
-    clearTimeout(this.#drawing);
-    this.#drawing = setTimeout(() => this.#sendLook(), 0);
+  look(topics: Topics): void {
+    this.#topics = { ...this.#topics, ...topics };
+    this.#lookSoon();
   }
 
   retryNow = (): void => {
@@ -84,7 +89,7 @@ export class Session {
   };
 
   #woken = (): void => {
-    this.#sendLook();
+    this.#lookSoon();
     if (document.visibilityState === 'visible') this.retryNow();
   };
 
@@ -107,6 +112,8 @@ export class Session {
     const greet = (): void => {
       this.#unopened = 0;
       this.#send({ type: 'hello', ticket, ...(this.#since ? { since: this.#since } : {}) });
+      this.#currentAtMs = Date.now();
+      this.#untold ??= { seq: this.#since?.seq };
       this.#sendLook();
       this.#watch();
     };
@@ -129,12 +136,26 @@ export class Session {
   #receive(message: ServerMessage): void {
     this.#failures = 0;
     this.#unfound = 0;
+    const nowMs = Date.now();
+    if (message.type === 'pong') {
+      this.#currentAtMs = this.#pingedAtMs ?? this.#currentAtMs;
+      this.#pingedAtMs = null;
+    }
     this.#watch();
-    live.set(foldMessage(live.get(), message, Date.now()));
+    const ageMs = Math.abs(nowMs - this.#currentAtMs);
+    live.set(foldMessage(live.get(), message, nowMs, ageMs < BEHIND_MS ? null : this.#currentAtMs));
     if (message.type === 'refused') return;
+    if (this.#untold !== null) this.#lookSoon();
+    if (this.#pingedAtMs === null && ageMs >= PING_MS) {
+      if (this.#untold === null) this.#ping();
+      else this.#sendLook();
+    }
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
-    if (message.type === 'reset') changes.tell({ kind: 'reread' });
+    if (message.type === 'reset') {
+      this.#untold &&= { seq: message.seq };
+      changes.tell({ kind: 'reread' });
+    }
     if (message.type !== 'batch') return;
     for (const change of message.changes) changes.tell(change);
   }
@@ -159,18 +180,44 @@ export class Session {
 
   #watch(): void {
     clearTimeout(this.#watchdog);
-    this.#watchdog = setTimeout(() => {
-      live.set({ ...live.get(), link: { state: 'stale' } });
-      // A socket that is silent for this long is probably dead, so reconnect.
-      this.#watchdog = setTimeout(() => this.#socket?.close(), HEARTBEAT_MS);
-    }, 2 * HEARTBEAT_MS);
+    const heardAtMs = Date.now();
+    this.#watchdog = setTimeout(
+      () => {
+        live.set({ ...live.get(), link: { state: 'stale' }, heardAtMs: this.#currentAtMs });
+        // A socket that is silent for this long is probably dead, so reconnect.
+        const leftMs = Math.max(HEARTBEAT_MS, heardAtMs + 3 * HEARTBEAT_MS - Date.now());
+        this.#watchdog = setTimeout(() => this.#socket?.close(), leftMs);
+      },
+      this.#currentAtMs + BEHIND_MS - heardAtMs,
+    );
   }
 
+  /** Waits for the last ping's answer, so that messages cannot pile up in a stalled link and arrive all at once. */
+  #lookSoon = (): void => {
+    this.#untold ??= { seq: this.#since?.seq };
+    this.#telling ??= setTimeout(
+      () => {
+        this.#telling = undefined;
+        if (this.#pingedAtMs === null) this.#sendLook();
+      },
+      Math.max(0, this.#toldAtMs + LOOK_MS - performance.now()),
+    );
+  };
+
   #sendLook(): void {
-    const figuresMs = FIGURES_MS[isMotionPaused() ? 'paused' : this.#look.outline ? 'overview' : 'moving'];
+    if (this.#untold === null || this.#socket?.readyState !== WebSocket.OPEN) return;
+    const figuresMs = FIGURES_MS[isMotionPaused() ? 'paused' : this.#topics.outline ? 'overview' : 'moving'];
     const hidden = document.visibilityState === 'hidden';
-    const open = [...new Set([...this.#drawn, ...this.#look.open])].slice(0, OPEN_PATHS_MAX);
-    this.#send({ type: 'look', ...this.#look, open, figuresMs, hidden });
+    const znodes = lookOf([...shownByView.get().values()], this.#untold.seq);
+    this.#untold = null;
+    this.#toldAtMs = performance.now();
+    this.#send({ type: 'look', ...this.#topics, ...znodes, figuresMs, hidden });
+    this.#ping();
+  }
+
+  #ping(): void {
+    this.#pingedAtMs = Date.now();
+    this.#send({ type: 'ping' });
   }
 
   #send(message: PageMessage): void {

@@ -174,6 +174,7 @@ export class TreeModel {
     }
     const known = this.#known.get(path);
     const node = known === undefined || known.mark === 'deleted' ? blank(path) : known;
+    node.isUnread = node.stat === null;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
     parent.kids?.splice(at, isNew ? 0 : 1, node);
@@ -198,12 +199,29 @@ export class TreeModel {
   stat(path: string, stat: StatView | null): void {
     const node = this.#known.get(path);
     if (node === undefined || stat === null) return;
+    if (JSON.stringify(stat) === JSON.stringify(node.stat)) return;
     node.stat = stat;
     const total = node.names === null ? node.total : Math.max(stat.numChildren, node.names.length);
     const isListedAnew = node.open && (node.names === null || total !== node.total);
     node.total = total;
     if (isListedAnew) this.#changed();
     else this.#redraw(node);
+  }
+
+  /** Notes that a znode may not be read. */
+  denied(path: string): void {
+    const node = this.#known.get(path);
+    if (node === undefined) return;
+    node.stat = null;
+    node.isUnread = false;
+    this.#redraw(node);
+  }
+
+  /** Whether `stat` shows that the listed children of a znode are outdated. */
+  isMiscounted(path: string, stat: StatView): boolean {
+    const node = this.#known.get(path);
+    if (!node?.names || node.loading || node.more || node.fault !== null) return false;
+    return this.#kidsOf(node).filter(({ mark }) => mark !== 'deleted').length !== stat.numChildren;
   }
 
   /** Applies a stat that arrived while a request for children was in flight, unless the response had a newer stat. */
@@ -271,7 +289,9 @@ export class TreeModel {
       if (parent.names[at] === nameOf(path)) {
         parent.names.splice(at, 1);
         parent.kids?.splice(at, 1);
-        parent.total = Math.max(parent.total - 1, parent.names.length);
+        // The parent's stat has usually counted the deletion already.
+        const counted = parent.more ? (parent.stat?.numChildren ?? 0) : 0;
+        parent.total = Math.max(parent.total - 1, parent.names.length, counted);
       }
     }
     this.#forget(path);

@@ -1,15 +1,12 @@
-import type { QueryClient } from '@tanstack/react-query';
-import type { Change, ChildrenPage, ChildrenQuery, StatView, ZnodeChange } from '@vivarium/contract';
+import type { ChildrenPage, ChildrenQuery, StatView } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
-import { cacheNode, fetchChildLists, fetchChildren, refetchNodes, settledNode } from '../api/tree.ts';
+import { fetchChildLists, fetchChildren } from '../api/tree.ts';
 import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
-import { isNewerStat } from '../zxid.ts';
-import { changes } from './changes.ts';
-import { live } from './live.ts';
 import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
+import { type ZnodeNews, ZnodeView } from './znode-view.ts';
 
 /** Query parameters that request each sort order from the server. */
 const ORDERS: Readonly<Record<ChildrenOrder, Pick<ChildrenQuery, 'order' | 'descending'>>> = {
@@ -26,24 +23,15 @@ const STRIKE_MS = 1_200;
  * does not fade.
  */
 const STILL_MS = 2_000;
-/** Minimum time between two reads of the selected node, ms. */
-const REREAD_MS = 100;
+/** Number of folders out of view whose names stay current, so that scrolling back to them reads nothing. */
+const KEPT_LISTS_MAX = 100;
+/** Delay before the rows in view are followed, so that fast scrolling does not read every folder that it passes, ms. */
+const SHOW_MS = 80;
 
 /** A change to a znode or one of its children that arrived while the list of children was being fetched. */
 type Missed =
-  | { readonly kind: 'created' | 'deleted'; readonly path: string }
+  | { readonly kind: 'created' | 'deleted' | 'children'; readonly path: string }
   | { readonly kind: 'stat'; readonly path: string; readonly stat: StatView | null };
-
-/** A reading of a znode's children from their first page on. */
-interface Reload {
-  readonly path: string;
-  /** Number of children that were listed before. */
-  readonly count: number;
-  /** The reloads of the same znode that were under way when this one began. */
-  readonly earlier: Reload[];
-  /** Set once a later reload has been answered. Its own pages are then dropped. */
-  isOvertaken: boolean;
-}
 
 /** A pending request for children. `missed` holds the changes received meanwhile, which the response may lack. */
 interface Load {
@@ -61,21 +49,23 @@ export class TreeStore {
   readonly unsorted = createStore(false);
   /** Time at which a list of children was last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
-  readonly #queries: QueryClient;
-  /** The socket of another store, while this one follows it. */
-  #followed: Session | null = null;
-  #focus: string | null = null;
-  #unsubscribe: (() => void)[] = [];
+  readonly #view = new ZnodeView(() => ({
+    onChange: (change) => this.#change(change),
+    onMissed: () => this.#missed(),
+    read: (path, signal) => this.#loadPages(path, signal),
+  }));
+  /** What the stream is asked for: nothing, the rows in view, or all children of the expanded znodes. */
+  #follows: 'nothing' | 'rows' | 'children' = 'nothing';
+  #inView: readonly string[] = [];
+  /** The expanded znodes whose names are current or being read, most recently shown first. */
+  #current: ReadonlySet<string> = new Set();
+  #showing: ReturnType<typeof setTimeout> | undefined;
+  #revealed = '/';
   #settling: ReturnType<typeof setTimeout> | undefined;
   #isSettlingSoon = false;
-  #rereading: ReturnType<typeof setTimeout> | undefined;
-  #rereadAtMs = 0;
-  /** Incremented by a reset, so that answers to older requests are ignored. */
-  #generation = 0;
+  /** Aborts when everything is read again, which outdates the further pages that are on their way. */
+  #paging = new AbortController();
   readonly #loads = new Set<Load>();
-  readonly #reloads = new Set<Reload>();
-  /** The znodes that are reloaded because of an event, and whether another event has come since. */
-  readonly #isDueAgain = new Map<string, boolean>();
   /** First pages that were requested together. They are used in place of single requests. */
   #lists: Promise<readonly ChildrenPage[]> | null = null;
 
@@ -84,8 +74,7 @@ export class TreeStore {
   /** The later point in time that the past tree is compared with; null for the present. */
   #later: string | null;
 
-  constructor(queries: QueryClient, at: string | null = null, later: string | null = null) {
-    this.#queries = queries;
+  constructor(at: string | null = null, later: string | null = null) {
     this.#at = at;
     this.#later = later;
   }
@@ -98,45 +87,33 @@ export class TreeStore {
     this.reread();
   }
 
-  start(): void {
-    this.#subscribe();
-    this.session.start();
-  }
-
-  /** Like `start`, but shares the socket of another store. Returns a function that stops this store. */
-  follow(session: Session): () => void {
-    this.#followed = session;
-    this.#subscribe();
+  /** Keeps the tree current until `stop` is called. */
+  follow(what: 'rows' | 'children'): void {
+    this.#follows = what;
+    this.#settle();
     this.#look();
-    return () => {
-      this.#followed = null;
-      session.draw([]);
-      this.stop();
-    };
-  }
-
-  #subscribe(): void {
-    this.#unsubscribe = [
-      changes.on('znode', (change) => this.#change(change)),
-      changes.onMissed(() => this.reread()),
-    ];
   }
 
   stop(): void {
-    this.session.stop();
-    for (const end of this.#unsubscribe) end();
+    this.#follows = 'nothing';
+    this.#current = new Set();
+    this.#view.hide();
     clearTimeout(this.#settling);
-    clearTimeout(this.#rereading);
-    this.#rereading = undefined;
   }
 
-  focus(path: string): void {
-    this.#focus = path;
-    this.#look();
+  /** Sets the znodes that are in view. Their folders are read again unless they have stayed current. */
+  show(paths: readonly string[]): void {
+    if (paths.join('\n') === this.#inView.join('\n')) return;
+    this.#inView = paths;
+    this.#showing ??= setTimeout(() => {
+      this.#showing = undefined;
+      this.#look();
+    }, SHOW_MS);
   }
 
   /** Expands all ancestors of `path`, so that it is visible in the tree. */
   async reveal(path: string): Promise<void> {
+    this.#revealed = path;
     const steps = lineageOf(path);
     await Promise.all(steps.filter((step) => step !== path || path === '/').map((step) => this.open(step)));
     await Promise.all(steps.filter((step) => this.model.isUnlisted(step)).map((step) => this.#pin(step)));
@@ -154,11 +131,11 @@ export class TreeStore {
   }
 
   async open(path: string): Promise<void> {
-    // The stream reports no changes in a closed znode, so the children that are known may be outdated.
-    const { open = false, names = null } = this.model.node(path) ?? {};
+    const isCurrent = this.model.isOpen(path) && this.#current.has(path);
     this.model.open(path);
+    this.#current = new Set([path, ...this.#current]);
     this.#look();
-    if (this.model.needsPage(path) || (!open && names !== null)) await this.reload(path);
+    if (!isCurrent || this.model.needsPage(path)) await this.reload(path);
   }
 
   /** Reads the upper levels of the live tree in one request. `open` uses that reading until `catchUp` is called. */
@@ -166,9 +143,8 @@ export class TreeStore {
     this.#lists = fetchChildLists(['/'], depth);
   }
 
-  /** Reads the children of all expanded nodes in one request, after a time in which the stream did not report them. */
-  async catchUp(): Promise<void> {
-    const paths = this.model.openPaths();
+  /** Reads the children of expanded nodes in one request, after a time in which the stream did not report them. */
+  async catchUp(paths = this.model.openPaths()): Promise<void> {
     this.#lists = fetchChildLists(paths);
     const reloads = paths.map((path) => this.reload(path));
     this.#lists = null;
@@ -191,8 +167,8 @@ export class TreeStore {
     }
   }
 
-  close(path: string): void {
-    this.model.close(path);
+  close(...paths: readonly string[]): void {
+    for (const path of paths) this.model.close(path);
     this.#look();
   }
 
@@ -208,58 +184,42 @@ export class TreeStore {
   }
 
   async more(path: string): Promise<void> {
-    await this.#load(path, this.model.lastName(path));
+    // The model shows a failure.
+    await this.#load(path, this.model.lastName(path), this.#paging.signal).catch(() => null);
   }
 
-  /** Refetches the children of all expanded nodes and, in the live tree, the node details. */
+  /** Reads the children of the expanded znodes again; of those out of view, when they return. */
   reread(): void {
-    this.#generation += 1;
-    // A request of a lost connection may hang.
-    this.#isDueAgain.clear();
+    this.#view.restart();
+  }
+
+  /** Reads the loaded pages of an expanded znode's children again. */
+  reload(path: string): Promise<void> {
+    return this.#view.reload(path);
+  }
+
+  #missed(): void {
+    this.#paging.abort();
+    this.#paging = new AbortController();
+    const shown = [...this.#inView, parentOf(this.#revealed)].flatMap(lineageOf);
+    this.#current = new Set(this.#follows === 'rows' ? shown : this.model.openPaths());
     this.#look();
-    const focus = this.#focus ?? '/';
-    void Promise.all(this.model.openPaths().map((path) => this.reload(path))).then(() => {
-      for (const step of lineageOf(focus))
+    void Promise.all([...this.#current].map((path) => this.reload(path))).then(() => {
+      for (const step of lineageOf(this.#revealed))
         if (this.model.isOpen(parentOf(step)) && this.model.isUnlisted(step)) void this.#pin(step);
     });
-    if (this.#at === null) void refetchNodes(this.#queries);
   }
 
-  /** Refetches all loaded pages of a znode's children. */
-  async reload(path: string): Promise<void> {
-    const earlier = [...this.#reloads].filter((each) => each.path === path);
-    // In an order by time, an earlier reload has already cut the list to its first pages.
-    const count = Math.max(this.model.listed(path), ...earlier.map((each) => each.count));
-    const reload = { path, count, earlier, isOvertaken: false };
-    this.#reloads.add(reload);
-    await this.#loadPages(reload);
-    this.#reloads.delete(reload);
-  }
-
-  /** Waits for the reload of an earlier event. If each overtook the last, none would get beyond its first page. */
-  async #reloadInTurn(path: string): Promise<void> {
-    const isRunning = this.#isDueAgain.has(path);
-    this.#isDueAgain.set(path, true);
-    if (isRunning) return;
-    const generation = this.#generation;
-    while (this.#isDueAgain.get(path) && this.model.isOpen(path)) {
-      this.#isDueAgain.set(path, false);
-      await this.reload(path);
-      if (generation !== this.#generation) return;
-    }
-    this.#isDueAgain.delete(path);
-  }
-
-  async #loadPages(reload: Reload): Promise<void> {
-    const { path, count } = reload;
-    const end = this.model.lastName(path);
-    let page = await this.#load(path, undefined, reload);
+  async #loadPages(path: string, signal: AbortSignal): Promise<void> {
+    if (!this.model.isOpen(path)) return;
+    const [end, count] = [this.model.lastName(path), this.model.listed(path)];
+    let page = await this.#load(path, undefined, signal);
     while (page?.more === true && end !== undefined && this.model.isOpen(path)) {
       const last = page.rows.at(-1)?.name;
       const isByName = this.model.order === 'name';
       if (last === undefined || (isByName ? compareNames(last, end) >= 0 : this.model.listed(path) >= count))
         return;
-      page = await this.#load(path, last, reload);
+      page = await this.#load(path, last, signal);
     }
   }
 
@@ -273,31 +233,29 @@ export class TreeStore {
       : fetchPastChildren(this.#at, this.#later, path, after);
   }
 
-  /** Fetches a page of children; returns null if the request failed or its response is outdated. */
-  async #load(path: string, after: string | undefined, reload?: Reload): Promise<ChildrenPage | null> {
-    const generation = this.#generation;
+  /** Fetches a page of children; returns null if `signal` has aborted meanwhile. @throws ApiFault */
+  async #load(path: string, after: string | undefined, signal: AbortSignal): Promise<ChildrenPage | null> {
     const load: Load = { path, missed: [] };
     this.#loads.add(load);
     this.model.loading(path);
     try {
       const page = await this.#fetch(path, after);
-      if (generation !== this.#generation || reload?.isOvertaken) return null;
-      for (const each of reload?.earlier.splice(0) ?? []) each.isOvertaken = true;
+      if (signal.aborted) return null;
       const isSortable = page.readFrom === 'replica' || page.rows.length === page.total;
       if (this.model.order !== 'name' && !isSortable) this.unsorted.set(true);
       this.model.page(page, after, Date.now());
       this.readAtMs.set(page.readAtMs);
       for (const missed of load.missed) {
         if (missed.kind === 'stat') this.model.missedStat(missed.path, missed.stat);
+        else if (missed.kind === 'children') void this.reload(path);
         else this.model[missed.kind](missed.path, Date.now());
       }
       this.#settle();
       return page;
     } catch (error) {
       // A znode that its parent no longer lists must not keep the fault for when it is created again.
-      if (generation === this.#generation && !reload?.isOvertaken && this.model.has(path))
-        this.model.failed(path, faultOf(error));
-      return null;
+      if (!signal.aborted && this.model.has(path)) this.model.failed(path, faultOf(error));
+      throw error;
     } finally {
       this.#loads.delete(load);
     }
@@ -308,21 +266,38 @@ export class TreeStore {
    * the change is applied again once the response has arrived.
    */
   #noteMissed(change: Missed): void {
-    const parent = parentOf(change.path);
+    const parent = change.kind === 'children' ? change.path : parentOf(change.path);
     for (const { path, missed } of this.#loads)
       if (path === parent || (path === change.path && change.kind === 'stat')) missed.push(change);
   }
 
-  #change(change: Extract<Change, { kind: 'znode' }>): void {
-    this.#znode(change.change, change.path);
-    if (change.change === 'stat') {
-      const { path, stat } = change;
-      this.#noteMissed({ kind: 'stat', path, stat });
-      this.model.stat(path, stat);
-      if (path === this.#focus && stat !== null && change.data !== undefined)
-        this.#show(path, stat, change.data);
+  #change(news: ZnodeNews): void {
+    const { change: kind, path } = news;
+    if (kind === 'stat') this.#stat(news);
+    else {
+      if (kind !== 'changed') this.#noteMissed({ kind, path });
+      if (kind !== 'children') this.model[kind](path, Date.now());
+      if ((kind === 'children' || kind === 'created') && this.#current.has(path)) void this.reload(path);
     }
     this.#settleSoon();
+  }
+
+  /** Applies a stat, and reads a list again if the stat shows a change for which no event has come. */
+  #stat(news: ZnodeNews): void {
+    const { path, stat, isCheck } = news;
+    const isDenied = news.isDenied === true && stat === null;
+    this.#noteMissed({ kind: 'stat', path, stat });
+    const node = this.model.node(path);
+    if (node === undefined) return;
+    const isAccessChanged = isDenied
+      ? node.stat !== null
+      : node.fault !== null && stat?.aversion !== node.stat?.aversion;
+    const isMiscounted = isCheck && stat !== null && this.model.isMiscounted(path, stat);
+    if (node.open && (isAccessChanged || isMiscounted)) void this.reload(path);
+    if (isDenied) this.model.denied(path);
+    else if (stat !== null) this.model.stat(path, stat);
+    else if (node.mark !== 'deleted' && node.stat !== null)
+      void (this.model.isUnlisted(path) ? this.#pin(path) : this.reload(parentOf(path)));
   }
 
   /** Schedules the cleanup of row highlights in a microtask, so that it runs once per WebSocket message. */
@@ -335,48 +310,22 @@ export class TreeStore {
     });
   }
 
-  #znode(kind: ZnodeChange, path: string): void {
-    const nowMs = Date.now();
-    if (kind === 'created' || kind === 'deleted') this.#noteMissed({ kind, path });
-    if (kind === 'created') this.model.created(path, nowMs);
-    if (kind === 'deleted') this.model.deleted(path, nowMs);
-    if (kind === 'changed') this.model.changed(path, nowMs);
-    if (kind === 'children' && this.model.isOpen(path)) void this.#reloadInTurn(path);
-    // Creating or deleting a child also changes the stat of its parent.
-    const isComingOrGoing = kind === 'created' || kind === 'deleted';
-    const isFocus = path === this.#focus || (isComingOrGoing && parentOf(path) === this.#focus);
-    if (isFocus && kind !== 'stat') this.#rereadFocus();
-  }
-
-  /**
-   * Writes a data change into the cache of the selected node and cancels the scheduled refetch. If the node was
-   * recreated, its ACL changed or the cache is newer, does nothing and lets the refetch run.
-   */
-  #show(path: string, stat: StatView, data: string): void {
-    const now = settledNode(this.#queries, path);
-    if (now === undefined) return;
-    const isSame = stat.czxid === now.stat.czxid && stat.aversion === now.stat.aversion;
-    if (!isSame || isNewerStat(now.stat, stat)) return;
-    const readAtMs = Date.now() + live.get().skewMs;
-    cacheNode(this.#queries, path, { ...now, data, isNull: false, stat, readAtMs });
-    clearTimeout(this.#rereading);
-    this.#rereading = undefined;
-  }
-
-  /** Refetches the selected node, throttled to once every `REREAD_MS`. */
-  #rereadFocus(): void {
-    if (this.#rereading !== undefined) return;
-    const waitMs = Math.max(0, this.#rereadAtMs + REREAD_MS - performance.now());
-    this.#rereading = setTimeout(() => {
-      this.#rereading = undefined;
-      this.#rereadAtMs = performance.now();
-      if (this.#focus !== null) void refetchNodes(this.#queries, this.#focus);
-    }, waitMs);
-  }
-
   #look(): void {
-    this.#followed?.draw(this.model.openPaths());
-    this.session.look({ open: this.model.openPaths(), focus: this.#focus });
+    if (this.#follows === 'nothing') return;
+    const isOpen = (path: string): boolean => this.model.isOpen(path);
+    const stats = [...new Set(this.#inView.flatMap(lineageOf))];
+    const shown = stats.filter(isOpen);
+    if (this.#follows === 'children') {
+      this.#current = new Set([...shown, ...this.model.openPaths()]);
+      this.#view.show({ stats, open: [...this.#current] });
+      return;
+    }
+    const returned = shown.filter((path) => !this.#current.has(path));
+    const kept = [...this.#current].filter(isOpen).slice(0, KEPT_LISTS_MAX);
+    this.#current = new Set([...shown, ...kept]);
+    this.#view.show({ stats, lists: [...this.#current] });
+    if (returned.length > 1 && this.model.order === 'name') void this.catchUp(returned);
+    else for (const path of returned) void this.reload(path);
   }
 
   #settle(): void {

@@ -1,14 +1,21 @@
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { useServerNowMs } from '../stores/clock.ts';
+import { useOfNow, useServerNowMs } from '../stores/clock.ts';
 import { useLive } from '../stores/live.ts';
 import { isReadingOff } from '../stores/write-block.ts';
 import css from './aged-note.module.css';
 
-/** While there is no quorum, says how old the displayed data is. */
+/** A shorter gap, such as that of an election, gets no note, because the note moves the rows below it, ms. */
+const NOTED_MS = 5_000;
+
+/** Says how old the displayed data is, while there is no quorum or the watch is behind. */
 export function AgedNote({ readAtMs }: { readonly readAtMs: number | null }) {
   const isOff = useLive(isReadingOff);
-  return isOff && readAtMs !== null ? <Aged readAtMs={readAtMs} /> : null;
+  const sinceMs = useLive(({ link, ensemble }) =>
+    link.state === 'live' ? ensemble?.client.behindSinceMs : undefined,
+  );
+  const isLate = useOfNow((nowMs) => nowMs - (sinceMs ?? nowMs) >= NOTED_MS);
+  return (isOff || isLate) && readAtMs !== null ? <Aged readAtMs={sinceMs ?? readAtMs} /> : null;
 }
 
 function Aged({ readAtMs }: { readonly readAtMs: number }) {

@@ -1,11 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect } from 'react';
 import { nodesByNameQuery } from '../api/tree.ts';
-import { isWithin, pathMatcher } from '../path.ts';
-import { changes } from '../stores/changes.ts';
+import { pathMatcher } from '../path.ts';
+import { useZnodeView } from '../stores/znode-view.ts';
 import { useSettled } from './use-settled.ts';
 
-/** Delay between the deletion of a match and the next search, so that a busy folder causes few requests, ms. */
+/** Shortest time between two searches after deletions, so that a busy folder causes few requests, ms. */
 const AGAIN_MS = 500;
 
 interface FoundNodes {
@@ -23,21 +22,17 @@ export function useFoundNodes(text: string): FoundNodes {
   const name = isSearchable(text) ? text : '';
   const settled = useSettled(name);
   const { data, isFetching, isError, refetch } = useQuery(nodesByNameQuery(settled));
-  useEffect(() => {
-    if (settled === '') return;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const stop = changes.on('znode', ({ change, path }) => {
-      if (change !== 'deleted' || !data?.paths.some((found) => isWithin(found, path))) return;
-      timer ??= setTimeout(() => {
-        timer = undefined;
-        void refetch();
-      }, AGAIN_MS);
-    });
-    return () => {
-      stop();
-      clearTimeout(timer);
-    };
-  }, [settled, data, refetch]);
+  const found = (settled !== '' && data?.paths) || [];
+  const view = useZnodeView(
+    { stats: found },
+    {
+      pauseMs: AGAIN_MS,
+      read: async () => settled !== '' && refetch(),
+      onChange({ change, path, stat, isDenied }) {
+        if (change === 'stat' && stat === null && !isDenied && found.includes(path)) void view.reload();
+      },
+    },
+  );
   if (name === '') return { paths: [], isComplete: false, isSearching: false };
   const isSearching = settled !== name || isFetching;
   // Until the answer arrives, keep those earlier results that still match.

@@ -3,7 +3,6 @@ import { QueryClient } from '@tanstack/react-query';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LiveDrawing } from '../../../src/pages/overview/drawing/live-drawing.ts';
 import { live } from '../../../src/shared/stores/live.ts';
-import { Session } from '../../../src/shared/stores/session.ts';
 
 const before = live.get();
 afterEach(() => {
@@ -22,12 +21,12 @@ it('a return to the Overview shows the last drawing with its time, until it has 
   const queries = new QueryClient();
   serve('old', 7);
   const first = LiveDrawing.of(queries);
-  const hide = first.show(new Session(), () => false);
+  const hide = first.show(() => false);
   await first.tree.fit({ size: { width: 900, height: 600 }, cards: new Map(), preferred: [] });
   hide();
   serve('new', 8);
   const second = LiveDrawing.of(queries);
-  const hideAgain = second.show(new Session(), () => false);
+  const hideAgain = second.show(() => false);
   expect([drawn(second), second.asOfMs.get()]).toEqual([['/', '/old'], 7]);
   await new Promise<void>((resolve) => second.asOfMs.subscribe(resolve));
   expect([drawn(second), second.asOfMs.get()]).toEqual([['/', '/new'], null]);
@@ -37,12 +36,12 @@ it('a return to the Overview shows the last drawing with its time, until it has 
 it('a drawing that could not be read again keeps its time for the next visit', async () => {
   serve('old', 7);
   const drawing = LiveDrawing.of(new QueryClient());
-  const hide = drawing.show(new Session(), () => false);
+  const hide = drawing.show(() => false);
   await drawing.tree.fit({ size: { width: 900, height: 600 }, cards: new Map(), preferred: [] });
   hide();
   live.set({ ...before, link: { state: 'live' } });
   vi.stubGlobal('fetch', () => Promise.reject(new Error('failed')));
-  const hideAgain = drawing.show(new Session(), () => false);
+  const hideAgain = drawing.show(() => false);
   await new Promise<void>((resolve) => drawing.asOfMs.subscribe(resolve));
   hideAgain();
   expect([drawn(drawing), drawing.asOfMs.get()]).toEqual([['/', '///failed', '/old'], 7]);

@@ -34,7 +34,7 @@ function open(address: string, answer: () => Promise<Response>): void {
   const history = createMemoryHistory({ initialEntries: [address] });
   render(
     <QueryClientProvider client={queries}>
-      <TreeContext value={new TreeStore(queries)}>
+      <TreeContext value={new TreeStore()}>
         <PastContext value={{ at: AT, zxid: AT, atMs: 0 }}>
           <RouterProvider router={createRouter({ routeTree: root.addChildren([page]), history })} />
         </PastContext>

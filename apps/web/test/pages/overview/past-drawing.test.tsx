@@ -32,7 +32,7 @@ it('draws no znode in a past tree that was created after its moment', async () =
   const queries = new QueryClient();
   const wrapper = ({ children }: { readonly children: ReactNode }) => (
     <QueryClientProvider client={queries}>
-      <TreeContext value={new TreeStore(queries)}>
+      <TreeContext value={new TreeStore()}>
         <PastContext value={{ at: AT, zxid: AT, atMs: 0 }}>{children}</PastContext>
       </TreeContext>
     </QueryClientProvider>

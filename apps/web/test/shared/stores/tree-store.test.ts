@@ -1,9 +1,9 @@
-import { QueryClient, QueryObserver } from '@tanstack/react-query';
-import type { ChildrenPage, NodeView, StatView } from '@vivarium/contract';
+import type { ChildrenPage, StatView } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import * as treeApi from '../../../src/shared/api/tree.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
+import { shownByView } from '../../../src/shared/stores/znode-view.ts';
 import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
 const stat: StatView = {
@@ -30,15 +30,10 @@ function pending(): { promise: Promise<ChildrenPage>; resolve: (page: ChildrenPa
 }
 
 let store: TreeStore;
-let queries: QueryClient;
 beforeEach(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
-  queries = new QueryClient();
-  store = new TreeStore(queries);
-  vi.spyOn(store.session, 'start').mockReturnValue();
-  vi.spyOn(store.session, 'stop').mockReturnValue();
-  vi.spyOn(store.session, 'look').mockReturnValue();
-  store.start();
+  store = new TreeStore();
+  store.follow('rows');
 });
 afterEach(() => {
   store.stop();
@@ -102,79 +97,6 @@ it('a change reaches all pages of a folder that are loading', async () => {
   expect(store.model.has('/worker')).toBe(true);
 });
 
-/** Opens a node, and counts how often it is read again after a change. */
-function openNode(): { readonly rereads: () => number; readonly node: () => NodeView | undefined } {
-  const node: NodeView = {
-    path: '/a',
-    kindKnown: true,
-    data: 'b2xk',
-    stat,
-    acl: [],
-    aclFault: null,
-    readAtMs: 0,
-  };
-  store.focus('/a');
-  queries.setQueryData(['node', '/a'], node);
-  const invalidated = vi.spyOn(queries, 'invalidateQueries');
-  return {
-    rereads: () => invalidated.mock.calls.length,
-    node: () => queries.getQueryData<NodeView>(['node', '/a']),
-  };
-}
-
-const changedTo = { ...stat, version: 1, mzxid: '0xa' };
-
-it('the open node is updated by a change without another request', async () => {
-  vi.useFakeTimers();
-  const { rereads, node } = openNode();
-  changes.tell({ kind: 'znode', change: 'changed', path: '/a', stat: null });
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat: changedTo, data: 'bmV3' });
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(node()).toMatchObject({ data: 'bmV3', stat: { version: 1 } });
-  expect(rereads()).toBe(0);
-  vi.useRealTimers();
-});
-
-it.each([
-  ['its data are not in the message', { stat: changedTo }],
-  ['its ACL changed too', { stat: { ...changedTo, aversion: 1 }, data: 'bmV3' }],
-  ['it was created anew', { stat: { ...changedTo, czxid: '0x9' }, data: 'bmV3' }],
-])('the open node is loaded again after a change if %s', async (_, sent) => {
-  vi.useFakeTimers();
-  const { rereads, node } = openNode();
-  changes.tell({ kind: 'znode', change: 'changed', path: '/a', stat: null });
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', ...sent });
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(node()).toMatchObject({ data: 'b2xk' });
-  expect(rereads()).toBe(1);
-  vi.useRealTimers();
-});
-
-it('the open node is not replaced by an older message', () => {
-  const { node } = openNode();
-  queries.setQueryData(['node', '/a'], { ...(node() as NodeView), data: 'bmV3', stat: changedTo });
-  changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat: { ...stat, mzxid: '0x9' }, data: 'b2xk' });
-  expect(node()).toMatchObject({ data: 'bmV3' });
-});
-
-it('an open node is read again if it is created while its first read is under way', async () => {
-  vi.useFakeTimers();
-  const answers: ((data: string) => void)[] = [];
-  const read = () => new Promise<string>((resolve) => answers.push(resolve));
-  const observer = new QueryObserver(queries, { queryKey: ['node', '/a'], queryFn: read });
-  const stop = observer.subscribe(() => undefined);
-  store.focus('/a');
-  changes.tell({ kind: 'znode', change: 'created', path: '/a', stat: null });
-  await vi.advanceTimersByTimeAsync(1_000);
-  answers[0]?.('read before it existed');
-  await vi.advanceTimersByTimeAsync(1_000);
-  answers[1]?.('read after it was created');
-  await vi.advanceTimersByTimeAsync(1_000);
-  expect(observer.getCurrentResult().data).toBe('read after it was created');
-  stop();
-  vi.useRealTimers();
-});
-
 it('gives a selected child beyond the first page a row, without fetching the pages between', async () => {
   const first = { path: '/', stat, total: 300_000, rows: [{ name: 'a', stat }], more: true, readAtMs: 0 };
   const fetched = vi.spyOn(treeApi, 'fetchChildren').mockImplementation(async ({ path, after }) => {
@@ -212,6 +134,19 @@ it('a folder that is expanded again shows what changed while it was collapsed', 
   expect(store.model.node('/a')?.names).toEqual(['new']);
 });
 
+it('follows a folder in view however many are expanded, and reads it again when it returns', async () => {
+  const folders = Array.from({ length: 300 }, (_, at) => `/f${at}`);
+  const fetched = vi
+    .spyOn(treeApi, 'fetchChildren')
+    .mockImplementation(async ({ path }) => listOf(path, 'old'));
+  for (const path of ['/', ...folders]) await store.open(path);
+  fetched.mockImplementation(async ({ path }) => listOf(path, path === '/' ? 'f0' : 'new'));
+  vi.spyOn(treeApi, 'fetchChildLists').mockResolvedValue([]);
+  store.show(['/f0/old']);
+  await expect.poll(() => store.model.node('/f0')?.names).toEqual(['new']);
+  expect([...shownByView.get().values()].at(-1)?.lists?.slice(0, 2)).toEqual(['/', '/f0']);
+});
+
 it('lists that were read ahead spare requests, and are not used after catching up', async () => {
   const single = vi.spyOn(treeApi, 'fetchChildren').mockResolvedValue(listOf('/a', 'new'));
   vi.spyOn(treeApi, 'fetchChildLists')
@@ -240,19 +175,19 @@ it('catching up forgets a deleted folder, and shows why another cannot be read',
   expect(store.model.node('/a')?.fault).toBeTruthy();
 });
 
-it('keeps a list of children when an earlier request is answered after it', async () => {
+it('keeps a list of children that is asked for while an earlier request is slow', async () => {
   const slow = pending();
   const empty = { path: '/', stat, total: 0, rows: [], more: false, readAtMs: 0 };
   vi.spyOn(treeApi, 'fetchChildren').mockReturnValueOnce(slow.promise).mockResolvedValue(empty);
   const opened = store.open('/');
-  await store.reload('/');
+  const reloaded = store.reload('/');
   slow.resolve({ ...empty, total: 1, rows: [{ name: 'gone', stat }] });
-  await opened;
+  await Promise.all([opened, reloaded]);
   expect(store.model.has('/gone')).toBe(false);
 });
 
 it.each(['name', 'newest'] as const)(
-  'keeps a later page when that of an earlier reload follows it, by %s',
+  'keeps a later page when that of an earlier reload is slow, by %s',
   async (order) => {
     const first = { ...listOf('/', 'a'), total: 2, more: true };
     const second = (name: string) => ({ ...listOf('/', name), total: 2 });
@@ -266,9 +201,9 @@ it.each(['name', 'newest'] as const)(
     await store.more('/');
     const earlier = store.reload('/');
     await new Promise((resolve) => setImmediate(resolve));
-    await store.reload('/');
+    const later = store.reload('/');
     slow.resolve(second('old'));
-    await earlier;
+    await Promise.all([earlier, later]);
     expect(store.model.node('/')?.names).toEqual(['a', 'new']);
   },
 );

@@ -1,7 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { createStore } from '../../../shared/store.ts';
 import { live } from '../../../shared/stores/live.ts';
-import type { Session } from '../../../shared/stores/session.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { isReadingOff } from '../../../shared/stores/write-block.ts';
 import { DrawnTree } from './drawn-tree.ts';
@@ -27,8 +26,8 @@ export class LiveDrawing {
   /** By the browser's clock; null while it is shown. */
   #hiddenAtMs: number | null = Date.now();
 
-  private constructor(queries: QueryClient) {
-    this.store = new TreeStore(queries);
+  private constructor() {
+    this.store = new TreeStore();
     this.tree = new DrawnTree(this.store);
     this.store.readAhead(DEPTH);
   }
@@ -37,7 +36,7 @@ export class LiveDrawing {
   static of(queries: QueryClient): LiveDrawing {
     const known = kept.get(queries);
     if (known?.isUsable()) return known;
-    const begun = new LiveDrawing(queries);
+    const begun = new LiveDrawing();
     kept.set(queries, begun);
     return begun;
   }
@@ -50,17 +49,22 @@ export class LiveDrawing {
   }
 
   /** Follows the stream, and reads again what was drawn without it. Returns a function that stops following. */
-  show(session: Session, isPointedAt: () => boolean): () => void {
+  show(isPointedAt: () => boolean): () => void {
     const { store, tree } = this;
     this.#hiddenAtMs = null;
-    const unfollow = store.follow(session);
+    const showDrawn = (): void =>
+      store.show(
+        tree.drawing.get()?.placed.flatMap(({ branch }) => (branch.kind === 'znode' ? branch.path : [])) ??
+          [],
+      );
+    const unsubscribe = tree.drawing.subscribe(showDrawn);
+    store.follow('children');
+    showDrawn();
     let isShown = true;
     /** Time of the lists that catching up could not replace. */
     let outdatedAtMs: number | null = null;
     const catchUp = async (): Promise<void> => {
       await tree.firstDrawn;
-      // The stream must be told of the open znodes first, which `Session.draw` does in a timer.
-      await new Promise((resolve) => setTimeout(resolve, 0));
       const knownAtMs = this.asOfMs.get() ?? store.readAtMs.get();
       if (isShown) await store.catchUp();
       if (this.#hasOutdatedList()) outdatedAtMs = knownAtMs;
@@ -72,7 +76,8 @@ export class LiveDrawing {
     void catchUp();
     return () => {
       isShown = false;
-      unfollow();
+      unsubscribe();
+      store.stop();
       this.#hiddenAtMs = Date.now();
       const now = live.get();
       const wasLive = now.link.state === 'live' && !isReadingOff(now) && store.readAtMs.get() !== null;

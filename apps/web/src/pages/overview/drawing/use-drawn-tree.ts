@@ -6,7 +6,6 @@ import { lineageOf } from '../../../shared/path.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { live } from '../../../shared/stores/live.ts';
-import { useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { groupIdOf } from './branches.ts';
@@ -27,12 +26,11 @@ export function useDrawnTree(
   outline: OutlineView,
 ): [DrawnTree, readonly string[], number | null] {
   const queries = useQueryClient();
-  const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
   const drawn = useMemo(() => {
     if (at === null) return LiveDrawing.of(queries);
     // Compare a past tree with itself: a comparison with the present also lists the znodes that were created since.
-    const store = new TreeStore(queries, at, at);
+    const store = new TreeStore(at, at);
     return { store, tree: new DrawnTree(store), asOfMs: CURRENT };
   }, [queries, at]);
   const { store, tree } = drawn;
@@ -46,8 +44,8 @@ export function useDrawnTree(
     if (ids.join() !== lit.join()) flushSync(() => setLit(ids));
   });
   useEffect(
-    () => ('show' in drawn ? drawn.show(session, () => box.current?.matches(':hover') === true) : undefined),
-    [drawn, session, box],
+    () => ('show' in drawn ? drawn.show(() => box.current?.matches(':hover') === true) : undefined),
+    [drawn, box],
   );
   useEffect(() => {
     if (at !== null) return;

@@ -9,6 +9,7 @@ import type { Column } from '../../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
+import type { LiveRow } from './use-live-rows.ts';
 
 const lineOf = (text: string): string =>
   visible(
@@ -41,11 +42,12 @@ export function useChildColumns(
   all: ListingRows | undefined,
   names: readonly string[],
   onOpen: (row: ListingRow) => void,
-): Column<ListingRow>[] {
+): Column<LiveRow>[] {
   const t = useChildrenTexts();
   const tt = useTranslate();
   const rows = all !== undefined && all.rows.length === all.matches ? all.rows : undefined;
-  const shownValue = ({ text, facts, isMasked }: ListingRow): string => {
+  const shownValue = ({ text, facts, isMasked, isUnread }: LiveRow): string => {
+    if (isUnread) return '…';
     const why = facts === null ? 'denied' : isMasked ? 'masked' : facts.bytes === 0 ? 'empty' : 'binary';
     return text ? lineOf(text) : t(`value.${why}`);
   };
@@ -82,7 +84,8 @@ export function useChildColumns(
       ...(nameWidth.width === undefined && valueWidth),
       ...(rows && valueWidth?.width === undefined && { fit: 'wrap' }),
       cell: (row) => (
-        <button type="button" tabIndex={-1} className={css.name} onClick={() => onOpen(row)}>
+        <button type="button" tabIndex={-1} className={css.name} onClick={() => onOpen(row)} data-value>
+          {row.flash === undefined ? null : <span key={row.flash} className={css.flash} />}
           {row.text ? (
             <span className={`mono ${css.value}`}>{shownValue(row)}</span>
           ) : (
@@ -113,15 +116,15 @@ export function useChildColumns(
       hint: t('createdHint'),
       width: 112,
       hideBelow: showsCreated ? 0 : WIDE_PX,
-      cell: ({ facts }) => facts && <Created ms={facts.createdMs} />,
+      cell: ({ facts }) => facts && <Stamp ms={facts.createdMs} />,
     },
     {
       id: 'changed',
       head: t('column.changed'),
       hint: t('changedHint'),
-      width: 156,
+      width: 112,
       hideBelow: areEphemeral && showsCreated ? WIDE_PX : 0,
-      cell: ({ facts }) => facts && <Changed facts={facts} />,
+      cell: ({ facts }) => facts && <Stamp ms={facts.modifiedMs ?? 0} />,
     },
     {
       id: 'owner',
@@ -146,33 +149,12 @@ function shortStamp(ms: number): string {
   return new Date(ms).getFullYear() === new Date().getFullYear() ? stamp.slice(5) : stamp.slice(0, 10);
 }
 
-function Created({ ms }: { readonly ms: number }) {
+function Stamp({ ms }: { readonly ms: number }) {
   const t = useChildrenTexts();
   if (ms <= 0) return <span className="soft">{t('unknown')}</span>;
   return (
     <span className="mono" title={formatStamp(ms)}>
       {shortStamp(ms)}
-    </span>
-  );
-}
-
-function Changed({ facts }: { readonly facts: NonNullable<ListingRow['facts']> }) {
-  const t = useChildrenTexts();
-  // The server's own znodes have no times.
-  if ((facts.changedToMs ?? facts.changedFromMs) <= 0) return <span className="soft">{t('unknown')}</span>;
-  const from = formatStamp(facts.changedFromMs);
-  const to = facts.changedToMs === null ? null : formatStamp(facts.changedToMs);
-  const [first, last] = [shortStamp(facts.changedFromMs), shortStamp(facts.changedToMs ?? 0)];
-  const [changed, hint] =
-    to === null
-      ? [t('after', { time: first }), t('changedAfter', { from })]
-      : [
-          first === last ? last : t('by', { time: last }),
-          to === from ? to : t('changedBetween', { from, to }),
-        ];
-  return (
-    <span className="mono" title={hint}>
-      {changed}
     </span>
   );
 }

@@ -1,15 +1,16 @@
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import {
   type ChildFilter,
   type ChildSelection,
   LISTING_MAX,
+  LISTING_PAGE,
   type ListingRows,
   type ListingRowsQuery,
   type ListingView,
   type NodeView,
 } from '@vivarium/contract';
 import { Eraser, RefreshCw } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -21,8 +22,9 @@ import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
-import { NO_FILTER } from '../../../shared/url/tree-search.ts';
+import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
 import css from './children.module.css';
 import { ChildrenTable, type CopyWay } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
@@ -30,6 +32,7 @@ import { FilterBar, filterOf } from './filter-bar.tsx';
 import { selecting } from './selecting.ts';
 import { bodyOf, NOTHING, type Selection, sizeOf } from './selection.ts';
 import { SelectionBar } from './selection-bar.tsx';
+import { useHeldOrder } from './use-held-order.ts';
 import { type ListingState, useListing } from './use-listing.ts';
 
 const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
@@ -47,8 +50,15 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
   const [isPointed, setPointed] = useState(false);
   const isHeld = useStore(selecting, (now) => now !== null) || isPointed || asked !== null;
   const state = useListing(node, isHeld);
-  const { listing, error, refresh } = state;
+  const { error, catchUp } = state;
+  const ended = (): void => {
+    selecting.set(null);
+    catchUp();
+  };
   const close = () => (asked === null ? void go({ cleanup: undefined }, true) : setAsked(null));
+  // The first children by name answer no other sort, and no filter.
+  const isAsked = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
+  const listing = state.listing?.isPartial && isAsked ? undefined : state.listing;
   return (
     <div className={css.part} data-testid="children">
       {error === null && listing?.state === 'ready' ? (
@@ -62,8 +72,8 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
         />
       ) : (
         <>
-          <Tools state={state} />
-          {error === null ? <Unlisted listing={listing} onRead={state.readMany} /> : <Failed error={error} />}
+          <Tools state={state} isAged={false} />
+          {error === null ? <Unlisted listing={listing} onRead={state.readAll} /> : <Failed error={error} />}
         </>
       )}
       <Part fallback={null}>
@@ -73,14 +83,14 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
             onClose={() => setCopied(null)}
             onDone={() => {
               setCopied(null);
-              refresh();
+              catchUp();
             }}
           />
         )}
         {asked?.what === 'export' ? (
           <ExportDialog path={path} selection={asked.selection} onClose={close} />
         ) : asked !== null || (search.cleanup !== undefined && sourceHas('writes')) ? (
-          <CleanupDialog path={path} selection={asked?.selection} onEnd={refresh} onClose={close} />
+          <CleanupDialog path={path} selection={asked?.selection} onEnd={ended} onClose={close} />
         ) : null}
       </Part>
     </div>
@@ -100,18 +110,19 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
   const t = useChildrenTexts();
   const { search, go } = usePlace();
   const filter = filterOf(search);
-  const query: ListingRowsQuery = {
-    listing: listing.id,
-    ...filter,
-    ...(search.by && { sort: search.by }),
-    ...(search.desc && { descending: 'true' as const }),
-  };
-  const first = useQuery({ ...listingRowsQuery(query, 0), placeholderData: keepPreviousData });
+  const query: ListingRowsQuery = { listing: listing.id, ...filter, ...orderOf(search) };
+  const first = useFirstPage(query, state);
   const all = first.data;
-  const isSettled = !first.isPlaceholderData && !state.isRefreshing;
-  const [selection, select] = useSelection(path, listing.id, filter);
+  const isSettled = !first.isPlaceholderData && !listing.isPartial;
+  const [selection, select] = useSelection(path, listing, filter);
   const size = all === undefined ? { n: 0, bytes: 0 } : sizeOf(selection, all);
   const hasSelection = size.n > 0;
+  const newer = useHeldOrder(state, query, all, hasSelection);
+  const { total, behind } = state.latest ?? listing;
+  // Only a sort or a filter depends on the values out of view. Few children can all be followed one by one.
+  const lacksValues =
+    behind === 'values' && (Object.keys(filter).length > 0 || (search.by ?? 'name') !== 'name');
+  const followsAll = lacksValues && listing.total <= LISTING_PAGE;
   const ask = (what: Asked['what'], chosen = selection): void => {
     if (all === undefined || sizeOf(chosen, all).n === 0 || (what === 'delete' && !sourceHas('writes')))
       return;
@@ -129,8 +140,8 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
         {all === undefined ? null : (
           <span role="status" data-testid="children-count">
             {Object.keys(filter).length === 0
-              ? t('total', { n: listing.total })
-              : t('matches', { n: all.matches, total: listing.total })}
+              ? t('total', { n: total })
+              : t('matches', { n: (newer ?? all).matches, total })}
           </span>
         )}
       </FilterBar>
@@ -143,9 +154,11 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
           onAsk={ask}
         />
       ) : (
-        <Tools state={state} />
+        <Tools state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
       )}
       <ChildrenTable
+        held={{ waiting: newer?.added ?? 0, release: state.release }}
+        followsAll={followsAll}
         onCopy={onCopy}
         path={path}
         query={query}
@@ -157,7 +170,6 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
           ) : (
             <>
               {t('noMatch', { n: listing.total })}
-              {state.isBehind ? <Button onClick={state.refresh}>{t('searchNewer')}</Button> : null}
               <Button onClick={() => void go(NO_FILTER, true)}>{t('clearFilters')}</Button>
             </>
           )
@@ -173,42 +185,65 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
   );
 }
 
+function orderOf({ by, desc }: TreeSearch): Pick<ListingRowsQuery, 'sort' | 'descending'> {
+  return { ...(by && { sort: by === 'changed' ? 'modified' : by }), ...(desc && { descending: 'true' }) };
+}
+
+/** Fetches the first rows. Asks for another listing if the server has dropped this one to make room. */
+function useFirstPage(query: ListingRowsQuery, state: ListingState): UseQueryResult<ListingRows> {
+  const first = useQuery({ ...listingRowsQuery(query, 0), placeholderData: keepPreviousData });
+  const isDropped = first.error !== null && faultOf(first.error).code === 'LISTING_GONE';
+  const catchUp = useEffectEvent(state.catchUp);
+  useEffect(() => (isDropped ? catchUp() : undefined), [isDropped]);
+  return first;
+}
+
 /** A selection belongs to one listing and one filter, and is empty for any other. */
 function useSelection(
   parent: string,
-  listing: string,
+  { id, isPartial }: ListingView,
   filter: ChildFilter,
 ): [Selection, (next: Selection) => void] {
-  const of = JSON.stringify([listing, filter]);
+  const of = JSON.stringify([id, filter]);
   const held = useStore(selecting, (now) => (now?.parent === parent ? now : null));
   const isFiltered = Object.keys(filter).length > 0;
   useEffect(() => {
-    if (held === null || held.of === of) return;
+    if (held === null || held.of === of || isPartial) return;
     if (held.of !== null) selecting.set(null);
     else if (!isFiltered) selecting.set({ ...held, of });
-  }, [held, of, isFiltered]);
+  }, [held, of, isFiltered, isPartial]);
   const select = (selection: Selection): void =>
     selecting.set(selection.isAll || selection.picked.size > 0 ? { parent, selection, of } : null);
-  return [held !== null && (held.of ?? of) === of ? held.selection : NOTHING, select];
+  return [held !== null && !isPartial && (held.of ?? of) === of ? held.selection : NOTHING, select];
 }
 
-/** The age of the listing, and the actions that need no selection. */
-function Tools({ state: { listing, isBehind, refresh } }: { readonly state: ListingState }) {
+/** The actions that need no selection, and the age of a listing that cannot follow the changes. */
+function Tools({
+  state: { latest, error, readAll },
+  isAged,
+}: {
+  readonly state: ListingState;
+  readonly isAged: boolean;
+}) {
   const t = useChildrenTexts();
   const tt = useTranslate();
   const { go } = usePlace();
-  const age = useOfNow((nowMs) => formatAge(nowMs - (listing?.readAtMs ?? 0), tt));
+  const age = useOfNow((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tt));
   if (!sourceHas('changes')) return null;
   return (
     <div className={css.tools}>
-      <span className={css.soft}>
-        {listing?.state === 'ready' ? t(isBehind ? 'behind' : 'read', { age }) : null}
-      </span>
+      {age ? (
+        <span className={css.soft} data-testid="children-age">
+          {t(`behind.${latest?.behind ?? 'names'}`, { age })}
+        </span>
+      ) : null}
       <span className={css.acts}>
-        <Button look="quiet" onClick={refresh}>
-          <RefreshCw size={14} />
-          {t('refresh')}
-        </Button>
+        {isAged || error !== null ? (
+          <Button look="quiet" onClick={readAll}>
+            <RefreshCw size={14} />
+            {t('refresh')}
+          </Button>
+        ) : null}
         <Button onClick={() => void go({ tab: 'children', cleanup: '1' }, true)}>
           <Eraser size={14} />
           {t('cleanup')}

@@ -16,6 +16,7 @@ import { useChildColumns } from './child-columns.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 import { ALL, isSelected, NOTHING, type Selection, withRows } from './selection.ts';
+import { type LiveRow, useLiveRows } from './use-live-rows.ts';
 import { usePicking } from './use-picking.ts';
 
 const COPY_WAYS = ['rename', 'copy', 'move'] as const;
@@ -27,6 +28,9 @@ export interface ChildrenTableProps {
   /** The first page of rows. Unless `isSettled`, it is that of an earlier query, and nothing can be selected. */
   readonly first: ListingRows | undefined;
   readonly error: Error | null;
+  readonly held: NonNullable<PagedRows<LiveRow>['held']>;
+  /** Whether to follow the children out of view too. There must be only one page of them. */
+  readonly followsAll: boolean;
   readonly empty: ReactNode;
   readonly isSettled: boolean;
   readonly selection: Selection;
@@ -41,23 +45,29 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const { path, query, first, empty, isSettled, selection, onSelect, onAsk, onPoint } = props;
   const t = useChildrenTexts();
   const { search, go } = usePlace();
-  const { rows, names, error } = useRows(query, first);
+  const { rows, names, inView, error } = useRows(query, first);
   // The columns follow all children, so that filtering and sorting do not move them.
   const all = useQuery({
     ...listingRowsQuery({ listing: query.listing }, 0),
     placeholderData: keepPreviousData,
   });
+  const followed = props.followsAll ? (all.data?.rows.map(({ name }) => name) ?? inView) : inView;
+  const current = useLiveRows(path, query.listing, followed);
+  const at = (index: number): LiveRow | undefined => {
+    const row = rows?.at(index);
+    return row && current(row);
+  };
   const picking = usePicking(query, selection, onSelect);
   useEffect(() => () => onPoint(false), [onPoint]);
   const open = ({ name }: ListingRow) => void go({ path: joinPath(path, name), tab: undefined });
   const { isAll, left, picked } = selection;
   return (
     <div className={css.table} onPointerEnter={() => onPoint(true)} onPointerLeave={() => onPoint(false)}>
-      <LongTable
+      <LongTable<LiveRow>
         label={t('table')}
         columns={useChildColumns(path, all.data, names, open)}
-        rows={rows}
-        rowData={({ name }) => ({ 'data-child': name })}
+        rows={rows && { ...rows, at, held: props.held }}
+        rowData={({ name, isDeleted }) => ({ 'data-child': name, 'data-deleted': isDeleted })}
         question={JSON.stringify({ ...query, listing: null })}
         loading={t('loading')}
         empty={empty}
@@ -115,12 +125,9 @@ function useMenu({ path, isSettled, onAsk, onCopy }: ChildrenTableProps, open: (
 }
 
 function useRows(query: ListingRowsQuery, first: ListingRows | undefined) {
-  const [low, setLow] = useState(1);
-  const [end, setEnd] = useState(1);
-  const onRange = useCallback((from: number, to: number): void => {
-    setLow(Math.max(1, Math.floor(from / LISTING_PAGE)));
-    setEnd(Math.ceil(to / LISTING_PAGE));
-  }, []);
+  const [[from, to], setRange] = useState([0, 0]);
+  const onRange = useCallback((start: number, end: number): void => setRange([start, end]), []);
+  const [low, end] = [Math.max(1, Math.floor(from / LISTING_PAGE)), Math.ceil(to / LISTING_PAGE)];
   const length = Math.max(0, Math.min(end, Math.ceil((first?.matches ?? 0) / LISTING_PAGE)) - low);
   const results = useQueries({
     queries: Array.from({ length }, (_, nth) => listingRowsQuery(query, low + nth)),
@@ -135,5 +142,6 @@ function useRows(query: ListingRowsQuery, first: ListingRows | undefined) {
   };
   const pages = [first, ...results.map(({ data }) => data)];
   const names = [...new Set(pages.flatMap((page) => page?.rows.map(({ name }) => name) ?? []))];
-  return { rows, names, error: results.find(({ error }) => error !== null)?.error ?? null };
+  const inView = Array.from({ length: to - from }, (_, nth) => rows?.at(from + nth)?.name ?? []).flat();
+  return { rows, names, inView, error: results.find(({ error }) => error !== null)?.error ?? null };
 }

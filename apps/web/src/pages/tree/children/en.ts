@@ -14,15 +14,14 @@ export const en = {
   readAll: ({ n }) => `Read ${count(n)} children`,
   tooMany: ({ n, most }) =>
     `This znode has ${count(n)} children; the table holds at most ${count(most)}. Use Search, or clean up by rule.`,
-  read: ({ age }) => `All children read ${age}`,
-  behind: ({ age }) => `Read ${age}; children were created or deleted since`,
+  'behind.names': ({ age }) => `Children listed ${age}`,
+  'behind.values': ({ age }) => `Order and matches as of ${age}`,
   refresh: 'Refresh',
   cleanup: 'Clean up leftovers…',
   total: ({ n }) => many(n, 'child', 'children'),
   matches: ({ n, total }) => `${count(n)} of ${count(total)} match`,
   none: 'This znode has no children.',
   noMatch: ({ n }) => `Nothing matches among ${many(n, 'child', 'children')}.`,
-  searchNewer: 'Include the children created since',
   clearFilters: 'Clear filters',
   undated: ({ n }) =>
     `Left out: ${many(n, 'child', 'children')} whose own children changed at an unknown time.`,
@@ -47,13 +46,7 @@ export const en = {
   'column.changed': 'Changed',
   'column.owner': 'Owner',
   createdHint: 'The time of creation, in your time zone',
-  changedHint: 'The later of the last change of data and of children, in your time zone',
-  changedBetween: ({ from, to }) =>
-    `Its children last changed between ${from} and ${to}. ZooKeeper stores no exact time for that.`,
-  changedAfter: ({ from }) =>
-    `Its children last changed at an unknown time after ${from}. ZooKeeper stores no time for that.`,
-  after: ({ time }) => `after ${time}`,
-  by: ({ time }) => `by ${time}`,
+  changedHint: 'The last change of the value (mtime), in your time zone',
   unknown: 'unknown',
   noOwner: 'none',
   'value.denied': 'no permission',

@@ -11,7 +11,7 @@ interface Selecting {
   readonly asksToDelete?: boolean;
 }
 
-/** The selected children, which the tree and the table share. While there are some, the table is not read again. */
+/** The selected children, which the tree and the table share. While there are some, the table's rows keep their places. */
 export const selecting = createStore<Selecting | null>(null);
 
 /** Whether a znode was selected by its name. */

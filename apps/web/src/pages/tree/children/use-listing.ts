@@ -1,44 +1,97 @@
-import { useQuery } from '@tanstack/react-query';
-import { LISTING_PAGE, type ListingView, type NodeView } from '@vivarium/contract';
-import { useEffect, useState } from 'react';
-import { listingProgressQuery, listingQuery } from '../../../shared/api/children.ts';
+import { useQueryClient } from '@tanstack/react-query';
+import { LISTING_UNASKED_MAX, type ListingView, type NodeView } from '@vivarium/contract';
+import { useEffect, useRef, useState } from 'react';
+import {
+  fetchFirstChildren,
+  fetchListingProgress,
+  fetchListingUpdate,
+  listingQuery,
+  prefetchShownRows,
+} from '../../../shared/api/children.ts';
+import { changes } from '../../../shared/stores/changes.ts';
+import { useZnodeView } from '../../../shared/stores/znode-view.ts';
+import { ApiFault } from '../../../shared/wire/fault.ts';
 
-/** Delay before a short list follows a change of the children, ms. */
-const FOLLOW_MS = 1_000;
+/** Shortest time between two updates of the order and the counts, ms. The cells in view do not wait for them. */
+const PAUSE_MS = 1_000;
 
 export interface ListingState {
+  /** The listing whose order is shown. */
   readonly listing: ListingView | undefined;
+  /** Newer than `listing` while that is held. */
+  readonly latest: ListingView | undefined;
   readonly error: Error | null;
-  /** Whether children were created or deleted since the listing. */
-  readonly isBehind: boolean;
-  readonly isRefreshing: boolean;
-  readonly refresh: () => void;
-  /** Reads the children even if there are many and no tap. */
-  readonly readMany: () => void;
+  /** Shows the latest listing although the order is held. */
+  readonly release: () => void;
+  /** Shows the result of the user's own write although the order is held. */
+  readonly catchUp: () => void;
+  /** Reads all children, even if there are many and no tap. */
+  readonly readAll: () => void;
 }
 
-/** Lists the children of a znode. A short list follows changes unless it `isHeld`; a long one waits for a refresh. */
+/** Lists the children of a znode, and follows their changes. While `isHeld`, the rows keep their places. */
 export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingState {
-  const [round, setRound] = useState(0);
-  const [evenMany, setEvenMany] = useState(false);
-  const opened = useQuery(listingQuery(path, stat.numChildren, round, evenMany));
-  const progress = useQuery(
-    listingProgressQuery(path, opened.data?.state === 'reading' ? opened.data.id : null),
+  const queries = useQueryClient();
+  const [latest, setLatest] = useState<ListingView>();
+  const [listing, setListing] = useState<ListingView>();
+  const [error, setError] = useState<Error | null>(null);
+  /** What the user has asked of the next read. */
+  const asked = useRef<'all' | 'changes' | null>(null);
+  const isReady = listing?.state === 'ready' && !listing.isPartial;
+  if (listing !== latest && !(isHeld && isReady)) setListing(latest);
+  const read = async (signal: AbortSignal): Promise<void> => {
+    if (latest === undefined && stat.numChildren > LISTING_UNASKED_MAX)
+      setLatest(await fetchFirstChildren(queries, path, signal));
+    let next =
+      isReady && asked.current !== 'all'
+        ? await fetchListingUpdate(path, listing.id, signal)
+        : await queries.fetchQuery({
+            ...listingQuery(path, stat.numChildren, asked.current === 'all'),
+            ...(latest && { staleTime: 0 }),
+          });
+    while (next.state === 'reading' && !signal.aborted) {
+      if (!isReady || asked.current === 'all') for (const set of [setLatest, setListing]) set(next);
+      next = await fetchListingProgress(path, next.id, signal);
+    }
+    if (isReady && next.state === 'ready') await prefetchShownRows(queries, listing.id, next.id);
+    if (signal.aborted) return;
+    setLatest(next);
+    setError(null);
+    if (asked.current !== null) setListing(next);
+    asked.current = null;
+  };
+  const fail = (cause: Error): void => {
+    // Keep the rows during an outage, with their age.
+    if (isReady && cause instanceof ApiFault && cause.isPassing)
+      setLatest((now) => now && { ...now, behind: 'names' });
+    else setError(cause);
+  };
+  const view = useZnodeView(
+    {},
+    {
+      pauseMs: PAUSE_MS,
+      read: (_, signal) =>
+        read(signal).catch((cause: Error) => {
+          if (!signal.aborted) fail(cause);
+          throw cause;
+        }),
+    },
   );
-  const listing = progress.data ?? opened.data;
-  const isBehind = listing?.state === 'ready' && listing.cversion < stat.cversion;
-  const follows = isBehind && !isHeld && !opened.isFetching && stat.numChildren <= LISTING_PAGE;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another ACL may allow or deny the listing.
   useEffect(() => {
-    if (!follows) return;
-    const timer = setTimeout(() => setRound(round + 1), FOLLOW_MS);
-    return () => clearTimeout(timer);
-  }, [follows, round]);
+    void view.reload();
+    return changes.on('listing', (change) => change.path === path && void view.reload());
+  }, [view, path, stat.aversion]);
+  const ask = (what: 'all' | 'changes'): void => {
+    asked.current = what;
+    view.restart();
+  };
   return {
     listing,
-    error: opened.error ?? progress.error,
-    isBehind,
-    isRefreshing: opened.isPlaceholderData,
-    refresh: () => setRound((now) => now + 1),
-    readMany: () => setEvenMany(true),
+    latest,
+    error,
+    release: () => setListing(latest),
+    catchUp: () => ask('changes'),
+    readAll: () => ask('all'),
   };
 }

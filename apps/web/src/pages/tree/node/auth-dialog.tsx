@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { authenticateMutation } from '../../../shared/api/identity.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
-import { useTree } from '../../../shared/stores/tree-context.ts';
+import { changes } from '../../../shared/stores/changes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -19,7 +19,6 @@ export interface AuthDialogProps {
 /** Dialog that adds credentials to the dashboard's ZooKeeper session and then reads the node again. */
 export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
   const nt = useNodeTexts();
-  const tree = useTree();
   const [scheme, setScheme] = useState('digest');
   const [user, setUser] = useState(named);
   const [secret, setSecret] = useState('');
@@ -32,7 +31,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
       { scheme, auth: isDigest ? `${user}:${secret}` : secret },
       {
         onSuccess: ({ identities }) => {
-          tree.reread();
+          changes.tell({ kind: 'reread' });
           const who = identities?.map(({ scheme: by, id }) => `${by}:${id}`).join(', ') ?? scheme;
           say(nt('auth.done', { who }));
           onClose();

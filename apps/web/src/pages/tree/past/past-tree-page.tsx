@@ -1,4 +1,3 @@
-import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { PastMembers } from '../../../shared/past/past-members.tsx';
 import { nameOf, visible } from '../../../shared/path.ts';
@@ -9,6 +8,7 @@ import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
+import { useLiveNode } from '../node/use-live-node.ts';
 import { Workbench } from '../workbench/workbench.tsx';
 import { BackupPane } from './backup-pane.tsx';
 import { useLater } from './compare-menu.tsx';
@@ -23,13 +23,13 @@ import { SincePane } from './since-pane.tsx';
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const { path, search, go } = usePlace();
   const later = useLater();
+  useLiveNode(path);
   const tree = usePastTree(moment.at, later?.at ?? null);
   const [restoring, setRestoring] = useState<Restoring | null>(
     search.restore && sourceHas('writes') ? { path, isWhole: true } : null,
   );
   const pane = search.pane === 'node' ? 'node' : 'tree';
   useEffect(() => {
-    tree.focus(path);
     void tree.reveal(path);
   }, [tree, path]);
   usePageTitle(visible(nameOf(path)));
@@ -70,14 +70,13 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
 
 /** Returns a store for the tree as it was at `at`. Initially, the same nodes are expanded as in the live tree. */
 function usePastTree(at: string, later: string | null): TreeStore {
-  const queries = useQueryClient();
   const live = useTree();
   const first = useRef(at);
   const tree = useMemo(() => {
-    const past = new TreeStore(queries, first.current);
+    const past = new TreeStore(first.current);
     for (const path of live.model.openPaths()) void past.open(path);
     return past;
-  }, [queries, live]);
+  }, [live]);
   useEffect(() => tree.travel(at, later), [tree, at, later]);
   useEffect(() => () => tree.stop(), [tree]);
   return tree;

@@ -16,6 +16,8 @@ export interface PagedRows<Row> {
   readonly at: (at: number) => Row | undefined;
   /** Reports the rows that are needed; `to` is the index after the last. */
   readonly onRange: (from: number, to: number) => void;
+  /** The new rows that wait while the page holds the order, and the function that shows them. */
+  readonly held?: Pick<Hold<Row>, 'waiting' | 'release'>;
 }
 
 export interface LongTableProps<Row> extends CommonProps<Row> {
@@ -23,6 +25,8 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly rows: readonly Row[] | PagedRows<Row> | undefined;
   /** Names the question that the rows answer. The table returns to its top when this changes. */
   readonly question?: string;
+  /** Receives the rendered rows after scrolling, sorting and filtering, and when their number changes. */
+  readonly onShow?: (rows: readonly Row[]) => void;
 }
 
 /**
@@ -45,7 +49,13 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
       total={rows && (paged?.count ?? local.length)}
       shown={lines.count}
     >
-      <Window props={props} model={model} hold={hold} lines={lines} onRange={paged?.onRange} />
+      <Window
+        props={props}
+        model={model}
+        hold={{ ...hold, ...paged?.held }}
+        lines={lines}
+        onRange={paged?.onRange}
+      />
     </TableStates>
   );
 }
@@ -71,6 +81,14 @@ function Window<Row>({ props, model, hold, lines, onRange }: WindowProps<Row>) {
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to), [onRange, from, to]);
   const order = JSON.stringify([props.question, model.sort, model.filter]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the lines are new objects at each render.
+  useEffect(() => {
+    props.onShow?.(
+      Array.from({ length: to - from }, (_, nth) => lines.at(from + nth)?.row).filter(
+        (row) => row !== undefined,
+      ),
+    );
+  }, [from, to, order, count]);
   const ordered = useRef(order);
   useEffect(() => {
     if (ordered.current === order) return;

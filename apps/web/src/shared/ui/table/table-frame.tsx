@@ -103,7 +103,7 @@ export function TableFrame<Row>({ view, box, hold, long, children }: FrameProps<
           data-stacked={props.isStacked}
           data-testid={props.testId}
           onPointerMove={props.isUrgent ? undefined : props.rowKey && hold.onPointerMove}
-          onPointerLeave={hold.release}
+          onPointerLeave={long?.isPaged ? undefined : hold.release}
           {...(isGrid && {
             ...ROW_MARK,
             role: 'grid',
