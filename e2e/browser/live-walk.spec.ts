@@ -1,0 +1,66 @@
+import { createWalkTree, exposeSocket, Walk, type WalkSite } from './live-walk/walk.ts';
+import { expect, test, treeUrl } from './vivarium.ts';
+
+/** The first expands more folders than a page can follow. The interop suite `live walk` also kills leaders. */
+const SEEDS = [1, 4, 5];
+
+test('after random walks beside another client, the page shows what is stored @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await createWalkTree(other, '/w');
+  await exposeSocket(page);
+  await vivarium.open(page, '/favicon.svg');
+  const site: WalkSite = {
+    ensembles: [{ url: `${vivarium.origin}/c/local`, client: other }],
+    tally: new Map(),
+  };
+  for (const seed of SEEDS) await new Walk(page, site, '/w', seed).run();
+  for (const view of ['tree', 'table']) expect(site.tally.get(`facts of ${view}`)).toBeGreaterThan(10);
+});
+
+test('under the pointer, a table keeps its order but shows every change @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  for (const path of ['/held', '/held/b', '/held/c']) await other.create(path, 'INFO');
+  await vivarium.open(page, treeUrl('/held', '&tab=children'));
+  const names = page.getByRole('grid').getByRole('rowheader');
+  await names.first().hover();
+  await Promise.all([other.create('/held/a'), other.delete('/held/b'), other.setData('/held/c', 'TRACE')]);
+  await expect(page.locator('[data-child=c]')).toContainText('TRACE');
+  await expect(page.locator('[data-child=b] th button')).toHaveCSS('text-decoration-line', 'line-through');
+  await expect(page.getByRole('button', { name: 'Show 1 new row' })).toBeVisible();
+  await expect(names).toHaveText(['b', 'c']);
+  await expect(page.getByRole('button', { name: 'Refresh' })).toHaveCount(0);
+  await page.mouse.move(0, 0);
+  await expect(names).toHaveText(['a', 'c']);
+});
+
+test('a page whose messages arrive late says how old it is, and calls no member safe to stop', async ({
+  page,
+  vivarium,
+}) => {
+  let isSlow = false;
+  await page.routeWebSocket(/stream/, (socket) => {
+    const waiting: (string | Buffer)[] = [];
+    let received = 0;
+    socket.connectToServer().onMessage((message) => {
+      waiting.push(message);
+      // Messages keep arriving, so the socket is never silent.
+      const passed = isSlow ? Number(received++ % 4 === 0) : waiting.length;
+      for (const each of waiting.splice(0, passed)) socket.send(each);
+    });
+  });
+  await vivarium.open(page, '/c/local/ensemble');
+  const safe = page.locator('[data-outcome=safe]');
+  await expect(safe).toHaveCount(3);
+  isSlow = true;
+  await expect(page.getByRole('alert')).toContainText(/Updates are delayed.* \d+ s ago/);
+  await expect(safe).toHaveCount(0);
+  await expect(page.locator('span[data-link=stale]')).toContainText('ago');
+  isSlow = false;
+  await expect(safe).toHaveCount(3);
+});

@@ -1,0 +1,70 @@
+import type { Page } from '@playwright/test';
+
+/** What a person can read of the znodes on the page. */
+export type Screen = ReturnType<typeof inPage>;
+
+export const readScreen = (page: Page): Promise<Screen> => page.evaluate(inPage);
+
+function inPage() {
+  const all = (selector: string, within: ParentNode = document): HTMLElement[] => [
+    ...within.querySelectorAll<HTMLElement>(selector),
+  ];
+  const text = (selector: string, within: ParentNode = document): string | undefined =>
+    within.querySelector(selector)?.textContent ?? undefined;
+  const count = (of: string | null | undefined): number =>
+    Number(/\d+/.exec(of?.replaceAll(',', '') ?? '')?.[0] ?? 0);
+  const heads = all('[data-testid=children] thead tr > *').map((head) => head.textContent?.split(' ')[0]);
+  const table = text('[data-testid=children]');
+  const main = text('main') ?? '';
+  return {
+    search: Object.fromEntries(new URLSearchParams(location.search)),
+    isTreePage: location.pathname.endsWith('/tree'),
+    isLive: all('[data-link=live]').length > 0,
+    tree: all('#tree [role=treeitem]').map((row) => {
+      const [, children, size] = all(':scope > .mono', row);
+      return {
+        path: row.dataset.path ?? '',
+        children: count(children?.textContent),
+        bytes: count(size?.textContent),
+        position: Number(row.ariaPosInSet),
+        siblings: Number(row.ariaSetSize),
+      };
+    }),
+    isGone: /NONODE|last known state|does not exist/.test(main),
+    version: text('[data-testid=node-version]'),
+    value: all('.cm-placeholder').length > 0 ? '' : text('.cm-content'),
+    hasDraft: main.includes('Unsaved changes'),
+    stat: Object.fromEntries(all('[data-stat]').map((each) => [each.dataset.stat, each.textContent])),
+    aclEntries: all('[data-testid=acl-perms]').length,
+    table:
+      table === undefined
+        ? null
+        : {
+            count: count(text('[data-testid=children-count]')),
+            isAged: all('[data-testid=children-age]').length > 0,
+            isPointedAt: all('[data-testid=children]:hover').length > 0,
+            waiting: count(/Show [\d,]+ new row/.exec(table)?.[0]),
+            length: Number(all('[data-testid=children] table')[0]?.ariaRowCount ?? 1) - 1,
+            rows: all('[data-child]').map((row) => ({
+              name: row.dataset.child ?? '',
+              index: Number(row.dataset.index),
+              isStruck: row.dataset.deleted !== undefined,
+              value: row.children[heads.indexOf('Value')]?.textContent,
+              children: row.children[heads.indexOf('Children')]?.textContent,
+            })),
+          },
+    drawn: all('[role=treeitem][data-id]')
+      .filter(({ dataset, title }) => dataset.id === title)
+      .map((branch) => ({
+        path: branch.title,
+        folded:
+          branch.ariaExpanded === 'false' ? count(text('span:has(> .lucide-chevron-right)', branch)) : null,
+      })),
+    hits: main.includes('have changed since the search')
+      ? []
+      : all('[data-testid=job-items] [data-what=data]').map((row) => ({
+          path: row.dataset.path ?? '',
+          text: row.textContent ?? '',
+        })),
+  };
+}
