@@ -6,6 +6,7 @@ import { measureBusy, measureCrowd, measureDeaf, measureMemory, prepareHot } fro
 import { Comparison } from './comparison.ts';
 import { measureFailover } from './failover-case.ts';
 import { measureFar } from './far-case.ts';
+import { measureFirstRows, measureFollowing } from './following-cases.ts';
 import { measureImports } from './import-case.ts';
 import { measureOpenPage } from './open-page-case.ts';
 import { measureOutages } from './outage-cases.ts';
@@ -81,6 +82,8 @@ const ALL_CASES = [
   'import',
   'verdict',
   'far',
+  'following',
+  'first-rows',
   ...LIVE_CASES,
   'sessions',
   'tap',
@@ -117,6 +120,7 @@ export async function measureDashboard(
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
     if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);
+    if (wanted('following')) await measureFollowing(browser, against, outcomes);
     await measureApplications(sizes, wanted, outcomes);
     const onStage = async (measure: (stage: Stage) => Promise<void>, kind?: 'apache'): Promise<void> => {
       const stage = await Stage.open(browser, kind);
@@ -129,6 +133,7 @@ export async function measureDashboard(
       }
     };
     if (LIVE_CASES.some(wanted)) await onStage((stage) => measureLive(stage, sizes, wanted, outcomes));
+    if (wanted('first-rows')) await onStage((stage) => measureFirstRows(stage, sizes.children, comparison));
     if (wanted('sessions')) await onStage((stage) => measureSessions(stage, sizes, outcomes));
     if (wanted('tap')) await onStage((stage) => measureTap(stage, sizes.tapMs, outcomes), 'apache');
     if (wanted('failover-drawn'))
