@@ -317,8 +317,9 @@ export const FAULT_TEXTS = {
   },
   LISTING_GONE: {
     meaning: 'The list of children has expired.',
-    next: 'Refresh the table, and select again.',
+    next: 'Select the children again.',
   },
+  STARTING: { meaning: 'Vivarium is starting the dashboard of this ensemble.', next: 'Wait a few seconds.' },
   PARTLY_DONE: {
     meaning: 'The job made some of its writes, but not all.',
     next: 'The result lists each znode that was left, with the reason.',

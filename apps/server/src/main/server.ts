@@ -131,6 +131,11 @@ export class DashboardServer {
     return this.#turns.run(() => this.#add(options));
   }
 
+  /** Runs `start`. Meanwhile, those of the named ensembles that are not served are called starting, and not unknown. */
+  whileStarting(names: readonly string[], start: () => Promise<void>): Promise<void> {
+    return this.#front.whileStarting(names, start);
+  }
+
   /** Serves routes below `/api/c/NAME` that belong to no running ensemble. Close the result before the server. */
   async mount(name: string, routes: FastifyPluginAsync): Promise<{ close(): Promise<void> }> {
     const app = await appOf(routes, this.shared);

@@ -41,16 +41,13 @@ export function LinkBanner() {
   }
   const silentS = heardAtMs === null ? null : Math.max(0, Math.round((nowMs - heardAtMs) / 1_000));
   const retryS = link.state === 'lost' ? Math.max(0, Math.ceil((link.retryAtMs - nowMs) / 1_000)) : 0;
+  const lost = retryS > 0 ? t('link.lost', { s: retryS }) : t('link.lostNow');
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line}>
         <Unplug size={16} />
         <strong>
-          {link.state === 'stale'
-            ? t('link.stale')
-            : retryS > 0
-              ? t('link.lost', { s: retryS })
-              : t('link.lostNow')}
+          {link.state === 'stale' ? t('link.stale') : link.isStarting ? t('link.starting') : lost}
         </strong>
         {heardAtMs !== null && silentS !== null ? (
           <span>{t('link.asOf', { time: formatTime(heardAtMs), s: silentS })}</span>

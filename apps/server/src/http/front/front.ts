@@ -3,6 +3,7 @@ import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { FastifyInstance } from 'fastify';
+import { faultOf } from '../../base/faults.ts';
 import { CONNECTION_LIMITS } from '../../base/timeouts.ts';
 import { Certificate, type CertificateFiles } from './certificate.ts';
 import { HEADER_BYTES_MAX, refuseUnreadable } from './unreadable-request.ts';
@@ -11,6 +12,12 @@ import { HEADER_BYTES_MAX, refuseUnreadable } from './unreadable-request.ts';
 const NAMED = /^\/api\/c\/([^/?]+)(?=\/)/;
 /** Routes that belong to no particular ensemble: pages, signing in, and `/api/server`. */
 const OF_SERVER = /^\/(?!api\/|metrics\b)|^\/api\/(server\/|ticket\b|leave\b)/;
+
+const STARTING_HEADERS = {
+  'content-type': 'application/json',
+  'cache-control': 'no-store',
+  'retry-after': '1',
+};
 
 export interface FrontOptions {
   /** Path at which browsers reach the server, with a slash at both ends. Default: `/`. */
@@ -33,6 +40,8 @@ export class Front {
   readonly #home: FastifyInstance;
   /** Fastify app of each ensemble by name, in start order; null while the app is being replaced. */
   readonly #ensembles = new Map<string, FastifyInstance | null>();
+  /** Names of the ensembles that will be served soon. */
+  readonly #starting = new Set<string>();
 
   readonly #basePath: string;
   readonly #isFirstLocal: boolean;
@@ -82,9 +91,19 @@ export class Front {
     });
   }
 
-  /** Sets an ensemble's Fastify app, which must be ready. If `app` is null, requests to the ensemble are dropped. */
+  /** Sets an ensemble's Fastify app, which must be ready. If `app` is null, requests are answered with STARTING. */
   set(name: string, app: FastifyInstance | null): void {
     this.#ensembles.set(name, app);
+  }
+
+  /** Answers requests to these ensembles with STARTING, until each is served or `start` has ended. */
+  async whileStarting(names: readonly string[], start: () => Promise<void>): Promise<void> {
+    for (const name of names) this.#starting.add(name);
+    try {
+      await start();
+    } finally {
+      for (const name of names) this.#starting.delete(name);
+    }
   }
 
   remove(name: string): void {
@@ -119,8 +138,7 @@ export class Front {
       return;
     }
     const app = this.#choose(request);
-    // Drop the connection while the ensemble's Fastify app is being replaced, so that the page retries.
-    if (app === null) request.destroy();
+    if (app === null) response.writeHead(503, STARTING_HEADERS).end(JSON.stringify(faultOf('STARTING')));
     else app.server.emit('request', request, response);
   }
 
@@ -129,13 +147,13 @@ export class Front {
     // Strip the base path, unless a reverse proxy has already done so.
     if (request.url?.startsWith(this.#basePath)) request.url = request.url.slice(this.#basePath.length - 1);
     const { url = '/' } = request;
-    const [first = this.#home] = this.#ensembles.values();
+    const [first = this.#starting.size > 0 ? null : this.#home] = this.#ensembles.values();
     const [begin, name] = NAMED.exec(url) ?? [];
     if (begin === undefined || name === undefined) return OF_SERVER.test(url) ? this.#home : first;
     // URLs from earlier releases call every ensemble `local`, so that name falls back to the first ensemble.
     const isAlias = name === 'local' && this.#isFirstLocal && !this.#ensembles.has(name);
     const found = isAlias ? first : this.#ensembles.get(name);
-    if (found === undefined) return this.#home;
+    if (found === undefined) return this.#starting.has(name) ? null : this.#home;
     request.url = `/api${url.slice(begin.length)}`;
     return found;
   }

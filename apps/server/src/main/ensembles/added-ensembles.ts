@@ -70,7 +70,7 @@ export class AddedEnsembles {
       if (this.#given.includes(name))
         this.#page.print(`The command line replaces the saved connection "${title}" in this run`);
     this.#retrying = setInterval(() => void this.#openMissing(), RETRY_MS).unref();
-    return this.#openMissing();
+    return this.#server.whileStarting(this.names, () => this.#openMissing());
   }
 
   close(): Promise<void> {

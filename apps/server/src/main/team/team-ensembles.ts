@@ -27,7 +27,12 @@ export class TeamEnsembles {
   }
 
   /** Starts added ensembles, stops removed ones, and restarts those whose startup settings (`startOf`) changed. */
-  async follow(team: DeclaredTeam): Promise<void> {
+  follow(team: DeclaredTeam): Promise<void> {
+    const names = team.ensembles.map(({ name }) => name);
+    return this.#options.server.whileStarting(names, () => this.#follow(team));
+  }
+
+  async #follow(team: DeclaredTeam): Promise<void> {
     const { server } = this.#options;
     const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each, team)]));
     const gone = [...this.#started].filter(([name, start]) => wanted.get(name) !== start);

@@ -68,6 +68,7 @@ export const en = {
 
   'link.connecting': 'connecting',
   'link.live': 'live',
+  'link.starting': 'The dashboard of this ensemble is starting',
   'link.stale': 'Updates are delayed',
   'link.lost': ({ s }) => `Vivarium server unreachable, retrying in ${s} s`,
   'link.lostNow': 'Vivarium server unreachable, retrying now',

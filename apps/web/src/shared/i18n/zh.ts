@@ -66,6 +66,7 @@ export const zh = {
 
   'link.connecting': '连接中',
   'link.live': '实时',
+  'link.starting': '此集群的面板正在启动',
   'link.stale': '更新有延迟',
   'link.lost': ({ s }) => `无法连接 Vivarium 服务，${s} 秒后重试`,
   'link.lostNow': '无法连接 Vivarium 服务，正在重试',

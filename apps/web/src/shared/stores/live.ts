@@ -25,8 +25,13 @@ export type Link =
   | { readonly state: 'live' }
   /** The socket is open, but the page is more than two heartbeat intervals behind the server. */
   | { readonly state: 'stale' }
-  /** `isBlocked`: the server answers requests, but no WebSocket opens. */
-  | { readonly state: 'lost'; readonly retryAtMs: number; readonly isBlocked?: boolean }
+  /** `isBlocked`: the server answers requests, but no WebSocket opens. `isStarting`: it says so of the ensemble. */
+  | {
+      readonly state: 'lost';
+      readonly retryAtMs: number;
+      readonly isBlocked?: boolean;
+      readonly isStarting?: boolean;
+    }
   | { readonly state: 'refused'; readonly fault: Fault };
 
 export interface Live {

@@ -1,4 +1,4 @@
-import type { Fault, PageMessage, ServerMessage, Since } from '@vivarium/contract';
+import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS } from '@vivarium/contract';
 import { fetchTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
@@ -35,8 +35,6 @@ export class Session {
   #failures = 0;
   /** Attempts in a row that got a ticket, but whose socket did not open. */
   #unopened = 0;
-  /** Attempts in a row at which the server did not know the ensemble. */
-  #unfound = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
   #watchdog: ReturnType<typeof setTimeout> | undefined;
   #topics: Topics = {};
@@ -100,8 +98,9 @@ export class Session {
     } catch (error) {
       early?.close();
       this.#unopened = 0;
-      if (!(error instanceof ApiFault) || error.isPassing) return this.#lost();
-      return this.#refused(error.fault);
+      if (!(error instanceof ApiFault)) return this.#lost();
+      if (error.isPassing) return this.#lost(error.fault.code === 'STARTING');
+      return live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
     }
     if (this.#closed || this.#socket !== null) return early?.close();
     this.#entered?.postMessage(null);
@@ -135,7 +134,6 @@ export class Session {
 
   #receive(message: ServerMessage): void {
     this.#failures = 0;
-    this.#unfound = 0;
     const nowMs = Date.now();
     if (message.type === 'pong') {
       this.#currentAtMs = this.#pingedAtMs ?? this.#currentAtMs;
@@ -160,21 +158,15 @@ export class Session {
     for (const change of message.changes) changes.tell(change);
   }
 
-  #refused(fault: Fault): void {
-    live.set({ ...live.get(), link: { state: 'refused', fault } });
-    // A server listens before its ensembles have started, and does not know their names until then.
-    const pauseMs = fault.code === 'NOT_FOUND' ? BACKOFF_MS[this.#unfound++] : undefined;
-    if (pauseMs !== undefined) this.#retry = setTimeout(this.retryNow, pauseMs);
-  }
-
-  #lost(): void {
+  #lost(isStarting = false): void {
     if (this.#closed) return;
     const pauseMs = BACKOFF_MS[Math.min(this.#failures, BACKOFF_MS.length - 1)] ?? 16_000;
-    this.#failures += 1;
+    this.#failures = isStarting ? 0 : this.#failures + 1;
     // Jitter keeps many pages from reconnecting at the same moment after a restart.
     const waitMs = pauseMs * (0.8 + Math.random() * 0.4);
     const isBlocked = this.#unopened >= BLOCKED_AFTER;
-    live.set({ ...live.get(), link: { state: 'lost', retryAtMs: Date.now() + waitMs, isBlocked } });
+    const retryAtMs = Date.now() + waitMs;
+    live.set({ ...live.get(), link: { state: 'lost', retryAtMs, isBlocked, isStarting } });
     this.#retry = setTimeout(() => void this.#connect(), waitMs);
   }
 

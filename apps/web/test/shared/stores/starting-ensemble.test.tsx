@@ -12,9 +12,9 @@ class Mute {
 }
 
 it.each([
-  { code: 'NOT_FOUND', refusals: 2, attempts: 3 },
-  { code: 'NOT_FOUND', refusals: 99, attempts: 6 },
-  { code: 'NO_RIGHT', refusals: 99, attempts: 1 },
+  { code: 'STARTING', status: 503, refusals: 20, attempts: 21 },
+  { code: 'NOT_FOUND', status: 404, refusals: 99, attempts: 1 },
+  { code: 'NO_RIGHT', status: 403, refusals: 99, attempts: 1 },
 ] as const)('asks for a ticket $attempts times if $refusals answers are $code', async (given) => {
   const before = live.get();
   vi.useFakeTimers();
@@ -23,7 +23,8 @@ it.each([
   let attempts = 0;
   vi.spyOn(signInApi, 'fetchTicket').mockImplementation(async () => {
     attempts += 1;
-    if (attempts <= given.refusals) throw new ApiFault({ ...callFault('INTERNAL'), code: given.code }, 404);
+    if (attempts <= given.refusals)
+      throw new ApiFault({ ...callFault('INTERNAL'), code: given.code }, given.status);
     return 'ticket';
   });
   const session = new Session();
