@@ -84,6 +84,7 @@ export const INTEROP_STAGES = [
   ]),
   { name: 'failovers as the dashboard records them', gate: longForm('failover') },
   { name: 'kill -9 of a dashboard that writes', ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED') },
+  { name: 'the page shows what is stored', ...seeded('live walk', 'VIVARIUM_WALK_SEED') },
   { name: 'kill -9 of an embedded ensemble', gate: longForm('embedded kill -9') },
   { name: 'kill -9 of one server', gate: longForm('kill -9'), long: { ...longForm('kill -9'), units: 5 } },
   { name: 'mixed ensembles, leaders killed', gate: longForm('mixed ensembles') },
