@@ -138,7 +138,8 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     };
     if (await dashboard.disturb(inJob, rival, write)) await annotate(`job: ${JSON.stringify(inJob)}`);
     // A request may be refused only for the fault, or because the rival has taken the target of a copy.
-    if (answer && answer.status !== 200) expect(answer.text).toMatch(/CONNECTIONLOSS|UNKNOWN_OUTCOME|NODEEXISTS/);
+    if (answer && answer.status !== 200)
+      expect(answer.text).toMatch(/CONNECTIONLOSS|UNKNOWN_OUTCOME|NODEEXISTS/);
     const job = await lastJob(root);
     if (job) expectTrueCounts(job, differences(before, await settledTree(root)), rival);
     // Only a fault among the first reads of a request may keep its job from starting.
