@@ -149,6 +149,8 @@ it.each([
     const reason = { code: 'closedUnanswered', at: 'zk' } as const;
     const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs });
     const status = statusOf([closing], { standing: { verdict: { kind: 'unreachable' } } });
-    expect(judge(noLeader, { status }).findings[0]?.text.en.includes('limit of connections')).toBe(isGuessed);
+    const [found] = judge(noLeader, { status }).findings;
+    expect(/forwarded port.*limit of connections/.test(found?.text.en ?? '')).toBe(isGuessed);
+    expect(found?.fix.en).toContain('whether the servers run');
   },
 );

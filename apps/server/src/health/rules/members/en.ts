@@ -72,7 +72,7 @@ export const en = {
     }),
   },
   maybeAtLimit: {
-    text: 'The ensemble is not observed: this host may have reached its limit of connections',
+    text: 'The ensemble is not observed: a forwarded port may lead nowhere, or this host may be at its limit of connections',
     fix: 'Count the connections from this host; by default maxClientCnxns allows 60. "Too many connections" in the server’s log confirms that limit. If a tunnel, a proxy or Docker forwards the port, the server behind it may have stopped instead.',
   },
   twoLeaders: {

@@ -32,7 +32,11 @@ export const noLeader = defineRule({
     const isUnobserved = isPartlySeen(verdict) || (members.length === 1 && members.every(isSilent));
     const general = wordsOf(fact);
     const words = members.every((each) => mayBeAtLimit(each, fact, logs))
-      ? say((t, language) => ({ ...general[language], ...t.maybeAtLimit }))
+      ? say((t, language) => ({
+          ...general[language],
+          text: t.maybeAtLimit.text,
+          fix: [t.maybeAtLimit.fix, general[language].fix].join(language === 'zh' ? '' : ' '),
+        }))
       : general;
     return { found: [{ ...aboutEnsemble(members), words, isUnobserved }] };
   },

@@ -60,7 +60,7 @@ export const zh: typeof en = {
     }),
   },
   maybeAtLimit: {
-    text: '无法观测集群：本机的连接数可能已达上限',
+    text: '无法观测集群：可能是转发的端口已失效，或本机的连接数已达上限',
     fix: '请统计本机发起的连接数，maxClientCnxns 默认允许 60 个。服务器日志中出现“Too many connections”即可确认。如果端口经隧道、代理或 Docker 转发，也可能是后面的服务器已停止。',
   },
   twoLeaders: {
