@@ -9,7 +9,7 @@ const OF_STALL = ['log-warnings', 'slow-requests', 'outstanding', 'reconnect-loo
 
 /** Requires an alarm, unless the whitelist blocks `mntr`, which has the length of the stall. */
 function unlessAlarmed({ exitCode, unchecked }: DoctorReport): string[] {
-  const isBlocked = unchecked.some(({ reason }) => reason.includes('mntr is blocked'));
+  const isBlocked = unchecked.some(({ reason }) => /only srvr|mntr[\w, ]* blocked/.test(reason));
   return isBlocked || exitCode === 1 || exitCode === 2 ? [] : [`exit code ${exitCode}; expected 1 or 2`];
 }
 
