@@ -42,6 +42,8 @@ const EQUAL_VALUES =
 const OWN_FIELDS = /^(system_properties|sysp)/;
 /** Commands for which our reply may have fewer fields: Apache has metrics for components that our server lacks. */
 const SUBSET = /^(monitor|mntr)/;
+/** The link to the command that our server lacks; see DIVERGENCE.md. */
+const MISSING_LINK = /^.*>shed_connections<.*\n<br\/>\n/m;
 /** Number of restores that are interrupted by a kill. */
 const KILL_ROUNDS = 12;
 const LOGIN = { authorization: 'digest admin:secret' };
@@ -120,7 +122,7 @@ async function fill(server: RunningServer): Promise<ZooKeeper> {
 function compareAnswers(command: string, theirs: Answer, ours: Answer): void {
   if (theirs.status !== ours.status) throw new Error(`status ${ours.status} instead of ${theirs.status}`);
   if (theirs.type === null) {
-    if (theirs.text !== ours.text) throw new Error(`another list:\n${ours.text}`);
+    if (theirs.text.replace(MISSING_LINK, '') !== ours.text) throw new Error(`another list:\n${ours.text}`);
     return;
   }
   if (theirs.type !== ours.type) throw new Error(`type ${ours.type} instead of ${theirs.type}`);
