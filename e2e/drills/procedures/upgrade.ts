@@ -18,6 +18,9 @@ export const UPGRADE: Exercise = {
     writer.start();
     const vivarium = await Vivarium.connectedTo(scene.addresses.join());
     scene.atEnd(() => vivarium.discard());
+    const dashboard = () => DashboardClient.beside(vivarium).view();
+    const stateOf = async (address: string) =>
+      (await dashboard()).members.find((each) => each.address === address)?.state;
     const browser = await startChromium();
     scene.atEnd(() => browser.close());
     const failover = await newPage(browser, { reducedMotion: 'reduce' });
@@ -32,6 +35,7 @@ export const UPGRADE: Exercise = {
     for (const member of [...scene.members.filter((each) => each !== first), first]) {
       const lane = failover.getByTestId(`lane-${member.address}`);
       await member.server.stop();
+      await expect.poll(() => stateOf(member.address), 'the server notices the stop').toBe('down');
       await expect(lane).toHaveAttribute('data-state', 'down');
       const written = writer.tree.size;
       await scene.until('the writer goes on', () => writer.tree.size > written + 5);
@@ -44,7 +48,7 @@ export const UPGRADE: Exercise = {
       if (member === first) await expect(mixed).toHaveCount(0);
       else await expect(mixed).toContainText([new RegExp(`${OLD}.*${NEWEST_APACHE}`)]);
     }
-    const { failovers, members } = await DashboardClient.beside(vivarium).view();
+    const { failovers, members } = await dashboard();
     const addressOf = (id: number | null) => members.find((each) => each.id === id)?.address;
     expect(failovers.map(({ fromLeader, toLeader }) => [fromLeader, toLeader].map(addressOf))).toEqual([
       [first.address, (await scene.leader()).address],
