@@ -6,6 +6,7 @@ import { SRVR_STANDALONE } from './answers.ts';
 import { ManualClock } from './manual-clock.ts';
 
 const CLOSED: Answer = { outcome: 'unreachable', ...because({ code: 'closedUnanswered', at: 'zk:2181' }) };
+const REFUSED: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'zk:2181' }) };
 
 async function run(clock: ManualClock, ms: number): Promise<void> {
   for (let left = ms; left > 0; left -= 50) {
@@ -42,6 +43,33 @@ it('polls a member whose handshakes fail less often, and fast again once it answ
   expectSpaced(times.splice(0), 60_000);
   await run(clock, 10_000);
   expect(times.length).toBeGreaterThan(8);
+  poller.stop();
+});
+
+it.each([0, 2_500, 13_000, 40_000])('notices a stop and a return after %i ms of failures', async (ms) => {
+  const clock = new ManualClock();
+  const serving: Answer = { outcome: 'text', text: SRVR_STANDALONE };
+  let answer: Answer = serving;
+  let seen = '';
+  const poller = new StatusPoller({
+    members: [{ id: 1, name: 'zk', host: 'zk', port: 2181 }],
+    intervalMs: 6_000,
+    busyIntervalMs: 50,
+    clock,
+    ask: async () => answer,
+    onEvent(event) {
+      if (event.type === 'statusPolled') seen = 'text';
+      if (event.type === 'statusUnavailable') seen = event.kind;
+    },
+  });
+  poller.start();
+  for (const next of [serving, REFUSED, serving]) {
+    answer = CLOSED;
+    await run(clock, ms);
+    answer = next;
+    await run(clock, 6_100);
+    expect(seen).toBe(next.outcome);
+  }
   poller.stop();
 });
 
