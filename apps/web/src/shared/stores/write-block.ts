@@ -27,7 +27,9 @@ export function writeBlockOf(
 ): Block | null {
   const lacking = rightBlockOf(guard?.access, right, paths);
   if (lacking !== null) return lacking;
-  if (link.state !== 'live') return 'write.noServer';
+  // Late updates do not endanger an edit, because the server checks its version and the guard.
+  const isReachable = link.state === 'live' || (link.state === 'stale' && right === 'edit');
+  if (!isReachable) return 'write.noServer';
   if (guard?.doubt !== undefined) return 'write.otherTree';
   // If `unlockedUntilMs` is set, writes are temporarily unlocked. There is no need to compare it with the clock,
   // because the server sends an update as soon as that time has passed.

@@ -33,7 +33,9 @@ describe('reason why writing is off', () => {
     expect(writeBlockOf(live({}))).toBeNull();
     expect(writeBlockOf(live({ ensemble: lost() }))).toBe('write.noQuorum');
     expect(writeBlockOf(live({ ensemble: ensemble({ client }) }))).toBe('write.noSession');
-    expect(writeBlockOf(live({ link: { state: 'stale' } }))).toBe('write.noServer');
+    expect(writeBlockOf(live({ link: { state: 'lost', retryAtMs: 0 } }))).toBe('write.noServer');
+    expect(writeBlockOf(live({ link: { state: 'stale' } }), 'operate')).toBe('write.noServer');
+    expect(writeBlockOf(live({ link: { state: 'stale' } }))).toBeNull();
     const locked = { connection: 'a', mode: 'locked', unlockedUntilMs: null, prefixes: [] } as const;
     expect(writeBlockOf(live({ guard: { ...locked, prefixes: [] } }))).toBe('write.locked');
     expect(writeBlockOf(live({ guard: { ...locked, prefixes: [], unlockedUntilMs: 1 } }))).toBeNull();
