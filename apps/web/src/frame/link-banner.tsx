@@ -18,7 +18,7 @@ export function LinkBanner() {
   // Ignore `heardAtMs` while connected. It changes with every message, and each change would cause a re-render.
   const heardAtMs = useLive((now) => (now.link.state === 'live' ? null : now.heardAtMs));
   const nowMs = useNowMs();
-  if (link.state === 'live' || link.state === 'connecting') return null;
+  if (link.state === 'live' || link.state === 'connecting' || link.state === 'stale') return null;
   if (link.state === 'refused' && link.fault.code === 'SESSION_ENDED') {
     return (
       <div className={css.banner}>
@@ -32,7 +32,7 @@ export function LinkBanner() {
       </div>
     );
   }
-  if (link.state === 'refused' || (link.state === 'lost' && link.isBlocked)) {
+  if (link.state === 'refused' || link.isBlocked) {
     return (
       <div className={css.banner}>
         <FaultNote fault={link.state === 'refused' ? link.fault : callFault('PROXY_NO_WEBSOCKET')} />
@@ -40,19 +40,17 @@ export function LinkBanner() {
     );
   }
   const silentS = heardAtMs === null ? null : Math.max(0, Math.round((nowMs - heardAtMs) / 1_000));
-  const retryS = link.state === 'lost' ? Math.max(0, Math.ceil((link.retryAtMs - nowMs) / 1_000)) : 0;
+  const retryS = Math.max(0, Math.ceil((link.retryAtMs - nowMs) / 1_000));
   const lost = retryS > 0 ? t('link.lost', { s: retryS }) : t('link.lostNow');
   return (
     <div className={css.banner}>
       <div role="alert" className={css.line}>
         <Unplug size={16} />
-        <strong>
-          {link.state === 'stale' ? t('link.stale') : link.isStarting ? t('link.starting') : lost}
-        </strong>
+        <strong>{link.isStarting ? t('link.starting') : lost}</strong>
         {heardAtMs !== null && silentS !== null ? (
           <span>{t('link.asOf', { time: formatTime(heardAtMs), s: silentS })}</span>
         ) : null}
-        {link.state === 'lost' ? <Button onClick={tree.session.retryNow}>{t('link.retry')}</Button> : null}
+        <Button onClick={tree.session.retryNow}>{t('link.retry')}</Button>
       </div>
     </div>
   );

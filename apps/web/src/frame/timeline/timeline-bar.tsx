@@ -124,6 +124,7 @@ export function TimelineBar() {
         <span className="mono">{time}</span>
         <Liveness />
       </div>
+      {link === 'stale' ? <DelayNote /> : null}
     </section>
   );
 }
@@ -155,12 +156,29 @@ function Hatching({
   );
 }
 
+/** Returns how old the page is; null while it is live, and before its first update. */
+function usePageAge(): string | null {
+  const t = useTranslate();
+  const asOfMs = useLive(treeAsOfMs);
+  return useOfNow((nowMs) => (asOfMs === null ? null : formatAge(nowMs - asOfMs, t)));
+}
+
+/** Lies over the timeline. On a slow link it comes and goes, so a banner would keep moving the page. */
+function DelayNote() {
+  const t = useTranslate();
+  const age = usePageAge();
+  return (
+    <p role="alert" className={css.delay}>
+      <strong>{t('link.stale')}</strong> {age === null ? null : t('link.age', { age })}
+    </p>
+  );
+}
+
 /** Says "live", or how old the page is. */
 function Liveness() {
   const t = useTranslate();
   const link = useLive((now) => now.link.state);
-  const asOfMs = useLive(treeAsOfMs);
-  const age = useOfNow((nowMs) => asOfMs && formatAge(nowMs - asOfMs, t));
+  const age = usePageAge();
   return (
     <span className={`mono ${css.live}`} data-link={age && link === 'live' ? 'behind' : link}>
       {age ?? (link === 'live' ? t('link.live') : link === 'connecting' ? t('link.connecting') : '—')}

@@ -70,6 +70,7 @@ export const en = {
   'link.live': 'live',
   'link.starting': 'The dashboard of this ensemble is starting',
   'link.stale': 'Updates are delayed',
+  'link.age': ({ age }) => `This page is as of ${age}.`,
   'link.lost': ({ s }) => `Vivarium server unreachable, retrying in ${s} s`,
   'link.lostNow': 'Vivarium server unreachable, retrying now',
   'link.ended': 'Your sign-in has ended. Your unsaved edits are kept in this tab.',

@@ -68,6 +68,7 @@ export const zh = {
   'link.live': '实时',
   'link.starting': '此集群的面板正在启动',
   'link.stale': '更新有延迟',
+  'link.age': ({ age }) => `页面内容截至 ${age}。`,
   'link.lost': ({ s }) => `无法连接 Vivarium 服务，${s} 秒后重试`,
   'link.lostNow': '无法连接 Vivarium 服务，正在重试',
   'link.ended': '登录已失效。未保存的修改仍保留在此标签页中。',
