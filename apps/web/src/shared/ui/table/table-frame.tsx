@@ -120,7 +120,7 @@ export function TableFrame<Row>({ view, box, hold, long, children }: FrameProps<
         {end ? <div className={css.note}>{end}</div> : null}
       </div>
       {hold.waiting === 0 ? null : (
-        <button type="button" className={css.waiting} onClick={hold.release}>
+        <button type="button" className={css.waiting} data-paged={long?.isPaged} onClick={hold.release}>
           {t('waiting', { n: hold.waiting })}
         </button>
       )}
