@@ -32,8 +32,13 @@ export async function fetchFirstChildren(
 }
 
 /** Has the server read the children that have changed. `after` is the listing that is shown. */
-export const fetchListingUpdate = (path: string, after: string, signal: AbortSignal): Promise<ListingView> =>
-  get('/api/children/listing', { path, after, evenMany: 'true' }, signal);
+export const fetchListingUpdate = (
+  path: string,
+  after: string,
+  evenMany: boolean,
+  signal: AbortSignal,
+): Promise<ListingView> =>
+  get('/api/children/listing', { path, after, evenMany: evenMany ? 'true' : null }, signal);
 
 /** Waits a moment, and asks how far a listing has been read. The server stops reading if nobody asks. */
 export async function fetchListingProgress(

@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { LISTING_UNASKED_MAX, type ListingView, type NodeView } from '@vivarium/contract';
+import { LISTING_MAX, LISTING_UNASKED_MAX, type ListingView, type NodeView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import {
   fetchFirstChildren,
@@ -37,6 +37,8 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const [error, setError] = useState<Error | null>(null);
   /** What the user has asked of the next read. */
   const asked = useRef<'all' | 'changes' | null>(null);
+  /** Whether the user has agreed to read many children without the tap. */
+  const evenMany = useRef(false);
   const isReady = listing?.state === 'ready' && !listing.isPartial;
   if (listing !== latest && !(isHeld && isReady)) setListing(latest);
   const read = async (signal: AbortSignal): Promise<void> => {
@@ -44,7 +46,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
       setLatest(await fetchFirstChildren(queries, path, signal));
     let next =
       isReady && asked.current !== 'all'
-        ? await fetchListingUpdate(path, listing.id, signal)
+        ? await fetchListingUpdate(path, listing.id, evenMany.current, signal)
         : await queries.fetchQuery({
             ...listingQuery(path, stat.numChildren, asked.current === 'all'),
             ...(latest && { staleTime: 0 }),
@@ -77,13 +79,16 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
         }),
     },
   );
+  const isTooMany = stat.numChildren > LISTING_MAX;
   // biome-ignore lint/correctness/useExhaustiveDependencies: another ACL may allow or deny the listing.
   useEffect(() => {
     void view.reload();
+    if (isTooMany) return;
     return changes.on('listing', (change) => change.path === path && void view.reload());
-  }, [view, path, stat.aversion]);
+  }, [view, path, stat.aversion, isTooMany]);
   const ask = (what: 'all' | 'changes'): void => {
     asked.current = what;
+    evenMany.current ||= what === 'all';
     view.restart();
   };
   return {
