@@ -52,8 +52,9 @@ let stopChecking = () => {};
 
 function check(): void {
   const intervalMs = Math.min(...[...needs].map((need) => need.intervalMs));
-  if (Date.now() - searchedAtMs >= intervalMs - EARLY_MS && mayHaveChanged(searchedAtMs))
-    void lookForRecipes();
+  // No message announces the progress of the server's search, which the list of recipes shows.
+  const isDue = intervalMs <= LOOK_MS || found.get().fault !== null || mayHaveChanged(searchedAtMs);
+  if (isDue && Date.now() - searchedAtMs >= intervalMs - EARLY_MS) void lookForRecipes();
 }
 
 /**

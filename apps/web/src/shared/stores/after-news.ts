@@ -39,6 +39,6 @@ export function useRefetchAfterNews(query: KeyedQuery, intervalMs: number | null
     if (intervalMs === null) return;
     const mountedAtMs = Date.now();
     // Several components may follow one query, each with its own timer.
-    return everyWhileSeen(intervalMs, () => refetchIfDue(0.75 * intervalMs, mountedAtMs));
+    return everyWhileSeen(intervalMs, () => refetchIfDue(intervalMs / 2, mountedAtMs));
   }, [intervalMs]);
 }
