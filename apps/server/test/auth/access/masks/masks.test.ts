@@ -56,6 +56,7 @@ class Page {
       type: 'look',
       open: ['/', ...RECIPES],
       focus: SECRET,
+      inView: { lists: [], stats: [], values: [SECRET] },
       recipes,
       plant: true,
       outline: true,
