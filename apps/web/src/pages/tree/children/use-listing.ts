@@ -1,5 +1,5 @@
 import { useQueryClient } from '@tanstack/react-query';
-import { LISTING_MAX, LISTING_UNASKED_MAX, type ListingView, type NodeView } from '@vivarium/contract';
+import { LISTING_UNASKED_MAX, type ListingView, type NodeView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import {
   fetchFirstChildren,
@@ -79,13 +79,11 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
         }),
     },
   );
-  const isTooMany = stat.numChildren > LISTING_MAX;
   // biome-ignore lint/correctness/useExhaustiveDependencies: another ACL may allow or deny the listing.
   useEffect(() => {
     void view.reload();
-    if (isTooMany) return;
     return changes.on('listing', (change) => change.path === path && void view.reload());
-  }, [view, path, stat.aversion, isTooMany]);
+  }, [view, path, stat.aversion]);
   const ask = (what: 'all' | 'changes'): void => {
     asked.current = what;
     evenMany.current ||= what === 'all';
