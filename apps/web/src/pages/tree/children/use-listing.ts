@@ -37,6 +37,8 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const [error, setError] = useState<Error | null>(null);
   /** What the user has asked of the next read. */
   const asked = useRef<'all' | 'changes' | null>(null);
+  /** Whether the user has agreed to read many children without the tap. */
+  const evenMany = useRef(false);
   const isReady = listing?.state === 'ready' && !listing.isPartial;
   if (listing !== latest && !(isHeld && isReady)) setListing(latest);
   const read = async (signal: AbortSignal): Promise<void> => {
@@ -44,7 +46,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
       setLatest(await fetchFirstChildren(queries, path, signal));
     let next =
       isReady && asked.current !== 'all'
-        ? await fetchListingUpdate(path, listing.id, signal)
+        ? await fetchListingUpdate(path, listing.id, evenMany.current, signal)
         : await queries.fetchQuery({
             ...listingQuery(path, stat.numChildren, asked.current === 'all'),
             ...(latest && { staleTime: 0 }),
@@ -84,6 +86,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   }, [view, path, stat.aversion]);
   const ask = (what: 'all' | 'changes'): void => {
     asked.current = what;
+    evenMany.current ||= what === 'all';
     view.restart();
   };
   return {
