@@ -25,6 +25,7 @@ export const SHELL_LINES: Readonly<Record<string, readonly [Right, string]>> = {
   ls: ['view', 'ls -R /'],
   printwatches: ['view', 'printwatches off'],
   quit: ['view', 'quit'],
+  exit: ['view', 'exit'],
   reconfig: ['operate', 'reconfig -remove 3'],
   redo: ['view', 'redo 0'],
   removewatches: ['view', 'removewatches /seen'],
