@@ -86,8 +86,10 @@ describe('a change after the preview', () => {
       throw new Error('cut');
     };
     const job = await carryOut(plan);
-    expect([endOf(job), countOf(job, 'changed'), job.undo?.writes]).toEqual(['done PARTLY_DONE', 0, 1]);
-    await asker.post('/api/undo', { id: job.id });
+    // The write whose reply was lost keeps its undo step, which must leave the other client's value alone.
+    expect([endOf(job), countOf(job, 'changed'), job.undo?.writes]).toEqual(['done PARTLY_DONE', 0, 2]);
+    const undo = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+    expect(endOf(await asker.until(undo.job ?? ''))).toBe('done');
     expect(await readTree(zk, '/cut')).toEqual(pay('/cut', 'hotfix', OPEN));
   });
 
