@@ -1,5 +1,6 @@
 import { realpathSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { apacheVersionClassPath } from '../../../harness/apache-versions.ts';
 import { freshDirectory, installAdminServer, installApacheVersion } from '../../../harness/index.ts';
 import type { Engine } from './engine.ts';
 import { type Members, untilModes } from './main-uses.ts';
@@ -23,9 +24,11 @@ export async function startApache(
   const settings = ['dataDir=/data', 'clientPort=2181', 'tickTime=2000', 'initLimit=10', 'syncLimit=5'];
   writeFileSync(join(data, 'zoo.cfg'), [...settings, ...servers].join('\n'));
   writeFileSync(join(data, 'myid'), `${id}`);
+  await Promise.all([installApacheVersion(VERSION), installAdminServer()]);
+  const [server, admin] = apacheVersionClassPath(VERSION).split(':').map(dirname);
   await engine.shell(`java=$(for folder in /usr/lib/jvm /etc/java-*; do echo "-v $folder:$folder:ro"; done)
     docker run -d ${flags} $java -v '${data}:/data' \
-      -v '${await installApacheVersion(VERSION)}:/server:ro' -v '${await installAdminServer()}:/admin:ro' \
+      -v '${server}:/server:ro' -v '${admin}:/admin:ro' \
       localhost/debian ${realpathSync('/usr/bin/java')} -XX:TieredStopAtLevel=1 -cp '/server/*:/admin/*' \
       org.apache.zookeeper.server.quorum.QuorumPeerMain /data/zoo.cfg`);
 }
