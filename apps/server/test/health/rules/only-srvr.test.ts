@@ -154,3 +154,15 @@ it.each([
     expect(found?.fix.en).toContain('whether the servers run');
   },
 );
+
+it.each([
+  ['closed', true],
+  ['other', true],
+  ['wantsTls', false],
+])('guesses the limit of connections unless the connection check knows better (%s)', (kind, isGuessed) => {
+  const reason = { code: 'connectionFailed', at: 'zk', error: 'write EPIPE' } as const;
+  const closing = member(1, { state: 'unknown', unreachableSinceMs: 0, reason, polledAtMs: null });
+  const more = { standing: { verdict: { kind: 'unreachable' } }, client: { problem: { kind } } };
+  const [found] = judge(noLeader, { status: statusOf([closing], more) }).findings;
+  expect(found?.text.en.includes('limit of connections')).toBe(isGuessed);
+});

@@ -29,7 +29,8 @@ export function mayBeAtLimit(
   { client }: StatusFact,
   logs: LogFacts['serverLogs'] | undefined,
 ): boolean {
-  // A TLS port closes a plain connection too, which the check of the connection finds out.
-  if (client.problem !== undefined && client.problem.kind !== 'closed') return false;
+  // A TLS port closes a plain connection too, which the check of the connection finds out. That check reports a
+  // reset as `other` if it comes before the first write.
+  if (client.problem !== undefined && !['closed', 'other'].includes(client.problem.kind)) return false;
   return closesAtOnce(member) && member.polledAtMs === null && !hasLogs(logs, [member]);
 }
