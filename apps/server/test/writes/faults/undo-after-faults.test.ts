@@ -136,7 +136,10 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
       answer = await dashboard.asker.post(route, body);
       await lastJob(root);
     };
-    if (await dashboard.disturb(inJob, rival, write)) await annotate(`job: ${JSON.stringify(inJob)}`);
+    const hasStruck = await dashboard.disturb(inJob, rival, write);
+    if (hasStruck) await annotate(`job: ${JSON.stringify(inJob)}`);
+    // A fault is missed only if it waits for requests that the job no longer sends.
+    if (kind === 'delete' && inJob.afterRequests === null && rival.writes === 0) expect(hasStruck).toBe(true);
     // A request may be refused only for the fault, or because the rival has taken the target of a copy.
     if (answer && answer.status !== 200)
       expect(answer.text).toMatch(/CONNECTIONLOSS|UNKNOWN_OUTCOME|NODEEXISTS/);
@@ -144,7 +147,10 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     if (job) expectTrueCounts(job, differences(before, await settledTree(root)), rival);
     // Only a fault among the first reads of a request may keep its job from starting.
     else if (kind !== 'single' && rival.writes === 0) expect(inJob.afterRequests).not.toBeNull();
-    if (job?.canResume && scenario.resumes) await dashboard.asker.run('/api/jobs/resume', { id: job.id });
+    if (job?.canResume && scenario.resumes) {
+      const { state, fault } = await dashboard.asker.run('/api/jobs/resume', { id: job.id });
+      if (rival.writes === 0) expect([state, fault]).toEqual(['done', null]);
+    }
 
     const after = await settledTree(root);
     for (const id of await offeredUndos(root)) {

@@ -157,8 +157,10 @@ describe('a write whose reply was lost', () => {
     await asker.post('/api/shell', { session: null, line: `delete ${path}` });
     const [record] = (await asker.get('/api/audit')).json<AuditPage>().records;
     expect(record).toMatchObject({ path, outcome: 'UNKNOWN_OUTCOME' });
+    const czxid = (await zk.exists(path))?.czxid;
     onRequest = beforeNth(OpCode.sync, 1, () => zk.delete(path));
     expect((await asker.post('/api/undo', { id: record?.undo })).status).toBe(200);
+    expect((await zk.exists(path))?.czxid).not.toBe(czxid);
     expect(await readTree(zk, root)).toEqual(before);
   });
 });
