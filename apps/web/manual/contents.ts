@@ -6,7 +6,11 @@ export interface Chapter {
 }
 
 const CHAPTERS = [
-  { en: 'Begin', zh: '上手', topics: ['first-steps', 'pages', 'install', 'upgrading', 'troubleshooting'] },
+  {
+    en: 'Begin',
+    zh: '上手',
+    topics: ['first-steps', 'modes', 'failovers', 'pages', 'install', 'upgrading', 'troubleshooting'],
+  },
   { en: 'Connect', zh: '连接', topics: ['connecting', 'kerberos', 'library', 'compatibility'] },
   {
     en: 'Work with znodes',

@@ -21,7 +21,7 @@ export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; reado
   audit: { en: 'guide/dashboard.md#audit-log' },
   backups: { en: 'guide/backups.md', zh: 'zh/backups.md' },
   ensembles: { en: 'guide/dashboard.md#several-ensembles' },
-  failover: { en: 'guide/pages.md#failover', zh: 'zh/pages.md#故障切换' },
+  failover: { en: 'guide/failovers.md', zh: 'zh/pages.md#故障切换' },
   health: { en: 'guide/health.md#what-healthy-means', zh: 'zh/health.md#状态良好的含义' },
   jobs: { en: 'guide/dashboard.md#jobs' },
   metrics: { en: 'guide/history.md#metrics' },
