@@ -2,6 +2,7 @@ import { isIPv6 } from 'node:net';
 import { isWithin } from '@vivarium/jute';
 import { pathFault } from './arguments.ts';
 import type { Endpoint } from './machine/host-list.ts';
+import { unwrapped, withoutScheme } from './pasted-address.ts';
 
 export const DEFAULT_CLIENT_PORT = 2181;
 const PORT_MAX = 65_535;
@@ -13,22 +14,15 @@ export interface ConnectString {
   readonly chroot: string;
 }
 
-/** Invisible characters that are often copied together with text. */
-const INVISIBLE = /[\u200b-\u200f\u2060\ufeff]/g;
-const SCHEME = /^\s*([a-z][a-z0-9+.-]*):\/\//i;
-const SCHEMES: readonly string[] = ['zk', 'zookeeper'];
-/** A chroot that is followed by another server, as in `zk1:2181/kafka,zk2:2181/kafka`. */
-const BETWEEN_SERVERS = /(\/[^,]*)(?=,[^/,]+:\d+(?:[/,]|$))/g;
-/** A variable of a Compose file, as `NAME: value` or `- NAME=value`. `ZK_1: 2181` is a server with its port. */
-const IN_MAPPING =
-  /^(?:- +)?(["']?)[A-Z][A-Z\d]*_\w+\1:[ \t]+(?!\s|\p{Nd}+\s*(?:[,;/，；、／]|$))(.*?)(?:[ \t]+#.*)?$/u;
-const IN_LIST = /^- +(["']?)[\w.-]+=(.*?)\1(?:[ \t]+#.*)?$/;
+/** A chroot that is followed by another server, as in `zk1:2181/kafka,zk2:2181/kafka` or `zk1/kafka,zk2/kafka`. */
+const BETWEEN_SERVERS =
+  /([/／][^,;，；、\n]*?)\s*(?=[,;，；、\n][^/／,;，；、]+(?:[:：]\p{Nd}+\s*(?:[/／,;，；、\n]|$)|\1\s*(?:[,;，；、\n]|$)))/gu;
 const HAS_LOGIN = 'credentials do not belong in the connect string: use --connect-config';
 
 /**
  * Parses `host:port,host,[::1]:2181/chroot`. Also accepts common variants: a `zk://` prefix, spaces, trailing commas,
- * full-width punctuation, duplicate servers, a chroot behind each server, and a line of a Compose file. The default
- * port is 2181.
+ * full-width punctuation, duplicate servers, a chroot behind each server, and a line of an application's
+ * configuration. The default port is 2181.
  *
  * @throws TypeError with one sentence that names the part that cannot be read
  */
@@ -78,29 +72,8 @@ export function formatConnectString({ hosts, chroot }: ConnectString): string {
   return hosts.map(formatEndpoint).join(',') + chroot;
 }
 
-function unwrapped(text: string): string {
-  let rest = text.replace(INVISIBLE, '').trim();
-  rest = (IN_MAPPING.exec(rest) ?? IN_LIST.exec(rest))?.[2] ?? rest;
-  // Strip a leading key such as Kafka's `zookeeper.connect=`, surrounding quotes and trailing separators.
-  return rest
-    .replace(/^[\w.-]+\s*=\s*/, '')
-    .replace(/^(["'])(.*)\1$/s, '$2')
-    .replace(/[\s,;，、]+$/, '');
-}
-
 function split(text: string): { readonly servers: string; readonly chroot: string } {
-  let rest = unwrapped(text);
-  const scheme = SCHEME.exec(rest);
-  if (scheme !== null) {
-    const name = (scheme[1] as string).toLowerCase();
-    if (name === 'dns-srv')
-      throw new TypeError(
-        'dns-srv:// works only in the client and in vivarium cli: write host:port of a member',
-      );
-    if (!SCHEMES.includes(name))
-      throw new TypeError(`${name}:// is not a ZooKeeper address: write host:port, or zk://host:port`);
-    rest = withBackups(rest.slice(scheme[0].length));
-  }
+  let rest = withoutScheme(unwrapped(text));
   const chroots = new Set<string>();
   rest = rest.replace(BETWEEN_SERVERS, (_all, chroot: string) => {
     chroots.add(chrootOf(chroot));
@@ -113,16 +86,6 @@ function split(text: string): { readonly servers: string; readonly chroot: strin
   if (chroots.size > 0)
     throw new TypeError(`"${text.trim()}" has two chroots: write only one, after the last server`);
   return { servers: asciiIn(servers), chroot };
-}
-
-/** Adds the servers of `?backup=host:port,host:port`, where Dubbo lists the rest of an ensemble. */
-function withBackups(address: string): string {
-  const [first = '', query] = address.split('?');
-  if (query === undefined) return address;
-  const backup = new URLSearchParams(query).get('backup');
-  const slash = first.indexOf('/');
-  const servers = slash < 0 ? first : first.slice(0, slash);
-  return `${servers}${backup === null ? '' : `,${backup}`}${slash < 0 ? '' : first.slice(slash)}`;
 }
 
 /** Converts full-width letters, digits and punctuation to ASCII, and 、 and 。 to comma and dot. */
