@@ -1,8 +1,7 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { joinPath } from '@vivarium/jute';
+import { joinPath, quoteWord, splitWords } from '@vivarium/jute';
 import { COMMAND_LIST, COMMANDS } from './command-table.ts';
 import { byUnits } from './visit.ts';
-import { quoteWord, splitWords } from './words.ts';
 
 /** Maximum number of completions to offer. The user can type more letters to narrow a longer list. */
 export const COMPLETIONS_MAX = 200;

@@ -1,4 +1,4 @@
-export { type Matcher, matcherOf } from '@vivarium/jute';
+export { type Matcher, matcherOf, quoteWord, splitWords } from '@vivarium/jute';
 export { parseAcl, permissionsText } from './acl-text.ts';
 export { checkPath } from './check-path.ts';
 export type { CommandRight, Json } from './command.ts';
@@ -11,4 +11,3 @@ export { type Outcome, type Plan, Shell, type ShellOptions } from './shell.ts';
 export { ShellError } from './shell-error.ts';
 export { BATCHES_AT_ONCE, type Expecting, type TreeWriter } from './tree-writer.ts';
 export type { ShellEvent } from './watch-lines.ts';
-export { quoteWord, splitWords } from './words.ts';

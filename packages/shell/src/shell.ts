@@ -1,4 +1,5 @@
 import { type ClientState, parseSessionTarget, type WatchEvent, type ZooKeeper } from '@vivarium/client';
+import { splitWords } from '@vivarium/jute';
 import { type Command, CommandCall, type CommandRight, type CommandWorld, type Json } from './command.ts';
 import { COMMANDS, HELP_LINES, OWN_COMMANDS, USAGE_LINES } from './command-table.ts';
 import { asShellError } from './failure.ts';
@@ -7,7 +8,6 @@ import { parseOptions } from './options.ts';
 import { ShellError } from './shell-error.ts';
 import { directWriter, type TreeWriter } from './tree-writer.ts';
 import { eventOfState, eventOfWatch, type ShellEvent } from './watch-lines.ts';
-import { splitWords } from './words.ts';
 
 const HISTORY_SHOWN = 10;
 const FELL_BEHIND =

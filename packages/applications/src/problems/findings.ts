@@ -1,8 +1,9 @@
-import { bytes, type Language, type Local, shellWord, span, type Wording } from '@vivarium/base';
+import { bytes, type Language, type Local, span, type Wording } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
 import type { Advice, Adviser, Problems, Situation } from '../model/problem.ts';
+import { readCommand } from '../model/read-command.ts';
 import { type CheckKind, type FailedCheck, levelOfLeader, type UnitProblem } from './checks.ts';
 import type { en } from './en.ts';
 import { labelOf, listed, type Nouns, nounsOf, say } from './wording.ts';
@@ -32,8 +33,6 @@ export interface Subject extends Situation {
 type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
 type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
 
-const inShell = (command: 'get' | 'ls' | 'stat', path: string): string => `${command} ${shellWord(path)}`;
-
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
 /** Words these checks. Units with the same problem are one finding, and so are backlogs. */
@@ -55,7 +54,7 @@ export function findingsOf(
     ...of('failoverOff').map((check) => failoverOff(subject, check)),
     ...of('own').map(({ problem: { key, level, path, words, copy }, sinceMs }): ApplicationFinding => {
       const named = say((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
-      return { kind: 'own', key, level, words: named, sinceMs, copy: copy ?? inShell('stat', path) };
+      return { kind: 'own', key, level, words: named, sinceMs, copy: copy ?? readCommand('stat', path) };
     }),
   ];
 }
@@ -100,7 +99,7 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
       evidence: t.unused.evidence(span(Math.max(0, nowMs - unusedSinceMs), language)),
     }),
   });
-  const { words, ...rest } = advised(subject, 'gone', {}, general, inShell('ls', subject.root));
+  const { words, ...rest } = advised(subject, 'gone', {}, general, readCommand('ls', subject.root));
   return {
     ...rest,
     words: say((t, l) => ({
@@ -124,7 +123,7 @@ function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Applic
     evidence: t.noLeader.evidence(leader.path),
   });
   const level = levelOfLeader(leader) ?? 'advice';
-  const advice = advised(subject, 'noLeader', { leader }, general, inShell('stat', leader.path));
+  const advice = advised(subject, 'noLeader', { leader }, general, readCommand('stat', leader.path));
   return { ...advice, key: leader.role, level, sinceMs };
 }
 
@@ -142,7 +141,7 @@ function leaderChanges(
     'leaderChanges',
     { leader, changes },
     general,
-    inShell('stat', leader.path),
+    readCommand('stat', leader.path),
   );
   return { ...advice, key: leader.role, level: levelOfLeader(leader) ?? 'soon', value: changes, sinceMs };
 }
@@ -150,7 +149,11 @@ function leaderChanges(
 function failoverOff(subject: Subject, { sinceMs }: FailedCheck): ApplicationFinding {
   const path = subject.model.failoverOff ?? subject.root;
   const general: General = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
-  return { ...advised(subject, 'failoverOff', {}, general, inShell('get', path)), level: 'soon', sinceMs };
+  return {
+    ...advised(subject, 'failoverOff', {}, general, readCommand('get', path)),
+    level: 'soon',
+    sinceMs,
+  };
 }
 
 const earliest = (checks: readonly FailedCheck[]): number =>
@@ -188,7 +191,7 @@ function units(
       fix: t.units.fix(goneNames),
     };
   };
-  const advice = advised(subject, kind, { units: all, gone }, general, inShell('ls', first.path));
+  const advice = advised(subject, kind, { units: all, gone }, general, readCommand('ls', first.path));
   return [
     {
       ...advice,
@@ -219,7 +222,13 @@ function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: num
       ...(stopped === undefined ? [] : [t.backlog.stopped(stopped[language])]),
     ]),
   });
-  const { words, ...rest } = advised(subject, 'backlog', { backlog }, general, inShell('stat', backlog.path));
+  const { words, ...rest } = advised(
+    subject,
+    'backlog',
+    { backlog },
+    general,
+    readCommand('stat', backlog.path),
+  );
   const names = others.map((each) => each.backlog.name);
   const withOthers = say((t, l) => ({
     ...words[l],

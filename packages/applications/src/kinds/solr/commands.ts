@@ -2,6 +2,7 @@ import { shellWord } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Model, Unit } from '../../model/model.ts';
 import type { Problems, Situation } from '../../model/problem.ts';
+import { readCommand } from '../../model/read-command.ts';
 
 /** Stands in a command if no node is known. */
 const ANY_NODE = 'http://HOST:8983/solr';
@@ -25,7 +26,7 @@ export const statusOf = (model: Model, { name }: Unit) =>
 
 /** Solr passes OVERSEERSTATUS through the overseer's queue, so it times out when the overseer is missing or stuck. */
 export const listCandidates = (root: string): string =>
-  `ls ${shellWord(joinPath(root, 'overseer_elect/election'))}`;
+  readCommand('ls', joinPath(root, 'overseer_elect/election'));
 
 export const LIST_CONFIGS = adminCall('configs', { action: 'LIST' });
 
