@@ -1,9 +1,7 @@
+import { splitWords } from '@vivarium/jute';
 import { fetchMeaning } from '../../shared/api/application-page.ts';
 import { type Change, checkOf, type MeaningCheck } from '../../shared/meaning/use-meaning.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
-
-/** A word as zkCli.sh splits it: in double quotes, in single quotes, or up to the next space. */
-const WORD = /"([^"]*)"|'([^']*)'|(\S+)/g;
 
 const CHANGES: ReadonlyMap<string, Change> = new Map([
   ['delete', 'delete'],
@@ -14,7 +12,7 @@ const CHANGES: ReadonlyMap<string, Change> = new Map([
 
 /** Returns the znode that a command changes or deletes; null for other commands. */
 export function changeOf(line: string): { readonly path: string; readonly change: Change } | null {
-  const [command = '', ...words] = [...line.matchAll(WORD)].map(([, a, b, c]) => a ?? b ?? c ?? '');
+  const [command = '', ...words] = splitWords(line);
   const change = CHANGES.get(command);
   // The values of these commands' options are numbers, so the first absolute path is the znode.
   const path = words.find((word) => word.startsWith('/'));

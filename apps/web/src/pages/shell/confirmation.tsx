@@ -50,7 +50,12 @@ export function Confirmation({ entry }: EntryProps) {
           {t('final.run')}
         </Choice>
       ) : (
-        <Choice entry={entry} text={t('held')} look="danger" onRun={() => confirm(entry)}>
+        <Choice
+          entry={entry}
+          text={entry.cutValue === undefined ? t('held') : t('held.cut', { value: entry.cutValue })}
+          look="danger"
+          onRun={() => confirm(entry)}
+        >
           {t('held.run')}
         </Choice>
       )}

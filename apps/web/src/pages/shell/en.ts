@@ -50,6 +50,8 @@ export const en = {
   'acl.start': ({ n }) => (Number(n) === 1 ? 'Set 1 ACL' : `Set ${n} ACLs`),
   undo: 'Undo…',
   undone: 'Undone.',
+  'held.cut': ({ value }) =>
+    `Only “${value}” would be taken as the value, without the words after it. Put the whole value in quotes, or in single quotes if it contains double ones.`,
   'held.run': 'Run it anyway',
   review: 'Run the command as written',
   confirm: ({ prefix }) => `Type ${prefix} to confirm`,

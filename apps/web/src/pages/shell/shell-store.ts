@@ -6,6 +6,7 @@ import { createStore } from '../../shared/store.ts';
 import { keyHere } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { meaningOfCommand } from './command-meaning.ts';
+import { cutValueOf } from './cut-value.ts';
 import { askMembers, wordOf } from './four-letter.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
 
@@ -21,6 +22,8 @@ export interface Entry {
   readonly isDeclined?: boolean;
   /** The command's effects on applications. */
   readonly meaning?: MeaningCheck;
+  /** The part of the value that the command would store, if it drops the other words. */
+  readonly cutValue?: string;
   /** Null while the command is running, or if it was not run. */
   readonly result: Omit<ShellResult, 'session'> | null;
   /** The members that did not answer a four-letter command. */
@@ -50,8 +53,9 @@ let nextId = 1;
 /** Queue that sends command lines one at a time. The first command opens the session that later commands use. */
 let turn: Promise<void> = Promise.resolve();
 
-/** Whether the command was not sent, because it may harm an application and the user has not confirmed it. */
-export function isHeld({ line, meaning }: Pick<Entry, 'line' | 'meaning'>): boolean {
+/** Whether the command was not sent, because it cuts its value or may harm an application, and is not confirmed. */
+export function isHeld({ line, meaning, cutValue }: Pick<Entry, 'line' | 'meaning' | 'cutValue'>): boolean {
+  if (cutValue !== undefined) return true;
   // The review of a recursive delete asks for the name instead.
   return meaning?.needsName === true && !/^\s*deleteall\s/.test(line ?? '');
 }
@@ -63,8 +67,10 @@ export const isRunning = (entry: Entry): boolean =>
 export function runLines(lines: readonly string[], guard?: WriteGuard): void {
   runEach(lines, async (id, line) => {
     const meaning = await meaningOfCommand(line);
-    if (meaning !== null) change(id, { meaning, ...(guard === undefined ? {} : { guard }) });
-    return !(meaning !== null && isHeld({ line, meaning })) && send(id, line, guard, {});
+    const cutValue = cutValueOf(line);
+    const warnings = { ...(meaning && { meaning }), ...(cutValue !== null && { cutValue }) };
+    change(id, { ...warnings, ...(guard && { guard }) });
+    return !isHeld({ line, ...warnings }) && send(id, line, guard, {});
   });
 }
 

@@ -43,6 +43,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'acl.start': ({ n }) => `设置 ${n} 个节点的 ACL`,
   undo: '撤销…',
   undone: '已撤销。',
+  'held.cut': ({ value }) =>
+    `只有“${value}”会被当作值，后面的内容不会写入。请给整个值加上引号；值中含有双引号时请用单引号。`,
   'held.run': '仍然执行',
   review: '按原样执行',
   confirm: ({ prefix }) => `输入 ${prefix} 以确认`,

@@ -2,6 +2,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { changeOf } from '../../../src/pages/shell/command-meaning.ts';
+import { cutValueOf } from '../../../src/pages/shell/cut-value.ts';
 import { isRunning, runLines, shell } from '../../../src/pages/shell/shell-store.ts';
 import { EntryView } from '../../../src/pages/shell/transcript.tsx';
 
@@ -70,4 +71,26 @@ it('holds a shell command if the meaning of its znode is unknown', async () => {
 it('runs a shell command at once if the application creates the znode again, and shows its meaning', async () => {
   expect(await type('rebuilt', 'delete /controller')).toEqual(['delete /controller']);
   expect(screen.getByTestId('meaning-note').textContent).toContain('Kafka: a topic.');
+});
+
+it('holds a shell command that would drop words of its value, until it is confirmed', async () => {
+  const line = 'set /app/db {"port": 5432}';
+  const sent = await type('rebuilt', line);
+  expect(sent).toEqual([]);
+  expect(screen.getByTestId('confirmation').textContent).toContain('Only “{"port":” would be taken');
+  fireEvent.click(screen.getByText('Run it anyway'));
+  await settled();
+  expect(sent).toEqual([line]);
+});
+
+it.each([
+  'set /a VALUE',
+  'set -v -1 /a VALUE -s',
+  'set -sv 3 "/a b" -- VALUE',
+  'create -t 500 /a VALUE',
+  'create -e /a VALUE world:anyone:r',
+])('finds a value in `%s` cut only if it has several words and no quotes', (form) => {
+  const cutOf = (value: string) => cutValueOf(form.replace('VALUE', value));
+  expect(['a b', 'a: 1, b: 2', '"{"a":1}"'].map(cutOf)).toEqual(['a', 'a:', '{']);
+  expect(['a', '"a b"', `'{"a": 1}'`, '{"a":1}', '""'].map(cutOf)).toEqual(Array(5).fill(null));
 });

@@ -1,0 +1,21 @@
+import { splitWords } from '@vivarium/jute';
+
+const OPTION = /^-[a-z]/;
+/** Options of `set` and `create` whose value is the next word. */
+const BEFORE_VALUE = /^-[a-z]*[vt]$/;
+const ACL = /^\w+:.*:[cdrwa]*$/;
+
+/** Returns the first word of a value that lacks quotes, which is all that zkCli.sh takes. Null if no word is dropped. */
+export function cutValueOf(line: string): string | null {
+  const [command, , value = '', ...rest] = withoutOptions(splitWords(line));
+  if (command !== 'set' && command !== 'create') return null;
+  const hasAcl = command === 'create' && ACL.test(rest[0] ?? '');
+  return rest.length > (hasAcl ? 1 : 0) ? value : null;
+}
+
+function withoutOptions(words: readonly string[]): string[] {
+  const end = words.includes('--') ? words.indexOf('--') : words.length;
+  return words.filter(
+    (word, at) => at > end || (at < end && !OPTION.test(word) && !BEFORE_VALUE.test(words[at - 1] ?? '')),
+  );
+}
