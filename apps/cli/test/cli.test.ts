@@ -147,6 +147,17 @@ it('vivarium cli reads commands from standard input and exits with the code of t
   expect((await piped('get /absent\nls /\n')).code).toBe(0);
 });
 
+it.each(['utf8', 'utf16le'] as const)('vivarium cli runs a script that Windows saved as %s', async (name) => {
+  const ended = await piped(Buffer.from(`\ufeffcreate /${name} 订单\r\nget /${name}\r\n`, name));
+  expect([ended.code, lastLine(ended)]).toEqual([0, '订单']);
+});
+
+it('vivarium cli names a line in GBK instead of storing it garbled', async () => {
+  const ended = await piped(Buffer.from('# \xb6\xa9\ncreate /gbk \xb6\xa9\xb5\xa5\nls /\n', 'latin1'));
+  expect(ended.stderr.match(/Line \d.*not UTF-8/g)).toEqual(['Line 2 was not run, because it is not UTF-8']);
+  expect([ended.code, lastLine(ended)?.includes('gbk')]).toEqual([1, false]);
+});
+
 it('vivarium cli reports a missing server in one sentence and exits with 1', async () => {
   const ended = await run(launcher, [
     'cli',

@@ -1,11 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
 import { parseSessionTarget, ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { FULL_VERSION } from '@vivarium/host';
 import { type Outcome, Shell } from '@vivarium/shell';
 import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
 import { type CliOutput, jsonOutput, stderrOutput, textOutput } from './cli-output.ts';
 import { type CliTarget, targetOf } from './cli-target.ts';
+import { scriptLines } from './script-lines.ts';
 import { Terminal } from './terminal.ts';
 import { readValue, writeValue } from './value-files.ts';
 
@@ -141,11 +141,16 @@ class CliSession {
 
   async #fromPipe(): Promise<void> {
     this.#output.say('Welcome to ZooKeeper!');
-    const lines = createInterface({ input: process.stdin, crlfDelay: Number.POSITIVE_INFINITY });
-    for await (const line of lines) {
-      if (this.#ended(await this.#shell.run(line))) break;
+    let hasSkipped = false;
+    for await (const { number, text, isGarbled } of scriptLines(process.stdin)) {
+      if (isGarbled && !text.trimStart().startsWith('#')) {
+        hasSkipped = true;
+        process.stderr.write(
+          `Line ${number} was not run, because it is not UTF-8. Save the script as UTF-8.\n`,
+        );
+      } else if (this.#ended(await this.#shell.run(text))) break;
     }
-    lines.close();
+    if (hasSkipped) this.#exitCode ||= 1;
   }
 
   /** Prints a command's outcome. Returns whether the shell must exit. */
