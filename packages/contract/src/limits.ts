@@ -231,6 +231,12 @@ export const IMPORT_NOTES = [
   'NOT_JSON',
   /** A line of YAML looks like a key with a wrong colon, and has become a part of a value or a name. */
   'MERGED_KEYS',
+  /** A line of a properties file has several words before its `=`; Java reads the first as the key. */
+  'BLANK_IN_KEY',
+  /** A line of a properties file has a backslash that was probably not meant as an escape. */
+  'BACKSLASH',
+  /** An archive has files named `_znode`, in which guano stores the values of folders. They become children. */
+  'GUANO',
 ] as const;
 export const UPLOAD_TYPE = 'application/x-ndjson';
 /** Maximum number of watches listed in one response. */

@@ -6,6 +6,12 @@ import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 type Property = ReturnType<typeof parseProperties>[number];
 
+/** A variable in a `.env` file, whose key Java would read as `export`. */
+const EXPORTED = /^[ \t]*export[ \t]+(\w+)=/;
+const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
+/** A backslash that Java drops, or an escape that looks like a folder of Windows, as in `C:\new` or `.\temp`. */
+const UNMEANT_ESCAPE = /\\[^\s:=#!tnrfu]|\b[A-Za-z]\\?:\\[tnrf]|[\w.}]\\[trf][a-z]{2}/;
+
 /** Reads a file by the rules of java.util.Properties. Each key is the name of a znode, or a path if it has slashes. */
 export function propertiesFile(into: Findings): FormatReader {
   let text = '';
@@ -21,14 +27,19 @@ function readProperties(text: string, into: Findings): void {
   const lines = text.split('\n');
   const byKey = new Map<string, Property>();
   for (const property of parsed(text)) {
-    const { key, value, line } = property;
+    const { line } = property;
     const written = lines[line - 1] ?? '';
+    const exported = EXPORTED.exec(written)?.[1];
+    const key = exported ?? property.key;
+    const value = property.value.slice(exported === undefined ? 0 : exported.length + 1);
     if (FENCE.test(written)) throw syntaxFault(line, 'FENCE');
     // Java does not count a no-break space as a blank, so a line that looks empty has a key.
     if (written.trim() === '' && value.trim() === '') continue;
     if (byKey.has(key)) into.found('OVERRIDDEN', line, key);
     if (!/[=:]|\\$/.test(written)) into.found('NO_SEPARATOR', line, key);
-    byKey.set(key, property);
+    else if (exported === undefined && BLANK_IN_KEY.test(written)) into.found('BLANK_IN_KEY', line, key);
+    if (UNMEANT_ESCAPE.test(written.replaceAll('\\\\', '/'))) into.found('BACKSLASH', line, key);
+    byKey.set(key, { key, value, line });
   }
   if ([...byKey.keys()].some((key) => !key.startsWith('/'))) into.root = '/';
   for (const { key, value, line } of byKey.values()) {

@@ -1,5 +1,6 @@
 import { joinPath } from '@vivarium/jute';
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
+import { isPath } from './intake.ts';
 import { LineReader } from './line-reader.ts';
 
 /** Placeholder that zkui exports instead of the value if the name suggests a password. Admins get the real value. */
@@ -11,11 +12,11 @@ export function isOnlyZkui(line: string): boolean {
   return line.startsWith('#App Config Dashboard') || /^\s*-\//.test(line);
 }
 
-/** Whether a line has the form `/path=name=value`. */
+/** Whether a line has the form `/path=name=value`. In `/db=mysql://db1?ssl=true`, the middle is no name. */
 export function isZkuiProperty(line: string): boolean {
-  const [, path = ''] = PROPERTY.exec(line) ?? [];
+  const [, path = '', name = ''] = PROPERTY.exec(line) ?? [];
   // Reject a path that contains a colon followed by whitespace: a line such as `/path: a=b=c` is YAML, not zkui.
-  return path !== '' && !/:\s/.test(path);
+  return path !== '' && !/:\s/.test(path) && isPath(`/${name}`);
 }
 
 /** Reads zkui's `/path=name=value` lines. Each line becomes the znode `/path/name`; `\n` in a value means a newline. */

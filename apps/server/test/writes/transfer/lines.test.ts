@@ -70,6 +70,22 @@ app/db/host=db1 # no comment`;
     },
   );
 
+  it.each(['D:\\logs\\app', 'C:\\temp\\new', 'c:\\new', '.\\tmp', '\\\\files\\share', '^\\d+$'])(
+    'points out that %s loses its backslashes, unless they are doubled',
+    async (value) => {
+      expect((await read(`a=${value}\n`)).notes).toMatchObject([{ code: 'BACKSLASH', line: 1 }]);
+      const escaped = value.replace(/[\\:]/g, '\\$&');
+      expect(await read(`a=${escaped}\n`)).toMatchObject({ lines: [`/a = ${value}`], notes: [] });
+    },
+  );
+
+  it('reads the variables of a .env file, and points out other keys of several words', async () => {
+    expect(await read('export HOST=db1\nexport  OPTS=a=b\nexport = yes\nmax size=5\n')).toMatchObject({
+      lines: ['/HOST = db1', '/OPTS = a=b', '/export = yes', '/max = size=5'],
+      notes: [{ code: 'BLANK_IN_KEY', line: 4, about: 'max', times: 1 }],
+    });
+  });
+
   it('lists the keys that cannot be names, and never writes to the target itself', async () => {
     const { lines, failures } = await read('ok=1\n=2\n..=3\na//b=4\nx\\ty=5\n/=6\nc\u00a0=\u00a07\n');
     expect(lines).toEqual(['/ok = 1']);
@@ -111,6 +127,18 @@ describe('lines of path=value', () => {
     const { source, otherFormat, lines } = await read(ambiguous);
     expect([source, otherFormat, lines.at(-1)]).toEqual(['zkui', 'paths', '/app/dn/cn = admin']);
   });
+
+  it.each(['jdbc:mysql://db1:3306/orders?useSSL=false', 'https://a/?b=1&c=2', '/login?next=home'])(
+    'are read alike in any order if a value is %s',
+    async (url) => {
+      const both = [`/url=${url}`, '/user=shop'];
+      for (const lines of [both, both.toReversed(), both.slice(0, 1)])
+        for (const choice of [{}, NAMED])
+          expect((await read(lines.join('\n'), choice)).lines).toEqual(
+            lines.map((line) => line.replace('=', ' = ')),
+          );
+    },
+  );
 
   it('are read in the form that was chosen', async () => {
     const found = await read(ambiguous, { format: 'paths' });

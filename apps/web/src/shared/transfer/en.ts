@@ -82,6 +82,12 @@ export const en = {
     `Line ${line} repeats the key “${about}”${Number(times) > 1 ? ` (${times} repetitions in total)` : ''}. As in Java, the last value counts.`,
   'finding.NO_SEPARATOR': ({ line, about, times }) =>
     `Line ${line} has no “=” or “:”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, its first word, “${about}”, becomes a key. If the line is a title, begin it with #.`,
+  'finding.BLANK_IN_KEY': ({ line, about, times }) =>
+    `Line ${line} has several words before “=”${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, only “${about}” becomes the key.`,
+  'finding.BACKSLASH': ({ line, times }) =>
+    `Line ${line} has a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it begins an escape and is not stored. To keep it, write \\\\.`,
+  'finding.GUANO':
+    'Files named _znode become children. If they hold the values of their folders, as in a dump of guano, rename them to zknode.data.',
   'finding.AS_WRITTEN': ({ line, times }) =>
     `Line ${line}: the value is in quotes or ends in a blank${Number(times) > 1 ? ` (${times} such values)` : ''}. These characters become part of the data.`,
   'finding.HIDDEN_FILES': ({ about, times }) =>

@@ -72,6 +72,12 @@ export const zh: Record<keyof typeof en, Message> = {
     `第 ${line} 行的键“${about}”重复${Number(times) > 1 ? `（共 ${times} 处重复）` : ''}。与 Java 一致，以最后一个值为准。`,
   'finding.NO_SEPARATOR': ({ line, about, times }) =>
     `第 ${line} 行没有 = 或 :${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，第一个词“${about}”会成为键。如果这一行是标题，请在行首加 #。`,
+  'finding.BLANK_IN_KEY': ({ line, about, times }) =>
+    `第 ${line} 行的 = 前有多个词${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，只有“${about}”会成为键。`,
+  'finding.BACKSLASH': ({ line, times }) =>
+    `第 ${line} 行含有单个反斜杠${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，它表示转义，不会写入节点。如需保留，请写成 \\\\。`,
+  'finding.GUANO':
+    '名为 _znode 的文件会导入为子节点。如果它们保存的是所在文件夹的值（如 guano 的导出），请改名为 zknode.data。',
   'finding.AS_WRITTEN': ({ line, times }) =>
     `第 ${line} 行：值带有引号或以空格结尾${Number(times) > 1 ? `（共 ${times} 个）` : ''}，这些字符会一并写入节点。`,
   'finding.HIDDEN_FILES': ({ about, times }) =>
