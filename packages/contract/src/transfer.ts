@@ -95,7 +95,8 @@ export type ExportTail = Static<typeof exportTail>;
  * Starts an `export` job. Its `counts` are: nodes, bytes, missed. The file can be downloaded from /api/jobs/file.
  *
  * A ZIP export also counts and lists: skipped (ephemeral nodes), withoutAcl (the ACL is not open), withoutKind (known
- * containers and TTL nodes), hiddenName (an import of the archive would skip the znode).
+ * containers and TTL nodes), hiddenName (an import of the archive would skip the znode), badFileName (some systems
+ * cannot unpack it; the `detail` is longName, windowsName or sameName).
  */
 export const exportBody = Type.Object(
   {

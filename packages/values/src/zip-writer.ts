@@ -10,24 +10,43 @@ const FILE_MODE = 0o100644;
 const FOLDER_MODE = 0o40755;
 const GZIP_HEADER_BYTES = 10;
 const GZIP_TRAILER_BYTES = 8;
+const USUAL = { windowBits: 15, memLevel: 8, chunkSize: 16_384 };
+/** Clearing zlib's usual 256 KiB takes longer than compressing a small file. */
+const SMALL = { windowBits: 12, memLevel: 5, chunkSize: 2_048 };
 
 /** A number and its size in bytes. */
 type Field = readonly [value: number, bytes: 2 | 4];
 
+type Gzip = (
+  data: Uint8Array,
+  options: { level: 0 | 6; windowBits: number; memLevel: number; chunkSize: number },
+) => Uint8Array;
+
+interface ZipOptions {
+  readonly isCompressed: boolean;
+  /** Replaces the portable compression, for example with that of Node.js, which is several times as fast. */
+  readonly compress?: Gzip;
+}
+
 /** Writes a ZIP archive piece by piece (PKWARE's APPNOTE.TXT). The caller stays below 65,535 entries and 4 GiB. */
 export class ZipWriter {
   readonly #level: 0 | 6;
+  readonly #compress: Gzip;
   readonly #directory: Bytes[] = [];
   #offset = 0;
 
-  constructor({ isCompressed }: { readonly isCompressed: boolean }) {
+  constructor({ isCompressed, compress = gzip }: ZipOptions) {
+    this.#compress = compress;
     this.#level = isCompressed ? 6 : 0;
   }
 
   /** Returns the bytes of the next entry. The name of a folder ends in `/`. */
   entry(name: string, modified: Date, data: Uint8Array = new Uint8Array()): Bytes {
     // A gzip stream has both the deflated data and their checksum.
-    const packed = gzip(data, { level: this.#level });
+    const packed = this.#compress(data, {
+      level: this.#level,
+      ...(data.length < SMALL.chunkSize ? SMALL : USUAL),
+    });
     const trailer = Uint8Array.from(packed.subarray(-GZIP_TRAILER_BYTES));
     const body = data.length === 0 ? data : packed.subarray(GZIP_HEADER_BYTES, -GZIP_TRAILER_BYTES);
     const nameBytes = new TextEncoder().encode(name);
@@ -68,9 +87,9 @@ export class ZipWriter {
 }
 
 function fields(...all: readonly Field[]): Uint8Array {
-  return Uint8Array.from(
-    all.flatMap(([value, bytes]) => Array.from({ length: bytes }, (_, at) => (value >>> (8 * at)) & 0xff)),
-  );
+  const written: number[] = [];
+  for (const [value, bytes] of all) for (let at = 0; at < bytes; at += 1) written.push(value >>> (8 * at));
+  return new Uint8Array(written);
 }
 
 /** Returns a time in UTC in the format of DOS, which begins in 1980. */

@@ -1,5 +1,6 @@
 import { isAscii } from 'node:buffer';
-import { crc32 } from 'node:zlib';
+import { closeSync, openSync, readSync } from 'node:fs';
+import { crc32, inflateRawSync } from 'node:zlib';
 import type { Entry, ZipFile } from 'yauzl';
 import type { ArchiveEntry } from './archive-entry.ts';
 import { guessEncoding, type NameEncoding } from './zip-names.ts';
@@ -19,19 +20,29 @@ export interface ZipEntry extends ArchiveEntry {
   readonly isSupported: boolean;
   /** Yields the unpacked content. Throws once it exceeds the declared size, and if its checksum is wrong. */
   content(): AsyncGenerator<Buffer>;
+  /** Like `content`, in one piece. Setting up streams takes much longer than unpacking a small file. */
+  read(): Promise<Buffer>;
 }
 
 /** An open ZIP file, also in the format zip64. Its methods throw if the file is damaged. */
 export class ZipArchive {
   readonly #zip: ZipFile;
+  readonly #fd: number;
 
-  private constructor(zip: ZipFile) {
+  private constructor(zip: ZipFile, fd: number) {
+    this.#fd = fd;
     this.#zip = zip;
   }
 
   static async open(path: string): Promise<ZipArchive> {
     const { default: yauzl } = await import('yauzl');
-    return new ZipArchive(await yauzl.openPromise(path, { autoClose: false, decodeStrings: false }));
+    const fd = openSync(path, 'r');
+    try {
+      return new ZipArchive(await yauzl.fromFdPromise(fd, { autoClose: false, decodeStrings: false }), fd);
+    } catch (error) {
+      closeSync(fd);
+      throw error;
+    }
   }
 
   /** Number of entries. Check it before `list`, which keeps them all in memory. */
@@ -83,7 +94,20 @@ export class ZipArchive {
       isEncrypted: packed.isEncrypted(),
       isSupported: METHODS.includes(packed.compressionMethod),
       content: () => this.#contentOf(packed, name),
+      read: () => this.#read(packed, name),
     };
+  }
+
+  async #read(packed: Entry, name: string): Promise<Buffer> {
+    const { compressedSize, uncompressedSize } = packed;
+    const { fileDataStart } = await this.#zip.readLocalFileHeaderPromise(packed, { minimal: true });
+    const raw = Buffer.alloc(compressedSize);
+    readSync(this.#fd, raw, 0, compressedSize, fileDataStart);
+    const isStored = !packed.isCompressed() || compressedSize === 0;
+    const data = isStored ? raw : inflateRawSync(raw, { maxOutputLength: uncompressedSize || 1 });
+    if (data.length !== uncompressedSize || crc32(data) !== packed.crc32)
+      throw new Error(`the checksum of ${name} is wrong`);
+    return data;
   }
 
   async *#contentOf(packed: Entry, name: string): AsyncGenerator<Buffer> {

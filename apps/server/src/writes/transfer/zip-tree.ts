@@ -1,4 +1,3 @@
-import { buffer } from 'node:stream/consumers';
 import { pathPartsOf, ZipArchive, type ZipEntry } from '@vivarium/backups';
 import {
   ARCHIVE_ENTRIES_MAX,
@@ -6,6 +5,7 @@ import {
   type UploadResult,
   WRITE_BYTES_MAX,
 } from '@vivarium/contract';
+import { hasCode } from '@vivarium/platform';
 import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
 import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
 import { type Findings, plainNode, type UploadChoice } from './found-node.ts';
@@ -46,6 +46,7 @@ export async function readZipTree(
     const root = rootOf(top, isExport && top !== null ? '' : (choice.name ?? ''));
     into.format = choice.packed === 'folder' ? 'folder' : 'zip';
     into.root = root;
+    if (!isExport && placed.some(({ parts }) => parts.at(-1) === '_znode')) into.found('GUANO', NO_LINE);
     for (const each of placed) await add(each, root, into);
     if (encoding === 'utf8') return undefined;
     const sample = entries.find(({ name }) => /\P{ASCII}/u.test(name))?.name ?? '';
@@ -110,7 +111,7 @@ async function add({ entry, parts }: Placed, root: string, into: Findings): Prom
   if (!isFile) into.folder(path, NO_LINE);
   else if (entry.bytes > WRITE_BYTES_MAX) into.found('DATA_BYTES', NO_LINE, path);
   else {
-    const data = await buffer(entry.content()).catch((error: Error) => damaged(error, entry));
+    const data = await entry.read().catch((error: Error) => damaged(error, entry));
     into.node(plainNode(path, data), NO_LINE);
   }
 }
@@ -124,5 +125,5 @@ function damaged(error: Error, entry?: ZipEntry): never {
   if ('syscall' in error) throw error;
   if (error.message.includes('encryption')) throw refuse('BAD_UPLOAD', { about: 'ZIP_PASSWORD' });
   if (entry === undefined) throw refuse('BAD_UPLOAD', { about: 'ZIP' });
-  throw refusal(error.message.includes('too many bytes') ? 'SIZE' : 'ENTRY', entry);
+  throw refusal(hasCode(error, 'ERR_BUFFER_TOO_LARGE') ? 'SIZE' : 'ENTRY', entry);
 }

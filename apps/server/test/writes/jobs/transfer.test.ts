@@ -325,7 +325,7 @@ describe('a ZIP export', () => {
     const { job, imported } = await throughZip('/packed', '/unpacked');
     await other.sync('/');
     expect(await valuesAt('/unpacked')).toEqual(await valuesAt('/packed'));
-    expect([job.items, job.query, imported.query]).toEqual([0, 'zip', 'zip']);
+    expect([job.items, job.query, imported.query]).toEqual([countOf(job, 'badFileName'), 'zip', 'zip']);
     expect(imported.undo?.writes).toBe(countOf(job, 'nodes'));
   });
 
@@ -333,6 +333,27 @@ describe('a ZIP export', () => {
     await throughZip('/src/bytes', '/single');
     await other.sync('/');
     expect(await valuesAt('/single')).toEqual({ '': '00ff0a0d22' });
+  });
+
+  it('lists each name that some system cannot unpack, and holds it all the same', async () => {
+    const bad = {
+      ['长'.repeat(86)]: 'longName',
+      'a:b': 'windowsName',
+      'con.txt': 'windowsName',
+      'dot.': 'windowsName',
+      case: 'sameName',
+    };
+    await other.create('/odd', 'x');
+    for (const name of [...Object.keys(bad), 'Case', 'config', 'x'.repeat(255)])
+      await other.create(`/odd/${name}`, 'x');
+    const { job } = await throughZip('/odd', '/odd-copy');
+    const listed = (await asker.items(job.id)).map(({ path, detail }) => [
+      path.slice('/odd/'.length),
+      detail,
+    ]);
+    expect(Object.fromEntries(listed)).toEqual(bad);
+    await other.sync('/');
+    expect(await valuesAt('/odd-copy')).toEqual(await valuesAt('/odd'));
   });
 
   it('lists each znode that it does not bring back whole', async () => {
