@@ -78,8 +78,8 @@ export class DashboardClient {
   }
 
   post<T>(path: string, body: object | string, type = 'application/json'): Promise<T> {
-    const text = typeof body === 'string' ? body : JSON.stringify(body);
-    return this.#call(path, { method: 'POST', body: text, headers: { 'content-type': type } });
+    const sent = typeof body === 'string' || body instanceof ArrayBuffer ? body : JSON.stringify(body);
+    return this.#call(path, { method: 'POST', body: sent, headers: { 'content-type': type } });
   }
 
   /** Requests a file from the API and returns its text. */

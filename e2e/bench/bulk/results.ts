@@ -53,6 +53,8 @@ export class Results {
     }
     const [ours, shell] = ['delete', SHELL].map((cell) => this.#rows.get(`${cell}: ${TIME}`)?.ours);
     if (ours && shell) compare(`delete against ${SHELL}: ${TIME}`, ours, shell, 1);
+    const [zip, lines] = ['zip', 'jsonl'].map((cell) => this.#rows.get(`${cell}: download, s`)?.ours);
+    if (zip && lines) compare('zip against jsonl: download, s', zip, lines, 3);
     return outcomes;
   }
 }

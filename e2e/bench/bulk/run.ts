@@ -16,6 +16,7 @@ import {
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { cpuSeconds } from '../dashboard/stage.ts';
 import { residentKiB } from '../process-memory.ts';
+import { createFiles, measureFormat } from './downloads.ts';
 import { copyTree, deleteTree, importFile, undoJob } from './jobs.ts';
 import { latenciesDuring, OTHER_PATH, type Readings, timeOf } from './other-client.ts';
 import { type Build, MEMORY, Results, SHELL, TIME } from './results.ts';
@@ -23,7 +24,7 @@ import { Subtree, VALUE_BYTES } from './subtree.ts';
 
 const APACHE = '3.9.6';
 const USUAL_CELLS = ['import', 'delete', 'shell'];
-const CELLS = [...USUAL_CELLS, 'copy', 'undo'];
+const CELLS = [...USUAL_CELLS, 'copy', 'undo', 'zip'];
 const REST_MS = 1_000;
 const PATIENCE_MS = 600_000;
 
@@ -58,6 +59,7 @@ export async function measureBulk(options: BulkOptions): Promise<boolean> {
   const builds: Build[] = against === undefined ? ['ours'] : ['ours', 'other'];
   try {
     await client.create(OTHER_PATH);
+    if (cells.includes('zip')) await createFiles(client, znodes);
     for (let at = 0; at < repetitions; at += 1) {
       if (cells.includes('shell')) await measureShell(scene);
       for (const build of at % 2 === 0 ? builds.toReversed() : builds) await measureBuild(scene, build);
@@ -69,7 +71,7 @@ export async function measureBulk(options: BulkOptions): Promise<boolean> {
   }
   const outcomes = results.outcomes();
   console.log(
-    `\n${znodes} znodes of ${VALUE_BYTES} bytes, one Apache ${APACHE}, fsync on, median of ${repetitions}, ` +
+    `\n${znodes} znodes of ${VALUE_BYTES} bytes (1 kB in downloads), one Apache ${APACHE}, fsync on, median of ${repetitions}, ` +
       `${availableParallelism()} cores, Node ${process.versions.node}, load ${loadavg()[1]?.toFixed(1)}\n\n${outcomes.table()}`,
   );
   const missed = outcomes.missed();
@@ -107,36 +109,51 @@ async function measureBuild(scene: Scene, build: Build): Promise<void> {
     const { id } = await measure('delete', tree, (api) => deleteTree(api, tree.path));
     if (cells.includes('undo')) await measure('undo', tree, (api) => undoJob(api, id));
   }
+  if (cells.includes('zip'))
+    for (const format of ['jsonl', 'zip'] as const)
+      scene.results.note(
+        format,
+        await withDashboard(scene, build, dataDir, (api) => measureFormat(api, format)),
+        build,
+      );
   rmSync(dataDir, { recursive: true });
 }
 
 type StartJob = (api: DashboardClient) => Promise<JobView>;
 
-/** Runs a job while a page is open. Each job has a dashboard of its own, so that the peak memory is that job's. */
-async function measureJob(
+/** Runs a measurement while a page is open. Each has a dashboard of its own, so that the peak memory is its own. */
+async function withDashboard<T>(
+  scene: Scene,
+  build: Build,
+  dataDir: string,
+  measure: (api: DashboardClient, pid: number) => Promise<T>,
+): Promise<T> {
+  const flags = ['--connect', scene.server.address, '--admin-port', '0'];
+  const vivarium = await Vivarium.ofCheckout(dataDir, build === 'ours' ? undefined : scene.against, ...flags);
+  try {
+    const api = await DashboardClient.enter(vivarium);
+    await api.until('the dashboard has a session', ({ client }) => client.state === 'connected');
+    return await api.withPage({ open: ['/'], focus: null }, () => measure(api, vivarium.process.pid));
+  } finally {
+    await vivarium.stop();
+  }
+}
+
+function measureJob(
   scene: Scene,
   build: Build,
   dataDir: string,
   job: StartJob,
 ): Promise<{ view: JobView; readings: Readings }> {
-  const flags = ['--connect', scene.server.address, '--admin-port', '0'];
-  const vivarium = await Vivarium.ofCheckout(dataDir, build === 'ours' ? undefined : scene.against, ...flags);
-  const { pid } = vivarium.process;
-  // A child process reads an upload.
-  const cpu = (): number => cpuSeconds(pid) + cpuSeconds(pid, 'children');
-  try {
-    const api = await DashboardClient.enter(vivarium);
-    await api.until('the dashboard has a session', ({ client }) => client.state === 'connected');
-    return await api.withPage({ open: ['/'], focus: null }, async () => {
-      const before = cpu();
-      const ended = job(api);
-      const common = await readingsDuring(scene, ended);
-      const own = { "dashboard's CPU, s": cpu() - before, [MEMORY]: residentKiB(pid, 'VmHWM') / 1_024 };
-      return { view: await ended, readings: { ...common, ...own } };
-    });
-  } finally {
-    await vivarium.stop();
-  }
+  return withDashboard(scene, build, dataDir, async (api, pid) => {
+    // A child process reads an upload.
+    const cpu = (): number => cpuSeconds(pid) + cpuSeconds(pid, 'children');
+    const before = cpu();
+    const ended = job(api);
+    const common = await readingsDuring(scene, ended);
+    const own = { "dashboard's CPU, s": cpu() - before, [MEMORY]: residentKiB(pid, 'VmHWM') / 1_024 };
+    return { view: await ended, readings: { ...common, ...own } };
+  });
 }
 
 /** Runs the class that `zkCli.sh` starts. The time includes the start of its JVM. */
