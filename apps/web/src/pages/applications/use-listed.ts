@@ -4,7 +4,7 @@ import { applicationsQuery, FRESH_MS } from '../../shared/api/applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useFindings } from '../../shared/health/findings.ts';
 import { compareNames } from '../../shared/path.ts';
-import { useRefetchAfterNews } from '../../shared/stores/after-news.ts';
+import { useSummaryView } from '../../shared/stores/summary-view.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
 export interface Listed extends Pick<RecognisedApplication, 'id' | 'root' | 'certainty' | 'facts'> {
@@ -21,7 +21,7 @@ export function useListed(isPolled = false) {
   const at = usePastMoment()?.at ?? null;
   const findings = useFindings();
   const { data, error } = useQuery(applicationsQuery(at));
-  useRefetchAfterNews(applicationsQuery(at), isPolled && at === null ? FRESH_MS : null);
+  useSummaryView(applicationsQuery(at), isPolled && at === null ? { intervalMs: FRESH_MS } : null);
   const listed = data?.applications
     .map(({ id, root, certainty, facts, name, worst }, _, all): Listed => {
       const level =

@@ -1,7 +1,7 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { EnsembleView, OutlineView, RecognisedApplication } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
-import { useApplications, useApplicationsFollow } from '../../shared/applications/use-applications.ts';
+import { useDrawnApplications } from '../../shared/applications/use-applications.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { StartKilled } from '../../shared/control/start-killed.tsx';
 import { useIsDemoAbsent, useSimulatedRoots, useStartDemo } from '../../shared/demo/demo-store.ts';
@@ -48,8 +48,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const ct = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
-  const recognised = useApplications(true)?.applications ?? NONE;
-  useApplicationsFollow(outline, recognised);
+  const recognised = useDrawnApplications() ?? NONE;
   const simulated = useSimulatedRoots();
   const isNarrow = useIsPhone();
   const isList = search.as === 'list';

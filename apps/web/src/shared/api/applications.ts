@@ -1,4 +1,4 @@
-import { type QueryClient, queryOptions } from '@tanstack/react-query';
+import { queryOptions } from '@tanstack/react-query';
 import { get } from '../wire/call.ts';
 
 /** Cache lifetime and polling interval of the application list, ms. */
@@ -11,8 +11,3 @@ export const applicationsQuery = (at: string | null) =>
     queryFn: ({ signal }) => get('/api/applications', { at }, signal),
     staleTime: at === null ? FRESH_MS : Number.POSITIVE_INFINITY,
   });
-
-/** Fetches the live list again, without waiting for the next poll. */
-export function refreshApplications(client: QueryClient): void {
-  void client.invalidateQueries({ queryKey: ['applications', null] });
-}

@@ -1,10 +1,9 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import type { OutlineView, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
-import { useEffect } from 'react';
-import { applicationsQuery, FRESH_MS, refreshApplications } from '../api/applications.ts';
+import { useQuery } from '@tanstack/react-query';
+import type { Change, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
+import { applicationsQuery, FRESH_MS } from '../api/applications.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { isWithin } from '../path.ts';
-import { useRefetchAfterNews } from '../stores/after-news.ts';
+import { areAllChangesReported, useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 
 /**
@@ -16,7 +15,7 @@ import { usePastMoment } from '../url/past-moment.ts';
 export function useApplications(isLive = false, isEnabled = true): RecognisedApplications | undefined {
   const at = usePastMoment()?.at ?? null;
   const query = useQuery({ ...applicationsQuery(at), enabled: isEnabled });
-  useRefetchAfterNews(applicationsQuery(at), isLive && isEnabled && at === null ? FRESH_MS : null);
+  useSummaryView(applicationsQuery(at), isLive && isEnabled && at === null ? { intervalMs: FRESH_MS } : null);
   return query.data;
 }
 
@@ -33,23 +32,23 @@ export function useKindName(): (kind: string) => string {
   return (kind) => kinds?.[kind]?.[language] ?? kind;
 }
 
-/**
- * Fetches the live applications again when the outline shows another top-level path, or other clients of an
- * application. Otherwise "0 brokers" would stand beside the drawn brokers until the next poll.
- */
-export function useApplicationsFollow(
-  outline: OutlineView | null,
-  recognised: readonly RecognisedApplication[],
-): void {
-  const client = useQueryClient();
-  const drawn = (outline?.applications ?? [])
-    .map(({ path, ephemerals }) =>
-      recognised.some(({ root }) => isWithin(root, path) || isWithin(path, root))
-        ? `${path} ${ephemerals}`
-        : path,
-    )
-    .join('\n');
-  useEffect(() => {
-    if (drawn !== '') refreshApplications(client);
-  }, [client, drawn]);
+/** Returns the applications for the Overview's cards. "0 brokers" must not stand beside the drawn brokers for long. */
+export function useDrawnApplications(): RecognisedApplication[] | undefined {
+  const recognised = useApplications()?.applications;
+  const at = usePastMoment()?.at ?? null;
+  const isUrgent = (change: Change): boolean => changesCards(change, recognised ?? []);
+  useSummaryView(applicationsQuery(at), at === null ? { intervalMs: FRESH_MS, isUrgent } : null);
+  return recognised;
+}
+
+/** Whether a top-level znode or one of an application has come or gone. */
+export function changesCards(
+  change: Change,
+  recognised: readonly Pick<RecognisedApplication, 'root'>[],
+): boolean {
+  if (change.kind === 'outline') return !areAllChangesReported();
+  if (change.kind !== 'event') return false;
+  const { what, path } = change.event;
+  if (path === null || what === 'znodeChanged') return false;
+  return path.lastIndexOf('/') === 0 || recognised.some(({ root }) => isWithin(path, root));
 }

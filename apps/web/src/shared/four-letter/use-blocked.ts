@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import type { BlindSpot, ConnectionView, Word } from '@vivarium/contract';
 import { connectionQuery } from '../api/connection.ts';
 import { watchesQuery } from '../api/watches.ts';
-import { useRefetchAfterNews } from '../stores/after-news.ts';
 import { type Live, useLive } from '../stores/live.ts';
+import { useSummaryView } from '../stores/summary-view.ts';
 
 /** The stream does not report refused commands, so they are fetched at most at this interval, ms. */
 const REFETCH_MS = 10_000;
@@ -34,7 +34,7 @@ export function useBlocked() {
   const enabled = useLive(({ ensemble }) => ensemble?.embedded === false);
   const members = useLive((now) => now.ensemble?.members);
   const { data, isLoading } = useQuery({ ...connectionQuery, enabled });
-  useRefetchAfterNews(connectionQuery, enabled ? REFETCH_MS : null);
+  useSummaryView(connectionQuery, enabled ? { intervalMs: REFETCH_MS } : null);
   const blocked = data === undefined ? [] : blockedIn(data);
   const blocks = (member: number, word: Word) =>
     blocked.some((each) => each.id === member && each.word === word);

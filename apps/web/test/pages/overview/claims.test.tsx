@@ -1,19 +1,12 @@
 // @vitest-environment happy-dom
-import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
-import { cleanup, render, renderHook } from '@testing-library/react';
-import type {
-  EnsembleView,
-  OutlineApplication,
-  OutlineView,
-  RecognisedApplication,
-} from '@vivarium/contract';
-import type { ReactNode } from 'react';
-import { afterEach, expect, it, vi } from 'vitest';
+import { cleanup, render } from '@testing-library/react';
+import type { EnsembleView, EventView, OutlineApplication } from '@vivarium/contract';
+import { afterEach, expect, it } from 'vitest';
 import { recipeSentence } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
 import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
-import { useApplicationsFollow } from '../../../src/shared/applications/use-applications.ts';
+import { changesCards } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { live } from '../../../src/shared/stores/live.ts';
 
@@ -71,21 +64,11 @@ it('shows the current rate of an application, not its average since a burst', ()
 });
 
 it('fetches the applications again when brokers are drawn, but not when a lock changes hands', () => {
-  const client = new QueryClient();
-  const invalidate = vi.spyOn(client, 'invalidateQueries');
-  const wrapper = ({ children }: { children: ReactNode }) => (
-    <QueryClientProvider client={client}>{children}</QueryClientProvider>
-  );
-  const useDrawn = ({ brokers, waiting }: { brokers: number; waiting: number }) => {
-    const applications = [
-      { path: '/kafka', ephemerals: brokers },
-      { path: '/locks', ephemerals: waiting },
-    ];
-    useApplicationsFollow({ applications } as OutlineView, [{ root: '/kafka' } as RecognisedApplication]);
-  };
-  const { rerender } = renderHook(useDrawn, { wrapper, initialProps: { brokers: 0, waiting: 1 } });
-  rerender({ brokers: 0, waiting: 2 });
-  expect(invalidate).toHaveBeenCalledTimes(1);
-  rerender({ brokers: 3, waiting: 2 });
-  expect(invalidate).toHaveBeenCalledTimes(2);
+  const afterCreating = (path: string): boolean =>
+    changesCards({ kind: 'event', event: { what: 'znodeCreated', path } as EventView }, [{ root: '/kafka' }]);
+  expect(['/kafka/brokers/ids/1', '/solr', '/locks/a/lock-1'].map(afterCreating)).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });

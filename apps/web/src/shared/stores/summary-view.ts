@@ -1,0 +1,123 @@
+import { hashKey, type Query, useQueryClient } from '@tanstack/react-query';
+import type { Change } from '@vivarium/contract';
+import { useEffect, useEffectEvent } from 'react';
+import { cachedQuery, type KeyedQuery } from '../api/query-client.ts';
+import { changes } from './changes.ts';
+import { live } from './live.ts';
+import { ZnodeView } from './znode-view.ts';
+
+/** The messages after which any summary may be outdated. */
+const NEWS = ['event', 'health', 'notices', 'job', 'guard', 'failover', 'means'] as const;
+/** The server may need this long to judge and record what it has announced, ms. */
+const SETTLE_MS = 15_000;
+/** A summary also changes with time alone, and with what no message announces. It is never older than this, ms. */
+const QUIET_MS = 60_000;
+/** The read after an urgent change waits this long for further ones, and for the server to record them, ms. */
+const GATHER_MS = 1_000;
+
+export interface SummaryNeed {
+  /** Longest time from any news to the next read, ms. */
+  readonly intervalMs: number;
+  /** Chooses the changes that must show within a second. */
+  readonly isUrgent?: (change: Change) => boolean;
+  /** Set if no message announces what the reader waits for. */
+  readonly isPolled?: boolean;
+}
+
+/** Whether the stream reports the changes of all znodes, and not only of those in view. */
+export const areAllChangesReported = (): boolean => live.get().ensemble?.treeMeans === 'recursive watch';
+
+/** The view of a summary whose znodes the page cannot name, such as the list of applications. Its readers share it. */
+export class SummaryView {
+  readonly #view: ZnodeView;
+  readonly #needs = new Set<SummaryNeed>();
+  #unsubscribe: (() => void)[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #readAtMs = Number.NEGATIVE_INFINITY;
+  #newsAtMs = 0;
+  #urgentAtMs: number | null = null;
+
+  /** @param read shows its own failure, and rejects then */
+  constructor(read: (signal: AbortSignal) => Promise<unknown>) {
+    this.#view = new ZnodeView(() => ({
+      onMissed: () => this.#notice(true),
+      read: async (_, signal) => {
+        this.#readAtMs = Date.now();
+        this.#urgentAtMs = null;
+        this.#schedule();
+        await read(signal).catch(() => this.#notice(false));
+        // A read is aborted when the last reader leaves, and the next reader must not wait for its result.
+        if (signal.aborted) this.#notice(true);
+      },
+    }));
+  }
+
+  /**
+   * Keeps the summary current until the returned function is called.
+   * @param readAtMs when it was last read without this view
+   */
+  follow(need: SummaryNeed, readAtMs = Number.NEGATIVE_INFINITY): () => void {
+    if (this.#needs.size === 0) this.#start();
+    this.#needs.add(need);
+    this.#readAtMs = Math.max(this.#readAtMs, readAtMs);
+    // The first request may only start the server's own reading.
+    this.#notice(false);
+    return () => {
+      this.#needs.delete(need);
+      if (this.#needs.size === 0) for (const end of this.#unsubscribe.splice(0)) end();
+      this.#schedule();
+    };
+  }
+
+  reload(): Promise<void> {
+    return this.#view.reload();
+  }
+
+  #start(): void {
+    const isUrgent = (change: Change): boolean => [...this.#needs].some((need) => need.isUrgent?.(change));
+    this.#view.show({});
+    document.addEventListener('visibilitychange', this.#schedule);
+    this.#unsubscribe = [
+      ...NEWS.map((kind) => changes.on(kind, (change) => this.#notice(isUrgent(change)))),
+      // The outline also changes while its rates of writes fall, which is no news.
+      changes.on('outline', (change) => isUrgent(change) && this.#notice(true)),
+      () => document.removeEventListener('visibilitychange', this.#schedule),
+      () => this.#view.hide(),
+    ];
+  }
+
+  #notice(isUrgent: boolean): void {
+    this.#newsAtMs = Date.now();
+    if (isUrgent) this.#urgentAtMs ??= this.#newsAtMs + GATHER_MS;
+    this.#schedule();
+  }
+
+  readonly #schedule = (): void => {
+    clearTimeout(this.#timer);
+    const needs = [...this.#needs];
+    if (needs.length === 0 || document.visibilityState === 'hidden') return;
+    const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#newsAtMs + SETTLE_MS;
+    const waits = needs.map(({ intervalMs, isPolled }) => (isQuiet && !isPolled ? QUIET_MS : intervalMs));
+    const dueInMs = (this.#urgentAtMs ?? this.#readAtMs + Math.min(...waits)) - Date.now();
+    this.#timer = setTimeout(() => void this.reload(), Math.max(0, dueInMs));
+  };
+}
+
+const viewsOfQueries = new WeakMap<Query, SummaryView>();
+
+/** Keeps the query of a summary current while the component is mounted. Null turns that off. */
+export function useSummaryView(query: KeyedQuery, need: SummaryNeed | null): void {
+  const queries = useQueryClient();
+  const isUrgent = useEffectEvent((change: Change) => need?.isUrgent?.(change) === true);
+  const intervalMs = need?.intervalMs;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the hash stands for the query.
+  useEffect(() => {
+    const cached = cachedQuery(queries, query);
+    if (cached === undefined || intervalMs === undefined) return;
+    const view =
+      viewsOfQueries.get(cached) ?? new SummaryView(() => cached.fetch(undefined, { cancelRefetch: true }));
+    viewsOfQueries.set(cached, view);
+    const { fetchStatus, dataUpdatedAt } = cached.state;
+    return view.follow({ intervalMs, isUrgent }, fetchStatus === 'idle' ? dataUpdatedAt : Date.now());
+  }, [queries, hashKey(query.queryKey), intervalMs]);
+}

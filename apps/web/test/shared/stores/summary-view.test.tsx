@@ -1,0 +1,59 @@
+// @vitest-environment happy-dom
+import type { EnsembleView, EventView } from '@vivarium/contract';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { changes } from '../../../src/shared/stores/changes.ts';
+import { live } from '../../../src/shared/stores/live.ts';
+import { SummaryView } from '../../../src/shared/stores/summary-view.ts';
+
+const read = vi.fn(async () => {});
+let stops: (() => void)[];
+
+const write = (path: string) => changes.tell({ kind: 'event', event: { path } as EventView });
+const watchWith = (treeMeans: string) => live.set({ ...live.get(), ensemble: { treeMeans } as EnsembleView });
+
+async function readsIn(seconds: number, eachSecond = () => {}): Promise<number> {
+  read.mockClear();
+  for (let at = 0; at < seconds; at += 1) {
+    eachSecond();
+    await vi.advanceTimersByTimeAsync(1_000);
+  }
+  return read.mock.calls.length;
+}
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  watchWith('recursive watch');
+  const view = new SummaryView(read.mockReset());
+  stops = [
+    view.follow({ intervalMs: 15_000 }),
+    view.follow({
+      intervalMs: 10_000,
+      isUrgent: (change) => change.kind === 'event' && change.event.path === '/shown',
+    }),
+  ];
+  await readsIn(25);
+});
+afterEach(() => {
+  for (const stop of stops) stop();
+});
+
+it('reads a quiet summary once a minute for all its readers, and never after the last has left', async () => {
+  expect(await readsIn(180)).toBe(3);
+  for (const stop of stops) stop();
+  expect(await readsIn(180, () => write('/shown'))).toBe(0);
+});
+
+it('reads a summary within a second of an urgent or a missed change, and at its interval after others', async () => {
+  expect(await readsIn(60, () => write('/other'))).toBe(6);
+  expect(await readsIn(1, () => write('/shown'))).toBe(1);
+  expect(await readsIn(1, () => changes.tell({ kind: 'reread' }))).toBe(1);
+});
+
+it.each([
+  ['its reads fail', () => read.mockRejectedValue(new Error('lost'))],
+  ['the stream does not report all changes', () => watchWith('one-shot watches')],
+])('polls a summary while %s', async (_, begin) => {
+  begin();
+  await readsIn(60);
+  expect(await readsIn(60)).toBe(6);
+});
