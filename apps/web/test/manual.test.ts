@@ -15,16 +15,23 @@ const RELEASED = {
     protocol restore security server team tree tree-index troubleshooting upgrading values variables
     library stored-formats zoo-cfg
     README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh
-    fixes.zh pages.zh values.zh`),
+    fixes.zh pages.zh values.zh
+    failovers glossary modes findings limits watching
+    backup-reference library-reference server-reference team-reference
+    alerts.zh dashboard.zh failovers.zh glossary.zh install.zh modes.zh`),
   topics: words(`
     alerts audit backups connecting connectionLoss ensembles errors failover health jobs lists metrics
     recipes start dataLoss replace restart restore`),
   /** Only the sections that the product has linked to. Any other anchor may lead to the top of its page. */
   sections: words(`
     alerts.html#send-alerts-to-a-chat
+    alerts.zh.html#把告警发到群聊
     dashboard.html#audit-log
     dashboard.html#jobs
     dashboard.html#several-ensembles
+    dashboard.zh.html#任务
+    dashboard.zh.html#多个集群
+    dashboard.zh.html#审计日志
     error-codes.html#error-codes
     fixes.html#replace-the-data-of-one-member
     fixes.html#restart-members-one-by-one

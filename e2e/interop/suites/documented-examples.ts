@@ -187,7 +187,7 @@ async function tryTls(): Promise<void> {
     '/etc/zookeeper/conf/zoo.cfg': join(cwd, 'zoo.cfg'),
     '/var/lib/zookeeper': join(cwd, 'data'),
     '2281': String(await freePort()),
-    'npx --no vivarium': vivarium,
+    'npx --no -- vivarium': vivarium,
   };
   mkdirSync(join(cwd, 'data'));
   await shell(cwd, example('guide/server.md', 'openssl req'), here);

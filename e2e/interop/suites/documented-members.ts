@@ -33,8 +33,8 @@ const untilMode = (port: number, mode: string) =>
 export async function tryLaunchers(): Promise<void> {
   const cwd = freshDirectory('launcher-example');
   const { configPath, port } = await writeConfig(cwd);
-  const ours = { 'npx --no vivarium': vivarium };
-  const background = localised(example('guide/server.md', 'conf status'), {
+  const ours = { 'npx --no -- vivarium': vivarium };
+  const background = localised(example('reference/server-reference.md', 'conf status'), {
     'apps/cli/bin/zkServer.sh': vivariumScript,
     '/etc/zookeeper/conf': cwd,
   });
@@ -43,7 +43,7 @@ export async function tryLaunchers(): Promise<void> {
   } finally {
     await shell(cwd, `zkServer.sh stop ${configPath}`, {});
   }
-  const foreground = localised(example('guide/server.md', 'start-foreground zoo.cfg'), ours);
+  const foreground = localised(example('reference/server-reference.md', 'start-foreground zoo.cfg'), ours);
   await whileRunning(cwd, foreground, () => untilMode(port, 'standalone'));
 }
 
