@@ -52,10 +52,13 @@ describe('the manual', () => {
     expect(images.reduce((bytes, image) => bytes + statSync(join(root, image)).size, 0)).toBeLessThan(3e6);
   });
 
-  it('has the same commands in the English and the Chinese first steps', () => {
-    const commands = (page: string) => text(page).match(/^```[\s\S]*?^```/gm);
-    expect(commands('docs/zh/first-steps.md')).toEqual(commands('docs/guide/first-steps.md'));
-  });
+  it.each(['first-steps', 'install', 'health', 'fixes'])(
+    'has the same commands in the English and the Chinese %s.md',
+    (name) => {
+      const commands = (page: string) => text(page).match(/^ *```[\s\S]*?^ *```/gm);
+      expect(commands(`docs/zh/${name}.md`)).toEqual(commands(`docs/guide/${name}.md`));
+    },
+  );
 
   it('names only source files that exist', () => {
     const broken = pages.flatMap((page) =>

@@ -1,11 +1,17 @@
 import { expect, it } from 'vitest';
+import { text } from '../../../../packages/tooling/test/sources.ts';
 import { COMMANDS } from '../../src/commands.ts';
 import { blocksOf, commandsIn, obstacleIn, PAGES } from './blocks.ts';
 import { flagsIn, flagsOf } from './flags.ts';
 
 /** Returns the subcommand, verb or flags of a command that the command line does not have. */
 function mistakesIn(command: string): string[] {
-  const [, name, rest = ''] = /^(?:(?:sudo(?: -u \S+)?|npx) )?vivarium (\S+)(.*)/.exec(command) ?? [];
+  // Without `--`, npx takes flags such as --help and --version for itself.
+  if (command.startsWith('npx --no vivarium')) return ['npx without --'];
+  const direct = command
+    .replace(/^npm start --/, 'vivarium up')
+    .replace(/^(sudo( -u \S+)?|npx( --no --)?) /, '');
+  const [, name, rest = ''] = /^vivarium ([a-z-]+)(.*)/.exec(direct) ?? [];
   if (name === undefined || ['--help', '--version'].includes(name)) return [];
   const help = COMMANDS[name]?.help;
   if (help === undefined) return [name];
@@ -21,9 +27,12 @@ function mistakesIn(command: string): string[] {
   ];
 }
 
+const inlineCodeOf = (page: string): string[] =>
+  [...text(page).matchAll(/(?<!`)`([^`\n]+)`/g)].map(([, code = '']) => code);
+
 it('prints only commands and flags in the manual that exist', () => {
   const wrong = PAGES.flatMap((page) =>
-    [...blocksOf(page, 'console'), ...blocksOf(page, 'sh')]
+    [...blocksOf(page, 'console'), ...blocksOf(page, 'sh'), ...inlineCodeOf(page)]
       .flatMap(commandsIn)
       .flatMap((command) => mistakesIn(command).map((word) => `${page}: ${word} in ${command}`)),
   );
@@ -33,6 +42,11 @@ it('prints only commands and flags in the manual that exist', () => {
 it('notices an unknown command, verb and flag', () => {
   const commands = ['vivarium upp', 'vivarium token revoke ci', 'vivarium doctor --tap --fro 1s'];
   expect(commands.flatMap(mistakesIn)).toEqual(['upp', 'revoke', '--fro']);
+});
+
+it('notices mistakes in the commands for a clone', () => {
+  const commands = ['npm start -- --tapp', 'npx --no -- vivarium upp', 'npx --no vivarium --version'];
+  expect(commands.flatMap(mistakesIn)).toEqual(['--tapp', 'upp', 'npx without --']);
 });
 
 it.each([
