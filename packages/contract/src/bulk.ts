@@ -1,6 +1,8 @@
 import Type, { type Static } from 'typebox';
+import { childSelection, selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView } from './node.ts';
+import { planTicks } from './plan.ts';
 import { closed, znodePath } from './scalars.ts';
 
 const planId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
@@ -42,6 +44,7 @@ export const deleteTreeBody = Type.Object(
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** Whether to delete ephemeral nodes too. Required if the `deletePlan` job found any ephemeral nodes. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,
@@ -57,6 +60,9 @@ export type DeleteTreeBody = Static<typeof deleteTreeBody>;
  * and quotasLeft (quotas that a move leaves at the old paths).
  *
  * A copy from another `ensemble` needs a `target`, and the right `export` there. A move cannot cross ensembles.
+ *
+ * With `paths` or a `selection`, only those subtrees are copied, within one ensemble. `target` may then exist, and each
+ * gets the place below it that it has below `path`.
  */
 export const copyPlanBody = Type.Object(
   {
@@ -64,6 +70,8 @@ export const copyPlanBody = Type.Object(
     target: Type.Optional(znodePath),
     kind: Type.Optional(copyKind),
     ensemble: sourceEnsemble,
+    paths: Type.Optional(selectedPaths),
+    selection: Type.Optional(childSelection),
   },
   closed,
 );
@@ -77,11 +85,12 @@ export const copyTreeBody = Type.Object(
   {
     kind: copyKind,
     path: znodePath,
-    /** Path of the copy; it must not exist. Missing parents are created. */
+    /** Path of the copy; it must not exist, unless `plan` is that of a selection. Missing parents are created. */
     target: znodePath,
     ensemble: sourceEnsemble,
     /** Id of a finished `copyPlan` job with the same kind, source and target. Without it, the job makes its own plan. */
     plan: Type.Optional(planId),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,
@@ -102,6 +111,7 @@ export const aclTreeBody = Type.Object(
     acl: treeAcl,
     /** Id of a finished `aclPlan` job with the same path and ACL. Without it, the job makes its own plan. */
     plan: Type.Optional(planId),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,

@@ -1,6 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
 import { CLEANUP_RATE_MAX, SELECTED_NAMES_MAX, UNCHANGED_DAYS_MAX } from './limits.ts';
+import { planTicks } from './plan.ts';
 import { closed, isMasked, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
 
 const id = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
@@ -148,6 +149,9 @@ export const childSelection = Type.Object(
 );
 export type ChildSelection = Static<typeof childSelection>;
 
+/** Znodes at any depth below the path of a request, each with its descendants. */
+export const selectedPaths = Type.Array(znodePath, { minItems: 1, maxItems: SELECTED_NAMES_MAX });
+
 /**
  * Chooses what locks leave behind: persistent znodes without data, among at least 100 similar siblings, that once had
  * children and have had none for `days`. No rule chooses a znode that belongs or may belong to an application.
@@ -167,7 +171,7 @@ const cleanupRule = Type.Object(
 export type CleanupRule = Static<typeof cleanupRule>;
 
 /**
- * Starts a `cleanupPlan` job for either a `rule` or a `selection`. Selected children include their descendants.
+ * Starts a `cleanupPlan` job for a `rule`, a `selection` or `paths`. Selected znodes include their descendants.
  * The job's `counts` are:
  * - delete: znodes to delete; withData and ephemeral: those among them; bytes: their data.
  * - Znodes that are kept: recent, undated, inUse (ephemeral, or above an ephemeral), hidden (unreadable), protected,
@@ -184,6 +188,7 @@ export const cleanupPlanBody = Type.Object(
     path: znodePath,
     rule: Type.Optional(cleanupRule),
     selection: Type.Optional(childSelection),
+    paths: Type.Optional(selectedPaths),
     /** Also deletes selected children that belong or may belong to an application. Not allowed with a `rule`. */
     applicationsToo: Type.Optional(Type.Boolean()),
   },
@@ -205,6 +210,7 @@ export const cleanupBody = Type.Object(
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** Required if ephemeral nodes were selected. */
     ephemeralsToo: Type.Optional(Type.Boolean()),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,

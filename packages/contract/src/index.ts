@@ -41,6 +41,7 @@ export * from './session-late.ts';
 export * from './session-search.ts';
 export * from './shell.ts';
 export * from './storage.ts';
+export * from './ticked-rows.ts';
 export * from './transfer.ts';
 export * from './watch.ts';
 export * from './words.ts';

@@ -119,6 +119,8 @@ export const jobView = Type.Object(
     /** Id of the user who started the job. If nobody signed in, an alias of the browser session, such as `page-1`. */
     who: Type.String(),
     path: znodePath,
+    /** Present if the job writes only selected or ticked znodes of its subtree. */
+    isSubset: Type.Optional(Type.Literal(true)),
     /** Target path of a copy. */
     target: orNull(znodePath),
     /**

@@ -1,6 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { counterPlan, writeGuard } from './guard.ts';
 import { localText } from './local-text.ts';
+import { planTicks } from './plan.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 const ZXID = '0x[0-9a-f]{1,16}';
@@ -235,6 +236,7 @@ export const restoreBody = Type.Object(
     digest: Type.String({ pattern: '^[0-9a-f]{64}$' }),
     /** The znode's name, typed by the user to confirm; required to write more than `TYPED_NAME_ABOVE` znodes. */
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,

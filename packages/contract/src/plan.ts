@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { SELECTED_NAMES_MAX } from './limits.ts';
 import { aclView } from './node.ts';
 import { closed, hex64, orNull, version, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
@@ -25,6 +26,8 @@ const planWarning = Type.Union([
   Type.Literal('noUndo'),
   /** The value is JSON, and is not after the replacement. */
   Type.Literal('breaksJson'),
+  /** A replaced text is part of a longer number or name, as `10.0.0.1` is of `10.0.0.12`. */
+  Type.Literal('insideWord'),
 ]);
 export type PlanWarning = Static<typeof planWarning>;
 
@@ -77,6 +80,10 @@ const planRow = Type.Object(
     expects: Type.Optional(Type.Object({ czxid: orNull(hex64), version: orNull(version) }, closed)),
     /** `before` is null for a new znode, and in an undo. */
     data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, closed)),
+    /** On request: both values of a `change` as base64, unless they are masked or the plan lacks the old one. */
+    whole: Type.Optional(Type.Object({ before: Type.String(), after: Type.String() }, closed)),
+    /** For a `delete` of a move: the path of the znode's copy. */
+    movedTo: Type.Optional(znodePath),
     /** Set in the plan of a replace, unless the value is masked. */
     replacements: Type.Optional(planReplacements),
     /** `before` is null for a new znode, and if it is unknown. Digest ids are masked as `user:x`. */
@@ -106,6 +113,8 @@ export const planRowsQuery = Type.Object(
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,8}$' })),
     /** Returns only the rows with this warning or, for `none`, those that write nothing. */
     only: Type.Optional(Type.Union([...planWarning.anyOf, Type.Literal('none')])),
+    /** Adds `whole` to the rows. A page of large values then has fewer rows. */
+    whole: Type.Optional(Type.Literal('true')),
   },
   closed,
 );
@@ -117,3 +126,23 @@ export const planRows = Type.Object(
   closed,
 );
 export type PlanRows = Static<typeof planRows>;
+
+const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean() }, closed), {
+  maxItems: SELECTED_NAMES_MAX,
+});
+
+/**
+ * Chooses the rows of a preview that its job carries out. A row follows the nearest mark in `subtrees` at or above its
+ * path, and is ticked if there is none. A mark in `znodes` overrides that for one `change` or `counter`.
+ *
+ * The parents of a ticked znode are created, and those of an unticked one are not deleted. Both rows of a moved znode
+ * follow the path of its copy.
+ */
+export const planTicks = Type.Object(
+  { subtrees: Type.Optional(marks), znodes: Type.Optional(marks) },
+  closed,
+);
+export type PlanTicks = Static<typeof planTicks>;
+
+/** Returns a finished preview with the `counts` of its ticked rows. The other rows count as `unticked`. */
+export const tickedPlanBody = Type.Object({ id: planRowsQuery.properties.id, ticks: planTicks }, closed);

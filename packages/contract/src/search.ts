@@ -1,6 +1,8 @@
 import Type, { type Static } from 'typebox';
+import { selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { moment } from './past.ts';
+import { planTicks } from './plan.ts';
 import { closed, znodePath } from './scalars.ts';
 
 /**
@@ -41,13 +43,23 @@ const jobId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
  * - TEXT_ABSENT: the stored value does not contain the text.
  */
 export const replacePlanBody = Type.Object(
-  { search: jobId, replacement: Type.String({ maxLength: 1_000 }) },
+  {
+    search: jobId,
+    replacement: Type.String({ maxLength: 1_000 }),
+    /** Leaves the matches inside a longer number or name. A value without any other counts as `kept`. */
+    wholeWords: Type.Optional(Type.Boolean()),
+    /** Replaces only in the results at or below these paths. */
+    paths: Type.Optional(selectedPaths),
+  },
   closed,
 );
 export type ReplacePlanBody = Static<typeof replacePlanBody>;
 
 /** Starts a `replace` job, which carries out a `replacePlan`. Its `counts` are: changed, same, skipped, failed. */
-export const replaceBody = Type.Object({ plan: jobId, guard: Type.Optional(writeGuard) }, closed);
+export const replaceBody = Type.Object(
+  { plan: jobId, ticks: Type.Optional(planTicks), guard: Type.Optional(writeGuard) },
+  closed,
+);
 
 /**
  * Starts a `sizes` job, which finds the largest znodes. Its `counts` are: nodes, bytes, hidden (unreadable znodes).

@@ -1,5 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { undoOffer, writeGuard } from './guard.ts';
+import { planTicks } from './plan.ts';
 import { closed, orNull, znodePath } from './scalars.ts';
 
 /** Id of a shell session, chosen by the server. The session belongs to the browser that opened it. */
@@ -10,7 +11,8 @@ export const shellConsent = Type.Object(
   {
     /** The question's plan. Its job is started, and the command does not wait for its end. */
     plan: Type.Optional(Type.String({ maxLength: 40 })),
-    /** These two are as in `POST /api/bulk/delete`. */
+    /** These three are as in `POST /api/bulk/delete`. */
+    ticks: Type.Optional(planTicks),
     typedName: Type.Optional(Type.String()),
     ephemeralsToo: Type.Optional(Type.Boolean()),
     /** Whether the command may run although it cannot be undone. */

@@ -1,8 +1,9 @@
 import Type, { type Static } from 'typebox';
-import { childSelection } from './children.ts';
+import { childSelection, selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { moment } from './past.ts';
+import { planTicks } from './plan.ts';
 import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
@@ -109,6 +110,8 @@ export const exportBody = Type.Object(
     at: Type.Optional(moment),
     /** Exports only these children of `path`, with their descendants. */
     selection: Type.Optional(childSelection),
+    /** Exports only these subtrees, with their ancestors up to `path`. */
+    paths: Type.Optional(selectedPaths),
     /** Exports only the znodes of this `cleanupPlan` job, with their ancestors up to `path`. */
     plan: Type.Optional(Type.String({ pattern: '^[a-z0-9-]{1,40}$' })),
   },
@@ -250,6 +253,7 @@ export const importBody = Type.Object(
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     /** Whether to overwrite existing nodes whose data or ACL differ; otherwise they stay unchanged. */
     overwrite: Type.Boolean(),
+    ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
   closed,

@@ -121,7 +121,17 @@ export {
   WatcherType,
   Xid,
 } from './op-code.ts';
-export { isWithin, joinPath, movedPath, nameOf, parentOf, parentOrNull } from './path.ts';
+export {
+  commonAncestor,
+  isWithin,
+  isWithinAny,
+  joinPath,
+  movedPath,
+  nameOf,
+  parentOf,
+  parentOrNull,
+  topmostPaths,
+} from './path.ts';
 export {
   authInfo,
   forwardedRequest,

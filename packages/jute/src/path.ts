@@ -37,3 +37,22 @@ export function movedPath(path: string, from: string, to: string): string {
   if (rest === '' || rest === '/') return to;
   return to === '/' ? rest : `${to}${rest}`;
 }
+
+/** Returns the deepest path at or below which all `paths` lie. */
+export function commonAncestor(paths: readonly string[]): string {
+  let top = paths[0] ?? '/';
+  for (const path of paths) while (top !== '/' && !isWithin(path, top)) top = parentOf(top);
+  return top;
+}
+
+/** Whether `path` is at or below one of `tops`. */
+export function isWithinAny(path: string, tops: ReadonlySet<string>): boolean {
+  for (let up: string | null = path; up !== null; up = parentOrNull(up)) if (tops.has(up)) return true;
+  return false;
+}
+
+/** Returns the paths that lie below none of the others, sorted and each once. */
+export function topmostPaths(paths: readonly string[]): string[] {
+  const all = new Set(paths);
+  return [...all].filter((path) => path === '/' || !isWithinAny(parentOf(path), all)).sort();
+}

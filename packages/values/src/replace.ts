@@ -3,19 +3,16 @@ import { type Charset, gbk, latin1, utf8, utf16be, utf16le } from './charsets.ts
 import { type Bytes, joined } from './layer.ts';
 import { readProtobuf } from './protobuf/fields.ts';
 import type { Step } from './steps.ts';
-
-export interface TextReplacement {
-  /** Plain text; must not be empty. */
-  readonly query: string;
-  readonly replacement: string;
-  readonly matchCase: boolean;
-}
+import { findMatches, type Match, type TextReplacement } from './text/find-matches.ts';
 
 export interface ReplacedText {
   readonly bytes: Bytes;
   /** The old value as text, and where each match begins and ends in it. */
   readonly text: string;
   readonly matches: readonly (readonly [from: number, to: number])[];
+  readonly newText: string;
+  /** Number of matches inside a longer number or name. With `wholeWords`, they are not among `matches`. */
+  readonly insideWords: number;
 }
 
 /**
@@ -45,13 +42,8 @@ export function replaceText(stored: Bytes, wanted: TextReplacement): ReplacedTex
   const inserted = charset.encode(wanted.replacement);
   if (inserted === null || (!isSure && NOT_ASCII.test(wanted.replacement))) return 'CHARSET';
 
-  const pattern = new RegExp(
-    wanted.query.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'),
-    wanted.matchCase ? 'gu' : 'giu',
-  );
-  const matches = [...text.matchAll(pattern)].map(
-    ({ 0: found, index }) => [index, index + found.length] as const,
-  );
+  const { matches, insideWords } = findMatches(text, wanted);
+  if (charset === latin1 && matches.some((match) => maySplitPair(stored, match))) return 'CHARSET';
   const pieces: Uint8Array[] = [];
   let [read, offset] = [0, 0];
   /** Returns the stored bytes of the text up to `end`. */
@@ -61,13 +53,25 @@ export function replaceText(stored: Bytes, wanted: TextReplacement): ReplacedTex
     offset = charset === gbk ? gbkEnd(stored, start, part) : start + (charset.encode(part)?.length ?? 0);
     return stored.subarray(start, offset);
   };
-  for (const [from, to] of matches) {
-    pieces.push(bytesUpTo(from), inserted);
+  for (const { from, to, replacement } of matches) {
+    pieces.push(
+      bytesUpTo(from),
+      replacement === wanted.replacement ? inserted : (charset.encode(replacement) ?? inserted),
+    );
     bytesUpTo(to);
   }
   const bytes = joined([...pieces, stored.subarray(offset)]);
-  const isIntended = charset.decode(bytes) === text.replace(pattern, () => wanted.replacement);
-  return isIntended ? { bytes, text, matches } : 'CHARSET';
+  const parts = matches.map(
+    ({ from, replacement }, at) => text.slice(matches[at - 1]?.to, from) + replacement,
+  );
+  const newText = parts.join('') + text.slice(read);
+  if (charset.decode(bytes) !== newText) return 'CHARSET';
+  return { bytes, text, newText, insideWords, matches: matches.map(({ from, to }) => [from, to]) };
+}
+
+/** Whether a match may begin or end inside a character. In Big5 and Shift JIS, a second byte can look like ASCII. */
+function maySplitPair(stored: Bytes, { from, to }: Match): boolean {
+  return [from, to].some((at) => (stored[at - 1] ?? 0) > 0x80 && (stored[at] ?? 0) >= 0x40);
 }
 
 /** A message that begins with a string in field 1 can consist of a line feed and printable bytes. */

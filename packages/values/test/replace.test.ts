@@ -68,6 +68,53 @@ describe('replaceText', () => {
     expect(replaced(bytes('Old old'), 'old', 'new')).toEqual(bytes('Old new'));
   });
 
+  it.each([
+    [
+      '10.0.0.1',
+      '10.0.0.1:80,10.0.0.12,110.0.0.1,10.0.0.1.5 10.0.0.1.',
+      'X:80,10.0.0.12,110.0.0.1,10.0.0.1.5 X.',
+      3,
+    ],
+    ['db1', 'db1.example db1-old my_db1 db10 ädb1', 'X.example db1-old my_db1 db10 ädb1', 4],
+    ['db1', '地址db1端口 a\\ndb1 %2Fdb1', '地址X端口 a\\nX %2FX', 0],
+    ['a a', 'ba a a', 'ba X', 1],
+  ])('replaces %s as a whole word in %s', (query, old, newText, insideWords) => {
+    const wanted = { query, replacement: 'X', matchCase: true };
+    expect(replaceText(bytes(old), { ...wanted, wholeWords: true })).toMatchObject({ newText, insideWords });
+    expect(replaceText(bytes(old), wanted)).toMatchObject({ insideWords });
+  });
+
+  it.each([':', ': ', ' : ', ':\n'])(
+    'finds laid-out JSON that is stored with %j, and keeps its layout',
+    (colon) => {
+      const json = (port: number) => bytes(`{"port"${colon}${port},"note":":9092"}`);
+      expect(replaced(json(9092), '"port": 9092', '"port": 9093')).toEqual(json(9093));
+      expect(replaced(json(9092), '": 9092', '": 9093')).toEqual(json(9093));
+    },
+  );
+
+  it('never replaces the second byte of a Big5 character', () => {
+    const pairs = [
+      [0xb3, 0x5c],
+      [0xa5, 0x5c],
+      [0xbb, 0x5c],
+      [0xb3, 0x5d],
+      [0xa9, 0x77],
+      [0xa4, 0xa4],
+    ];
+    const property = fc.property(fc.array(fc.constantFrom(...pairs)), (chinese) => {
+      expect(['CHARSET', bytes(...chinese, ' a/b')]).toContainEqual(
+        replaced(bytes(...chinese, ' a\\b'), '\\', '/'),
+      );
+    });
+    fc.assert(property, { seed: 95, numRuns: 200, examples: [[pairs.slice(0, 5)]] });
+  });
+
+  it('leaves a letter with a combining accent, and a part of an emoji', () => {
+    expect(replaced(bytes('cafe cafe\u0301'), 'cafe', 'bar')).toEqual(bytes('bar cafe\u0301'));
+    expect(replaced(bytes('👩 👩\u200d💻'), '👩', 'x')).toEqual(bytes('x 👩\u200d💻'));
+  });
+
   const text = 'jdbc:mysql://db-old:3306/shop?useSSL=1';
   it.each([
     ['gzip', gzipSync(text), 'x', 'ENCODED'],

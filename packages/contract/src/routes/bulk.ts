@@ -7,19 +7,50 @@ import {
   deleteTreeBody,
 } from '../bulk.ts';
 import { jobResult } from '../job.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
 import { replaceBody, replacePlanBody, searchBody, sizesBody } from '../search.ts';
 import type { RouteTable } from './route.ts';
 
 /** Jobs on a whole subtree. */
 export const bulkRoutes = {
   'POST /api/bulk/delete-plan': { right: 'view', body: deletePlanBody, response: jobResult },
-  'POST /api/bulk/delete': { right: 'edit', body: deleteTreeBody, response: jobResult },
-  'POST /api/bulk/copy-plan': { right: 'view', body: copyPlanBody, response: jobResult },
-  'POST /api/bulk/copy': { right: 'edit', body: copyTreeBody, response: jobResult },
+  'POST /api/bulk/delete': {
+    right: 'edit',
+    body: deleteTreeBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
+  'POST /api/bulk/copy-plan': {
+    right: 'view',
+    body: copyPlanBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
+  'POST /api/bulk/copy': {
+    right: 'edit',
+    body: copyTreeBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
   'POST /api/bulk/acl-plan': { right: 'view', body: aclPlanBody, response: jobResult },
-  'POST /api/bulk/acl': { right: 'edit', body: aclTreeBody, response: jobResult },
+  'POST /api/bulk/acl': {
+    right: 'edit',
+    body: aclTreeBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
   'POST /api/bulk/search': { right: 'view', body: searchBody, response: jobResult },
-  'POST /api/bulk/replace-plan': { right: 'view', body: replacePlanBody, response: jobResult },
-  'POST /api/bulk/replace': { right: 'edit', body: replaceBody, response: jobResult },
+  'POST /api/bulk/replace-plan': {
+    right: 'view',
+    body: replacePlanBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
+  'POST /api/bulk/replace': {
+    right: 'edit',
+    body: replaceBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
   'POST /api/bulk/sizes': { right: 'view', body: sizesBody, response: jobResult },
 } satisfies RouteTable;

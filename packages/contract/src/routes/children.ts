@@ -25,5 +25,10 @@ export const childrenRoutes = {
     response: jobResult,
     bodyLimit: SELECTION_BYTES_MAX,
   },
-  'POST /api/bulk/cleanup': { right: 'edit', body: cleanupBody, response: jobResult },
+  'POST /api/bulk/cleanup': {
+    right: 'edit',
+    body: cleanupBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
 } satisfies RouteTable;

@@ -9,7 +9,8 @@ import {
   jobResult,
   resumeBody,
 } from '../job.ts';
-import { planRows, planRowsQuery } from '../plan.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
+import { planRows, planRowsQuery, tickedPlanBody } from '../plan.ts';
 import type { RouteTable } from './route.ts';
 
 /** Jobs and their results. Users who have only the `view` right can still cancel their own jobs. */
@@ -18,6 +19,13 @@ export const jobsRoutes = {
   'GET /api/jobs/one': { right: 'view', query: jobQuery, response: jobResult },
   'GET /api/jobs/items': { right: 'view', query: jobItemsQuery, response: jobItems },
   'GET /api/jobs/plan': { right: 'view', query: planRowsQuery, response: planRows, timeout: 'patient' },
+  'POST /api/jobs/ticked': {
+    right: 'view',
+    body: tickedPlanBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+    timeout: 'patient',
+  },
   'GET /api/jobs/file': {
     right: 'export',
     query: jobFileQuery,

@@ -1,4 +1,5 @@
 import { jobResult } from '../job.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
 import { childrenPage } from '../node.ts';
 import { outlineView } from '../outline.ts';
 import {
@@ -49,5 +50,11 @@ export const pastRoutes = {
     timeout: 'patient',
   },
   'POST /api/past/restore-plan': { right: 'view', body: restorePlanBody, response: jobResult },
-  'POST /api/past/restore': { right: 'edit', body: restoreBody, response: jobResult, timeout: 'patient' },
+  'POST /api/past/restore': {
+    right: 'edit',
+    body: restoreBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+    timeout: 'patient',
+  },
 } satisfies RouteTable;

@@ -35,5 +35,10 @@ export const transferRoutes = {
     bodyLimit: 4_194_304,
     timeout: 'transfer',
   },
-  'POST /api/transfer/import': { right: 'edit', body: importBody, response: jobResult },
+  'POST /api/transfer/import': {
+    right: 'edit',
+    body: importBody,
+    bodyLimit: SELECTION_BYTES_MAX,
+    response: jobResult,
+  },
 } satisfies RouteTable;

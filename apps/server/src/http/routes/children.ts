@@ -3,8 +3,10 @@ import { nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import { checkSelection } from '../../writes/jobs/selection.ts';
+import { tickedView } from '../../writes/plans/ticked-plan.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
-import { startJob } from './start-job.ts';
+import { finishedPreview, startJob } from './start-job.ts';
 
 interface ChildrenReadingDeps {
   readonly listings: Pick<Listings, 'open' | 'update' | 'openFirst' | 'progress' | 'get'>;
@@ -36,21 +38,22 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
   implement('children', {
     ...childrenReading(deps),
     'POST /api/bulk/cleanup-plan': async (request) => {
-      const { path, rule, selection, applicationsToo } = request.body;
-      if ((rule === undefined) === (selection === undefined))
+      const { path, rule, applicationsToo } = request.body;
+      const isSelection = checkSelection(request.body);
+      if ((rule !== undefined) === isSelection)
         throw refuse('BAD_REQUEST', { about: 'body must have either rule or selection' });
       if (rule !== undefined && applicationsToo === true)
         throw refuse('BAD_REQUEST', { about: 'applicationsToo needs a selection, not a rule' });
       return startJob(deps, request, 'cleanupPlan', path, {
-        query: selection === undefined ? null : SELECTION_QUERY,
+        query: isSelection ? SELECTION_QUERY : null,
       });
     },
     'POST /api/bulk/cleanup': async (request) => {
-      const { plan, typedName, ephemeralsToo, guard } = request.body;
-      const { kind, state, path, counts, query } = deps.jobs.view(plan);
-      if (kind !== 'cleanupPlan' || state !== 'done') throw refuse('PLAN_NOT_READY');
-      const verify = (): void => {
-        const counted = new Map(counts);
+      const { plan, typedName, ephemeralsToo, ticks, guard } = request.body;
+      const preview = finishedPreview(deps.jobs, plan, 'cleanupPlan');
+      const { path, query } = preview;
+      const verify = async (): Promise<void> => {
+        const counted = new Map((await tickedView(deps.jobs, preview, ticks)).counts);
         const name = path === '/' ? path : nameOf(path);
         if ((counted.get('delete') ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
           throw refuse('WRONG_NAME', { about: name });

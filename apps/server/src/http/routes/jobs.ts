@@ -27,6 +27,7 @@ import { containsMasked } from '../../writes/jobs/works/export-tree.ts';
 import { zipContainsMasked } from '../../writes/jobs/works/export-zip.ts';
 import { readSinceMs, storedPlanOf } from '../../writes/plans/plan-of-job.ts';
 import { planRows } from '../../writes/plans/plan-rows.ts';
+import { tickedView } from '../../writes/plans/ticked-plan.ts';
 import type { Identity } from '../../writes/znodes/identity.ts';
 import { authorOf } from './author-of.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
@@ -99,10 +100,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
   implement('jobs', {
     ...jobReading(deps),
     'GET /api/jobs/plan': async ({ principal, query }) => {
-      const job = readableJob(deps, principal, query.id);
-      if (!maySeeRows(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
-      const { kind, query: moment } = job;
-      if (isReadOnlyJob(kind)) permitMoments(deps.may, principal, deps.jobs.spec(query.id)?.body);
+      const { kind, query: moment } = jobWithRows(deps, principal, query.id);
       // Somebody who approves the restore of a backup sees its paths, even without the right to read backups.
       const isClosed =
         kind === 'restore' && backupOfMoment(moment ?? '') !== null && !deps.may(principal, 'backup');
@@ -119,6 +117,11 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         deps.sides.masksOfSource(steps.spec, since),
         (acl) => us === null || permits(acl, Perms.read, proven(us)),
       );
+    },
+    'POST /api/jobs/ticked': async ({ principal, body: { id, ticks } }) => {
+      const job = jobWithRows(deps, principal, id);
+      if (!isReadOnlyJob(job.kind) || job.state !== 'done') throw refuse('PLAN_NOT_READY');
+      return { job: await tickedView(deps.jobs, job, ticks) };
     },
     'POST /api/jobs/approve': async (request) => {
       const { id, alone = null } = request.body;
@@ -154,6 +157,14 @@ export function permitSearchOf(deps: JobAccessDeps, principal: Principal, id: st
 function readableJob(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = visibleJob(deps, principal, id);
   if (!maySeeZnodes(deps, principal, job)) throw refuse('OTHERS_LOGIN');
+  return job;
+}
+
+/** Returns a job whose rows the user may read. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */
+function jobWithRows(deps: JobAccessDeps, principal: Principal, id: string): JobView {
+  const job = readableJob(deps, principal, id);
+  if (!maySeeRows(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
+  if (isReadOnlyJob(job.kind)) permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   return job;
 }
 

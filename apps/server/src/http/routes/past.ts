@@ -6,6 +6,7 @@ import { refuse } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
 import type { Past, PastReader } from '../../history/past/open-past.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import { tickedView } from '../../writes/plans/ticked-plan.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
 import { finishedPreview, permitPreview, startJob } from './start-job.ts';
 
@@ -49,16 +50,17 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
     'POST /api/past/restore': async (request) => {
       const { body, principal } = request;
       const { path, at, below, digest, typedName, guard } = body;
-      const previewed = (id: string) => {
+      const previewed = async (id: string) => {
         const preview = finishedPreview(jobs, id, 'restorePlan', { path, at, below });
         permitPreview({ rules, may }, preview, principal);
-        return { create: 0, change: 0, ...Object.fromEntries(preview.counts), digest: preview.digest };
+        const { counts } = await tickedView(jobs, preview, body.ticks);
+        return { create: 0, change: 0, ...Object.fromEntries(counts), digest: preview.digest };
       };
       const verify = async (): Promise<void> => {
         const plan =
           body.plan === undefined
             ? await past.restorePlan(at, path, below, hiddenFrom(forPast({ rules, may }), principal))
-            : previewed(body.plan);
+            : await previewed(body.plan);
         if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
         const name = nameOf(path);
         if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)

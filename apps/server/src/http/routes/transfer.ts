@@ -1,6 +1,7 @@
 import { COMPARISON_QUERY, isFolderFormat } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
+import { checkSelection } from '../../writes/jobs/selection.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
 import { implement, implementSome, type Routes, type SomeHandlers } from './implement.ts';
@@ -12,6 +13,7 @@ const transferReading = (deps: TransferReadingDeps) =>
   ({
     'POST /api/transfer/export': (request) => {
       const { path, at, selection, plan, format, version } = request.body;
+      checkSelection(request.body);
       // A selection and a clean-up's preview name znodes of the live tree.
       if (at !== undefined && (selection ?? plan) !== undefined) throw refuse('BAD_REQUEST');
       if (format === 'zip' && version !== undefined) throw refuse('BAD_REQUEST');

@@ -10,14 +10,13 @@ import {
   type JobItem,
   type UploadResult,
 } from '@vivarium/contract';
-import { joinPath, movedPath, parentOrNull } from '@vivarium/jute';
+import { commonAncestor, joinPath, movedPath, parentOrNull } from '@vivarium/jute';
 import { permitCopy } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
-import { commonAncestor } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type Walked } from '../jobs/read-subtree.ts';
 import type { Uploads } from '../jobs/uploads.ts';

@@ -1,4 +1,4 @@
-import { type JobKind, type RestoreBody, writtenPaths } from '@vivarium/contract';
+import { type CopyPlanBody, type JobKind, type RestoreBody, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { forPast, isMovedUnder } from '../../auth/access/past-rules.ts';
@@ -47,7 +47,9 @@ export class JobChecks {
     // The preview of a copy stores the data of its source.
     const plansCopy = kind === 'copyPlan' && target !== null;
     if (plansCopy && !may(author, 'edit', target)) throw refuse('NO_RIGHT', { about: 'edit' });
-    if (kind === 'copy' || kind === 'move' || plansCopy) permitCopy(sides.sourceOf(spec), path, author);
+    if (kind !== 'copy' && kind !== 'move' && !plansCopy) return;
+    const { paths = [path] } = (spec.body ?? {}) as Partial<CopyPlanBody>;
+    for (const each of paths) permitCopy(sides.sourceOf(spec), each, author);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { isWithin, parentOf } from '@vivarium/jute';
+import { commonAncestor } from '@vivarium/jute';
 import type { Inverse } from '../guard/inverse.ts';
 import type { JobSpec } from './job.ts';
 
@@ -28,11 +28,4 @@ export function undoScope(steps: readonly Inverse[]): UndoScope {
   }
   const roots = branches.size === 2 ? [...branches.values()].map(commonAncestor) : [path];
   return { path, roots, effect: undefined };
-}
-
-/** Returns the deepest path at or below which all `paths` lie. */
-export function commonAncestor(paths: readonly string[]): string {
-  let top = paths[0] ?? '/';
-  for (const path of paths) while (top !== '/' && !isWithin(path, top)) top = parentOf(top);
-  return top;
 }

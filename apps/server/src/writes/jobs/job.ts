@@ -3,6 +3,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { BulkOptions, HoldBack } from '@vivarium/client';
 import {
   type AclPlanBody,
+  type CopyPlanBody,
+  type CopyTreeBody,
   type Fault,
   JOB_ITEMS_MAX,
   type JobItem,
@@ -64,6 +66,11 @@ export function isResumable({ kind, body, loginOwner }: JobSpec): boolean {
   return RESUMABLE.includes(kind) && !hasAuth(acl);
 }
 
+function isSubset({ kind, body }: JobSpec): boolean {
+  const { ticks, paths, selection } = (body ?? {}) as Partial<CopyPlanBody & CopyTreeBody>;
+  return ticks !== undefined || ((kind === 'copy' || kind === 'move') && (paths ?? selection) !== undefined);
+}
+
 /** A running or ended job. */
 export class Job {
   readonly id: string;
@@ -118,6 +125,7 @@ export class Job {
       state: this.#state,
       who: author.who,
       path,
+      ...(isSubset(this.spec) && { isSubset: true }),
       target,
       query,
       startedAtMs: this.#startedAtMs,

@@ -68,6 +68,8 @@ export interface WalkWants {
   readonly aclFirst?: boolean;
   /** Paths that are left out with everything below them. */
   readonly except?: readonly string[];
+  /** Reads these subtrees below the top instead, without their ancestors. It cannot be combined with `mayUseReplica`. */
+  readonly tops?: readonly string[];
   /** Further chooses which paths are read. Like `except`, it cannot be combined with `mayUseReplica`. */
   readonly only?: ((path: string) => boolean) | undefined;
   /**
@@ -124,7 +126,7 @@ export async function* readSubtree(
     attempt: (round) => job.patiently(round),
     sizeOf: wants.data ? (path) => valueBytes(reading.tree, path) : undefined,
   };
-  for await (const { found, queued } of walk([top], visit, options)) {
+  for await (const { found, queued } of walk([...(wants.tops ?? [top])], visit, options)) {
     if (queued > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
     yield found;
   }

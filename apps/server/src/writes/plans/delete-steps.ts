@@ -1,6 +1,7 @@
 import { inParallel } from '@vivarium/base';
 import { type AclView, isMaskedAcl } from '@vivarium/contract';
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
+import type { NodeKind } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { isOpenAcl } from './acl-rules.ts';
@@ -15,6 +16,7 @@ export interface Doomed {
   readonly path: string;
   /** Null if the server refuses it. Such a znode cannot be deleted conditionally, so the job leaves it. */
   readonly stat: Stat | null;
+  readonly made: NodeKind;
   /** The ACL that belongs to `stat`, if the planner has read it already. */
   readonly storedAcl?: readonly AclView[] | undefined;
 }
@@ -49,7 +51,7 @@ export async function planDeletes(
       if (await job.patiently(() => isHidden(tools.tree, path))) hidden.add(path);
     });
     for (const node of chunk) {
-      const { path, stat } = node;
+      const { path, stat, made } = node;
       const subtree = sizes.get(node);
       const warnings = checks.warningsOf({ path, perms: Perms.delete, of: acls.get(parentOf(path)) ?? null });
       if (stat === null && !warnings.includes('denied')) warnings.push('denied');
@@ -62,6 +64,8 @@ export async function planDeletes(
           expects,
           bytes: stat?.dataLength,
           openAversion: isOpenAcl(node.storedAcl ?? []) ? stat?.aversion : undefined,
+          ...(made.kind !== 'persistent' && { kind: made.kind }),
+          ...(made.kind === 'ephemeral' && stat !== null && { owner: tools.aliasOf(stat.ephemeralOwner) }),
           ...(subtree === undefined ? {} : { subtree }),
           ...warned(warnings),
         },

@@ -14,7 +14,14 @@ export function oldValueOf(old: Uint8Array | null, next: Uint8Array | null): Old
   if (Math.max(before.length, after.length) > EXCERPT_BYTES)
     while (same < before.length && before[same] === after[same]) same += 1;
   const at = characterStart(before, Math.max(0, same - LEAD_BYTES));
-  return { bytes: before.length, at, excerpt: base64(excerptOf(before, at)) };
+  const excerpt = excerptOf(before, at);
+  const whole = excerpt.length < before.length ? base64(before) : null;
+  return { bytes: before.length, at, excerpt: base64(excerpt), ...(whole !== null && { whole }) };
+}
+
+/** Returns an old value as base64; null if it was masked, or if the plan of an earlier release has only a part. */
+export function wholeOld({ bytes, excerpt, whole }: OldValue): string | null {
+  return whole ?? (bytesOf(excerpt)?.length === bytes ? excerpt : null);
 }
 
 export function showOld({ bytes, at, excerpt }: OldValue, isMasked: boolean): PlanValue {

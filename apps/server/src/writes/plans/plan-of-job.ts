@@ -1,4 +1,4 @@
-import { type ImportBody, isReadOnlyJob } from '@vivarium/contract';
+import { type ImportBody, isReadOnlyJob, type PlanTicks } from '@vivarium/contract';
 import { nullIfSystemError } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
 import type { Job, JobSpec } from '../jobs/job.ts';
@@ -8,6 +8,7 @@ import type { Tools } from '../jobs/works/tools.ts';
 import { Counts, PlanDraft, type Planner } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
 import type { Step } from './step.ts';
+import { storeTicked } from './ticked-plan.ts';
 
 /** The plan of a job that writes. */
 export interface JobSteps {
@@ -59,7 +60,7 @@ export function readSinceMs(id: string, spec: JobSpec | null): number {
 const known = new WeakMap<Job, Promise<JobSteps>>();
 
 /**
- * Returns the plan of a job that writes: that of its earlier run, or that of its preview. Without either, `planner`
+ * Returns the plan of a job that writes: that of its earlier run, or the ticked rows of its preview. Without either, `planner`
  * makes one. Each call for a run returns the same plan, so what was approved is what is carried out.
  */
 export function planOfJob(job: Job, tools: Tools, planner: Planner): Promise<JobSteps> {
@@ -70,6 +71,11 @@ export function planOfJob(job: Job, tools: Tools, planner: Planner): Promise<Job
     const earlier = spec.kind === 'undo' ? null : await StoredPlan.open(dir);
     if (earlier !== null) return { plan: earlier, spec, isResumed: true };
     const preview = previewOf(spec);
+    const { ticks } = (spec.body ?? {}) as { readonly ticks?: PlanTicks };
+    if (ticks !== undefined) {
+      if (preview === undefined) throw refuse('PLAN_NOT_READY');
+      return { plan: await storeTicked(tools.jobs, preview, ticks, dir), spec, isResumed: false };
+    }
     const shown = preview === undefined ? null : await StoredPlan.open(tools.jobs.folder(preview));
     return { plan: await (shown?.shareWith(dir) ?? makePlan(job, tools, planner)), spec, isResumed: false };
   };

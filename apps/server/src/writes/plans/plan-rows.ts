@@ -8,12 +8,15 @@ import {
 import { hex64 } from '@vivarium/jute';
 import type { Hides } from '../../tree/masked-tree.ts';
 import { withoutSecrets } from './acl-rules.ts';
-import { showNew, showOld } from './excerpt.ts';
+import { showNew, showOld, wholeOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
 import type { Expected, Step } from './step.ts';
+import { rowOf } from './ticked-plan.ts';
 
 /** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
 const CHECK = '"isCheck":true';
+/** A page ends once its whole values have this many characters. */
+const WHOLE_CHARS_MAX = 1_048_576;
 
 /** Returns a page of a plan as a preview shows it. `hidesSource` has the masks of a copy's source. */
 export async function planRows(
@@ -26,7 +29,7 @@ export async function planRows(
   const { only } = query;
   const from = Number(query.from ?? 0);
   const rows: PlanRow[] = [];
-  let seen = 0;
+  let [seen, chars] = [0, 0];
   for await (const lines of plan.lines())
     for (const line of lines) {
       if (line.includes(CHECK)) continue;
@@ -36,15 +39,23 @@ export async function planRows(
       const isWanted =
         only === undefined || (only === 'none' ? step.op === only : step.warnings?.includes(only));
       if (!isWanted || (only !== undefined && seen++ < from)) continue;
-      if (rows.length === PLAN_ROWS_PAGE) return { from, rows, more: true };
+      if (rows.length === PLAN_ROWS_PAGE || chars >= WHOLE_CHARS_MAX) return { from, rows, more: true };
+      const whole = query.whole && !hides(step.path) ? valuesOf(step) : undefined;
+      if (whole) chars += whole.before.length + whole.after.length;
       rows.push({
-        op: step.op,
-        path: step.path,
+        ...rowOf(spec, step),
+        ...(whole && { whole }),
         warnings: [...(step.warnings ?? [])],
         ...factsOf(step, step.op === 'create' && !isReadable(step.acl) ? () => true : hides, hidesSource),
       });
     }
   return { from, rows, more: false };
+}
+
+function valuesOf(step: Step): PlanRow['whole'] {
+  const data = step.op === 'change' ? step.data : undefined;
+  const before = data?.before ? wholeOld(data.before) : null;
+  return before === null ? undefined : { before, after: data?.after ?? '' };
 }
 
 function factsOf(step: Step, hides: Hides, hidesSource: Hides): Partial<PlanRow> {
@@ -78,7 +89,11 @@ function factsOf(step: Step, hides: Hides, hidesSource: Hides): Partial<PlanRow>
       };
     }
     case 'delete':
-      return { expects: shown(step.expects) };
+      return {
+        expects: shown(step.expects),
+        ...(step.kind && { kind: step.kind }),
+        ...(step.owner && { detail: step.owner }),
+      };
     case 'counter':
       return { counter: step.wanted };
     case 'none':

@@ -52,6 +52,8 @@ export interface OldValue {
   readonly at: number;
   /** Base64; null if the value was masked. */
   readonly excerpt: string | null;
+  /** The whole value as base64, if the excerpt is only a part of it. */
+  readonly whole?: string;
 }
 
 /** Sets the data, the ACL or both of an existing znode. */
@@ -75,6 +77,9 @@ export interface DeleteStep extends Common {
   readonly expects: Expected;
   /** Size of the value when the plan was made, if it is known. It only decides how the job groups its requests. */
   readonly bytes?: number | undefined;
+  /** Set unless the znode counts as persistent. `owner` is the alias of an ephemeral node's session. */
+  readonly kind?: CreateKind;
+  readonly owner?: string;
   /** The `aversion` at which the plan found the open ACL; absent for any other ACL. */
   readonly openAversion?: number | undefined;
   /** In the first step of a subtree that is deleted only if all of it is unchanged: the number of its steps. */

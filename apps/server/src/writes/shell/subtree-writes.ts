@@ -6,6 +6,7 @@ import type { TreeWriter } from '@vivarium/shell';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import { checkDeleteIntent } from '../jobs/works/delete-plan.ts';
+import { tickedView } from '../plans/ticked-plan.ts';
 import { type LineContext, Unconfirmed } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';
 import { confirmLockOut } from './znode-writes.ts';
@@ -37,8 +38,8 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       if (consent !== undefined) {
         if (path === '/') throw refuse('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
-        checkDeleteIntent(plan, consent);
-        await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest });
+        checkDeleteIntent(await tickedView(jobs, plan, consent.ticks), consent);
+        await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest, ticks: consent.ticks });
         return true;
       }
       const plan = await planned(context, 'deletePlan', { path, isUnseen: true });
@@ -59,8 +60,8 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
         consent === undefined
           ? await planned(context, 'aclPlan', { ...asked, setsEqual: true })
           : await reviewed(context, 'aclPlan', asked);
-      const job = await carryOut(context, 'acl', { ...asked, plan: plan.id });
-      if (consent !== undefined) return countOf(plan, 'change');
+      const job = await carryOut(context, 'acl', { ...asked, plan: plan.id, ticks: consent?.ticks });
+      if (consent !== undefined) return countOf(await tickedView(jobs, plan, consent.ticks), 'change');
       const left = (await jobs.allItems(job.id)).filter(({ what }) => what === 'failed');
       const unlisted = (await jobs.allItems(plan.id)).find(
         ({ detail }) => detail === 'CHILDREN_UNREADABLE' || detail === 'NOAUTH',

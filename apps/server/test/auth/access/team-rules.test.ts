@@ -204,6 +204,16 @@ describe('the plan of a job that waits for approval', () => {
     expect(plan).toMatchObject({ nodes: 0, counts: { failed: 3 }, acl: [{ id: 'app:x' }] });
   });
 
+  it('has only the ticked rows', async () => {
+    const { id, digest } = await start('bulk/delete-plan', { path: '/plan' }, isOver);
+    const ticks = { subtrees: [{ path: '/plan/a', isTicked: false }] };
+    const job = await start('bulk/delete', { plan: id, digest, ticks, guard });
+    expect((await otto.get(`/api/c/strict/jobs/plan?id=${job.id}`)).json()).toMatchObject({
+      rows: [{ path: '/plan/b' }],
+    });
+    expect(await planOf(job)).toMatchObject({ nodes: 1, counts: { persistent: 1, unticked: 2 } });
+  });
+
   it('has the counts of a delete', async () => {
     const { id, digest } = await start('bulk/delete-plan', { path: '/plan' }, isOver);
     const plan = await planOf(await start('bulk/delete', { plan: id, digest, guard }));

@@ -119,6 +119,7 @@ describe('request time limit', () => {
       'POST /api/files/repair',
       'POST /api/health/check',
       'POST /api/identity',
+      'POST /api/jobs/ticked',
       'POST /api/past/restore',
       'POST /api/shell',
       'POST /api/shell/events',

@@ -2,23 +2,22 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { Owner, Owners } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
 import {
-  type ChildSelection,
   type CleanupPlanBody,
   type CleanupRule,
   JOB_NODES_MAX,
   KEEPER_SYSTEM_PATH,
 } from '@vivarium/contract';
-import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
+import { isWithin, joinPath, parentOf, type Stat, topmostPaths } from '@vivarium/jute';
 import { asFaultError, refuse } from '../../../base/faults.ts';
 import { ChangeTimes } from '../../../tree/listing/change-times.ts';
 import { replicaTree } from '../../../tree/replica-tree.ts';
-import { orNull, type TreeReader } from '../../../tree/tree-reader.ts';
+import { orNull, type Refusal, type TreeReader } from '../../../tree/tree-reader.ts';
 import { UnusedJudge, whyOwned } from '../../../tree/unused.ts';
 import { collect, type Visit } from '../../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../../guard/safe-mode.ts';
 import { everythingOf, mismatch } from '../../plans/step.ts';
 import type { Job } from '../job.ts';
-import { readSubtree, STATS_ONLY, upToDate, type Walked } from '../read-subtree.ts';
+import { catchUp, readSubtree, STATS_ONLY, upToDate, type Walked } from '../read-subtree.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
 import type { Tools } from './tools.ts';
 
@@ -49,7 +48,7 @@ export interface CleanupChoice {
 
 /** Chooses the znodes that a clean-up will delete, and counts those that stay. */
 export async function chooseCleanup(job: Job, tools: Tools): Promise<CleanupChoice> {
-  const { path: top, rule, selection, applicationsToo = false } = job.spec.body as CleanupPlanBody;
+  const { path: top, rule, applicationsToo = false } = job.spec.body as CleanupPlanBody;
   const replica = await upToDate(job, tools, top);
   const tree = replica === null ? patient(job, tools.tree) : replicaTree(() => replica);
   const kept: [string, string][] = [];
@@ -70,7 +69,7 @@ export async function chooseCleanup(job: Job, tools: Tools): Promise<CleanupChoi
     },
   };
   if (rule !== undefined) return { groups: await byRule(survey, rule), kept };
-  return { groups: selection ? await bySelection(survey, selection, applicationsToo) : [], kept };
+  return { groups: await bySelection(survey, applicationsToo), kept };
 }
 
 /** Returns a reader that waits through a lost connection, as the job's other reads do. */
@@ -149,20 +148,28 @@ async function sampleStats(job: Job, { tree }: Tools): Promise<Stat[]> {
   return (await collect(visit, 16, (level, { visits }) => level.slice(0, SAMPLE_NODES - visits))).found;
 }
 
-async function bySelection(
-  survey: Survey,
-  selection: ChildSelection,
-  applicationsToo: boolean,
-): Promise<Found[][]> {
-  const { job, tools, owners, notes, keep } = survey;
-  const children = await tools.listings.get(selection.listing, job.spec.path).selected(selection);
+/** Returns the selected znodes with their stats. Those of a listing are the ones that the user has seen. */
+async function selectedStats({ job, tools }: Survey): Promise<(readonly [string, Stat | Refusal])[]> {
+  const { path: top, selection, paths = [] } = job.spec.body as CleanupPlanBody;
+  if (selection !== undefined) {
+    const children = await tools.listings.get(selection.listing, top).selected(selection);
+    return children.map(({ name, stat }) => [joinPath(top, name), stat ?? 'NOAUTH']);
+  }
+  await catchUp(job, tools);
+  const { stat } = patient(job, tools.tree);
+  return inParallel(topmostPaths(paths), IN_FLIGHT, async (path) => [path, await stat(path)] as const);
+}
+
+async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Found[][]> {
+  const { job, owners, notes, keep } = survey;
+  const children = await selectedStats(survey);
   job.expect(children.length);
   const groups: Found[][] = [];
   let nodes = 0;
-  for (const { name, stat } of children) {
+  for (const [path, stat] of children) {
     job.signal.throwIfAborted();
-    const path = joinPath(job.spec.path, name);
-    const group = stat === null ? 'hidden' : await subtreeOf(survey, path, stat);
+    const group =
+      stat === 'NONODE' ? 'gone' : stat === 'NOAUTH' ? 'hidden' : await subtreeOf(survey, path, stat);
     job.advance(1);
     if (typeof group === 'string') {
       keep(group, path);

@@ -13,7 +13,9 @@ import { StepChecks } from '../../plans/step-checks.ts';
 import { TargetPlanner } from '../../plans/target-planner.ts';
 import type { WantedNode } from '../../plans/wanted-node.ts';
 import { readSubtree, STATS_ONLY, sourceNodeOf, type Walked } from '../read-subtree.ts';
+import { selectedTops } from '../selection.ts';
 import { SequenceCounters } from '../sequence-counters.ts';
+import { placeSelection } from './copy-selection.ts';
 import type { Tools } from './tools.ts';
 
 /**
@@ -23,7 +25,8 @@ import type { Tools } from './tools.ts';
  */
 export async function planCopy(planning: Planning): Promise<void> {
   const { job, tools, draft } = planning;
-  const { path: from, target, kind = 'copy' } = job.spec.body as CopyPlanBody;
+  const body = job.spec.body as CopyPlanBody;
+  const { path: from, target, kind = 'copy' } = body;
   const { report } = draft;
   report.names('nodes', 'kindUnknown');
   if (target === undefined) return examineSource(planning);
@@ -36,8 +39,10 @@ export async function planCopy(planning: Planning): Promise<void> {
   const planner = new TargetPlanner(draft, { kind: 'copy', read, hides, checks, isExact: false, isForeign });
   const containers = new LikelyContainers();
   const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
+  const selected = await selectedTops(tools.listings, body);
+  const tops = selected === null ? [from] : await placeSelection(planning, planner, selected, target);
   const source: Doomed[] = [];
-  for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except })) {
+  for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except, tops })) {
     const hidesSource = hiddenFrom(side, job.author);
     if (chunk.some(({ path }) => hidesSource(path))) throw refuse('NO_RIGHT', { about: 'reveal' });
     for (const node of chunk) {
@@ -47,7 +52,7 @@ export async function planCopy(planning: Planning): Promise<void> {
       if (fault === null && !made.isKnown) report.add('kindUnknown');
       if (kind !== 'move') continue;
       if (made.kind === 'ephemeral') throw refuse('EPHEMERALS_INSIDE');
-      source.push({ path, stat });
+      source.push({ path, stat, made });
     }
     const aliasOf = isForeign ? null : tools.aliasOf;
     await planner.add(chunk.map((node) => copyOf(node, movedPath(node.path, from, target), aliasOf)));
@@ -58,7 +63,7 @@ export async function planCopy(planning: Planning): Promise<void> {
   if (kind !== 'move') return;
   if (report.counted('failed') > 0) return;
   for (const { at } of await job.patiently(() => tools.quotas.around(from)))
-    if (at !== null && isWithin(at, from)) report.add('quotasLeft');
+    if (at !== null && tops.some((top) => isWithin(at, top))) report.add('quotasLeft');
   // A child that came and went has advanced the sequence counter beyond that of the copy.
   await planDeletes(planning, checks, [source.reverse()], everythingOf);
   report.add('delete', source.length);

@@ -34,7 +34,8 @@ export async function planDelete(planning: Planning): Promise<void> {
       const detail = kind === 'ephemeral' ? tools.aliasOf(node.stat.ephemeralOwner) : node.fault;
       report.item(kind, node.path, { detail, bytes: sizeOf(node) });
       digestNode(digest, node);
-      nodes.push({ path: node.path, stat: node.hasStat ? node.stat : null, storedAcl: node.storedAcl });
+      const { path, made, storedAcl } = node;
+      nodes.push({ path, stat: node.hasStat ? node.stat : null, made, storedAcl });
     }
     job.advance(chunk.length);
   }

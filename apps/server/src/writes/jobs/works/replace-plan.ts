@@ -68,7 +68,11 @@ function planValue(
   const old = (node.data ?? new Uint8Array()) as Bytes;
   const replaced = replaceText(old, wanted);
   if (typeof replaced === 'string') return replaced;
-  const { bytes, matches } = replaced;
+  const { bytes, matches, insideWords } = replaced;
+  if (matches.length === 0 && insideWords > 0) {
+    draft.leaveOut('kept', path, 'insideWord');
+    return null;
+  }
   if (matches.length === 0) return 'TEXT_ABSENT';
   if (isSameData(old, bytes)) {
     draft.addSame(path, contentOf(node.stat));
@@ -77,7 +81,8 @@ function planValue(
   if (!fitsSet(path, bytes.length)) return 'TOO_LARGE';
   const growth = bytes.length - old.length;
   const warnings = checks.warningsOf({ path, perms: Perms.write, of: node.acl, bytes: growth });
-  if (breaksJson(replaced, wanted.replacement)) warnings.push('breaksJson');
+  if (insideWords > 0 && !wanted.wholeWords) warnings.push('insideWord');
+  if (breaksJson(replaced)) warnings.push('breaksJson');
   draft.add({
     op: 'change',
     path,
@@ -92,10 +97,8 @@ function planValue(
   return null;
 }
 
-function breaksJson({ text, matches }: ReplacedText, replacement: string): boolean {
-  if (!/^\s*[[{]/.test(text) || !isJson(text)) return false;
-  const kept = matches.map(([from], at) => text.slice(matches[at - 1]?.[1] ?? 0, from));
-  return !isJson([...kept, text.slice(matches.at(-1)?.[1])].join(replacement));
+function breaksJson({ text, newText }: ReplacedText): boolean {
+  return /^\s*[[{]/.test(text) && isJson(text) && !isJson(newText);
 }
 
 /** Returns the matches, each with what stands around it on its line, up to the neighbouring match. */

@@ -1,0 +1,27 @@
+import type { ExportBody } from '@vivarium/contract';
+import { isWithin, joinPath, topmostPaths } from '@vivarium/jute';
+import { refuse } from '../../base/faults.ts';
+import type { Listings } from '../../tree/listing/listings.ts';
+
+/** A subtree, or some of the subtrees below it. */
+type Scope = Pick<ExportBody, 'path' | 'paths' | 'selection'>;
+
+/** Checks the selection of a request, and returns whether there is one. @throws BAD_REQUEST */
+export function checkSelection({ path, paths, selection }: Scope): boolean {
+  if (paths && selection)
+    throw refuse('BAD_REQUEST', { about: 'body must not have both paths and selection' });
+  if (paths?.some((each) => each === path || !isWithin(each, path)))
+    throw refuse('BAD_REQUEST', { about: 'all paths must lie below path' });
+  return (paths ?? selection) !== undefined;
+}
+
+/** Returns the tops of the selected subtrees; null if the request is for a whole one. */
+export async function selectedTops(
+  listings: Pick<Listings, 'get'>,
+  { path, paths, selection }: Scope,
+): Promise<string[] | null> {
+  if (paths !== undefined) return topmostPaths(paths);
+  if (selection === undefined) return null;
+  const children = await listings.get(selection.listing, path).selected(selection);
+  return children.map(({ name }) => joinPath(path, name));
+}

@@ -1,0 +1,42 @@
+import { inParallel } from '@vivarium/base';
+import { isWithin, isWithinAny, movedPath, parentOf } from '@vivarium/jute';
+import { refuse } from '../../../base/faults.ts';
+import { systemPathOf } from '../../compare/sides.ts';
+import type { Planning } from '../../plans/plan-draft.ts';
+import type { TargetPlanner } from '../../plans/target-planner.ts';
+import { missingParent } from '../../plans/wanted-node.ts';
+import { catchUp } from '../read-subtree.ts';
+
+const IN_FLIGHT = 32;
+
+/**
+ * Plans the parents that the copies of selected subtrees need, and returns the subtrees whose place is free. They keep
+ * their paths relative to the job's, so equal names cannot collide, and masks and undo follow a move as for one subtree.
+ *
+ * @throws TARGET_INSIDE
+ */
+export async function placeSelection(
+  { job, tools, draft }: Planning,
+  planner: TargetPlanner,
+  selected: readonly string[],
+  target: string,
+): Promise<string[]> {
+  const placeOf = (path: string): string => movedPath(path, job.spec.path, target);
+  const sources = new Set(selected);
+  if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw refuse('TARGET_INSIDE');
+  await catchUp(job, tools);
+  const stats = await inParallel(selected, IN_FLIGHT, (path) =>
+    job.patiently(() => tools.tree.stat(placeOf(path))),
+  );
+  const free: string[] = [];
+  for (const [at, path] of selected.entries()) {
+    if (isWithin(path, systemPathOf(tools.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
+    else if (stats[at] !== 'NONODE') draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
+    else free.push(path);
+  }
+  const parents = new Set<string>();
+  for (const path of free)
+    for (let at = placeOf(path); at !== '/'; at = parentOf(at)) parents.add(parentOf(at));
+  await planner.add([...parents].sort().map(missingParent));
+  return free;
+}

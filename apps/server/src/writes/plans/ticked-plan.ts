@@ -1,0 +1,132 @@
+import {
+  type CopyPlanBody,
+  isTooLargeToUndo,
+  type JobView,
+  type PlanTicks,
+  type TickableRow,
+  tickedBy,
+} from '@vivarium/contract';
+import { movedPath } from '@vivarium/jute';
+import { nullIfSystemError } from '@vivarium/platform';
+import { refuse } from '../../base/faults.ts';
+import type { JobSpec } from '../jobs/job.ts';
+import type { JobRunner } from '../jobs/job-runner.ts';
+import { type PlanSummary, PlanWriter, StoredPlan } from './plan-file.ts';
+import { type DeleteStep, isCheck, type Step } from './step.ts';
+
+/** Returns the part of a step's row that decides its tick. */
+export function rowOf({ path: from, target, body }: JobSpec, { op, path }: Step): TickableRow {
+  const isMoved = op === 'delete' && target !== null && (body as CopyPlanBody).kind === 'move';
+  return isMoved ? { op, path, movedTo: movedPath(path, from, target) } : { op, path };
+}
+
+/** Returns a finished preview with the counts of its ticked rows. @throws PLAN_NOT_READY */
+export async function tickedView(
+  jobs: JobRunner,
+  preview: JobView,
+  ticks: PlanTicks | undefined,
+): Promise<JobView> {
+  if (ticks === undefined) return preview;
+  const { counts, znodes } = await narrow(jobs, preview.id, ticks, async () => undefined);
+  return { ...preview, counts, done: znodes, total: znodes };
+}
+
+/**
+ * Stores the ticked steps of a preview as a job's own plan. Its approval, its resumption and its undo then know no others.
+ * @throws PLAN_NOT_READY, FILE_DAMAGED
+ */
+export async function storeTicked(
+  jobs: JobRunner,
+  preview: string,
+  ticks: PlanTicks,
+  dir: string,
+): Promise<StoredPlan> {
+  const writer = await PlanWriter.open(dir);
+  try {
+    return await writer.complete(await narrow(jobs, preview, ticks, (steps) => writer.append(steps)));
+  } catch (error) {
+    // The first error says why there is no plan.
+    await writer.discard().catch(nullIfSystemError);
+    throw error;
+  }
+}
+
+/** Passes all steps but the unticked ones to `store`, and returns their summary. */
+async function narrow(
+  jobs: JobRunner,
+  id: string,
+  ticks: PlanTicks,
+  store: (steps: readonly Step[]) => Promise<void>,
+): Promise<Omit<PlanSummary, 'sha256'>> {
+  const [spec, plan] = [jobs.spec(id), await StoredPlan.open(jobs.folder(id))];
+  if (spec === null || plan === null) throw refuse('PLAN_NOT_READY');
+  await plan.verify();
+  const isTicked = tickedBy(ticks);
+  const tally = new Tally(plan.summary);
+  const stays = (step: Step): boolean =>
+    step.op === 'none' || isCheck(step) || tally.see(step, isTicked(rowOf(spec, step)));
+  let subtree: DeleteStep[] = [];
+  for await (const lines of plan.lines()) {
+    const groups: Step[][] = [];
+    for (const step of lines.map(plan.parse)) {
+      if (step.op !== 'delete') groups.push([step].filter(stays));
+      else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
+        groups.push(asSubtree(subtree.filter(stays)));
+        subtree = [];
+      }
+    }
+    await store(groups.flat());
+  }
+  return tally.summary();
+}
+
+/** Joins the remaining deletes of a subtree again, so that none is made if one of their znodes has changed. */
+function asSubtree(steps: DeleteStep[]): DeleteStep[] {
+  return steps[0] === undefined ? [] : steps.with(0, { ...steps[0], subtree: steps.length });
+}
+
+/** Takes the unticked steps out of a plan's counts. */
+class Tally {
+  readonly #whole: PlanSummary;
+  readonly #counts: Map<string, number>;
+  readonly #owners = new Set<string>();
+  #unticked = 0;
+  #znodes: number;
+
+  constructor(whole: PlanSummary) {
+    this.#whole = whole;
+    this.#counts = new Map(whole.counts);
+    this.#znodes = whole.znodes;
+  }
+
+  /** Notes a step that writes, and returns `isTicked`. */
+  see(step: Step, isTicked: boolean): boolean {
+    if (!isTicked) this.#remove(step);
+    else if (step.op === 'delete' && step.owner !== undefined) this.#owners.add(step.owner);
+    return isTicked;
+  }
+
+  summary(): Omit<PlanSummary, 'sha256'> {
+    if (this.#unticked === 0) return this.#whole;
+    const counts = this.#counts;
+    // The steps do not say what they add to these.
+    for (const name of ['watches', 'bytes', 'nodes', 'withData']) counts.delete(name);
+    if (counts.has('owners')) counts.set('owners', this.#owners.size);
+    if (counts.get('noUndo') === 0 && !isTooLargeToUndo([...counts])) counts.set('undoable', 1);
+    return { ...this.#whole, counts: [...counts, ['unticked', this.#unticked]], znodes: this.#znodes };
+  }
+
+  #remove(step: Step): void {
+    this.#unticked += 1;
+    if (step.op === 'counter') this.#subtract('countersDue');
+    else this.#znodes -= 1;
+    for (const name of [step.op, ...(step.warnings ?? [])]) this.#subtract(name);
+    if (step.op === 'change') this.#subtract('replacements', step.replacements?.count ?? 0);
+    if (step.op === 'delete') this.#subtract(step.kind ?? 'persistent');
+  }
+
+  #subtract(name: string, by = 1): void {
+    const count = this.#counts.get(name);
+    if (count !== undefined) this.#counts.set(name, Math.max(0, count - by));
+  }
+}
