@@ -21,6 +21,7 @@ const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
   overSoftQuota: 'exceeds a soft quota',
   schemeUnverified: "the servers may not know its ACL's scheme",
   breaksJson: 'is no longer valid JSON',
+  insideWord: 'part of a longer number or name',
   noUndo: 'cannot be undone',
   ttlUnverified: 'needs extendedTypesEnabled',
 };

@@ -36,15 +36,6 @@ export const en = {
   copyPaths: 'Copy paths',
   pathsCopied: ({ n }) => `Copied ${many(n, 'path', 'paths')}`,
   replaceOpen: 'Replace…',
-  replaceTitle: ({ query }) => `Replace “${query}” in the values found`,
-  replaceWith: 'Replace with',
-  replaceHint: 'Type the new text to see each difference. To remove the text, press Enter.',
-  replaceAnyCase: 'The text is replaced in any letter case, because the search ignored case.',
-  replaceListed:
-    'Only the listed results are changed. To change all, cancel, and replace in one narrower path after another.',
-  replace: 'Replace',
-  replaceIn: ({ n }) => `Replace in ${many(n, 'value', 'values')}`,
-  replaced: ({ n }) => `Replaced the text in ${many(n, 'value', 'values')}.`,
 } satisfies Catalogue;
 
 export const useSearchTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

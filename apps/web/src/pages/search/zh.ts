@@ -34,12 +34,4 @@ export const zh: Record<keyof typeof en, Message> = {
   copyPaths: '复制路径',
   pathsCopied: ({ n }) => `已复制 ${n} 个路径`,
   replaceOpen: '替换…',
-  replaceTitle: ({ query }) => `在找到的值中替换“${query}”`,
-  replaceWith: '替换为',
-  replaceHint: '输入新文本即可看到每处差异。要删除这段文本，请直接按 Enter。',
-  replaceAnyCase: '搜索时未区分大小写，因此替换也不区分。',
-  replaceListed: '只修改已列出的结果。要全部替换，请先取消，再按更小的路径逐个搜索并替换。',
-  replace: '替换',
-  replaceIn: ({ n }) => `在 ${n} 个值中替换`,
-  replaced: ({ n }) => `已在 ${n} 个值中完成替换。`,
 };

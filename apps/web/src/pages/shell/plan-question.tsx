@@ -1,11 +1,12 @@
-import { GuardFields, useGuardDraft } from '../../shared/guard/guard-fields.tsx';
-import { DeletePreview, DeleteQuestions } from '../../shared/jobs/delete-review.tsx';
+import { useGuardDraft } from '../../shared/guard/guard-fields.tsx';
+import { DeleteSummary, useDeleteConsent } from '../../shared/jobs/delete-review.tsx';
+import { useJobTexts } from '../../shared/jobs/en.ts';
 import { countOf } from '../../shared/jobs/job-words.ts';
-import { PreviewPart } from '../../shared/jobs/preview-part.tsx';
+import { deletesOf } from '../../shared/jobs/plan-counts.ts';
+import { PlanReview } from '../../shared/jobs/plan-dialog.tsx';
 import { useJob } from '../../shared/jobs/use-job.ts';
-import { abandon, type Preview } from '../../shared/jobs/use-preview.ts';
-import { DialogActions } from '../../shared/ui/dialog.tsx';
-import { IntentButton } from '../../shared/ui/intent-button.tsx';
+import { abandon } from '../../shared/jobs/use-preview.ts';
+import { useTicks } from '../../shared/jobs/use-ticks.ts';
 import { useShellTexts } from './en.ts';
 import { confirm, decline, type Entry } from './shell-store.ts';
 
@@ -19,50 +20,37 @@ interface PlanQuestionProps {
 /** Shows the plan of `deleteall` or `setAcl -R`, and asks what Tree asks before it starts the job. */
 export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const t = useShellTexts();
-  const draft = useGuardDraft(path);
+  const jt = useJobTexts();
+  const guard = useGuardDraft(path);
   const job = useJob(id);
-  const plan = job?.state === 'done' ? job : undefined;
-  const isPending = job === undefined || job.endedAtMs === null;
-  const preview: Preview = {
+  const again = (): void => confirm(entry);
+  const preview = useTicks({
     job,
-    plan,
+    plan: job?.state === 'done' ? job : undefined,
     fault: null,
-    isPending,
-    again: () => confirm(entry),
+    isPending: job === undefined || job.endedAtMs === null,
+    again,
     hurry: () => {},
-  };
+  });
+  const { plan, chosen } = preview;
+  const isDelete = job?.kind === 'deletePlan';
+  const n = isDelete ? deletesOf(plan) : countOf(plan, 'change');
+  const consent = useDeleteConsent(isDelete ? plan : undefined, entry.meaning?.needsName === true);
   const cancel = (): void => {
     abandon(id);
     decline(entry);
   };
-  const isDelete = job?.kind === 'deletePlan';
   return (
-    <>
-      {isDelete ? <DeletePreview preview={preview} /> : <PreviewPart preview={preview} />}
-      {plan === undefined ? (
-        <DialogActions onCancel={cancel} />
-      ) : isDelete ? (
-        <DeleteQuestions
-          plan={plan}
-          isReady={draft.isReady}
-          isHarmful={entry.meaning?.needsName === true}
-          onClose={cancel}
-          onStart={(typedName, ephemeralsToo) =>
-            confirm(entry, draft.guard, { plan: id, typedName, ephemeralsToo })
-          }
-        >
-          <GuardFields draft={draft} />
-        </DeleteQuestions>
-      ) : (
-        <>
-          <GuardFields draft={draft} />
-          <DialogActions onCancel={cancel}>
-            <IntentButton disabled={!draft.isReady} onClick={() => confirm(entry, draft.guard, { plan: id })}>
-              {t('acl.start', { n: countOf(plan, 'change') })}
-            </IntentButton>
-          </DialogActions>
-        </>
-      )}
-    </>
+    <PlanReview
+      danger
+      of={{ preview, guard, again, fault: null, isSending: false }}
+      summary={isDelete ? <DeleteSummary n={n} counts={plan?.counts} /> : null}
+      action={plan === undefined ? null : isDelete ? jt('delete.start', { n }) : t('acl.start', { n })}
+      isConfirmed={consent.isGiven}
+      onStart={() => confirm(entry, guard.guard, { ...chosen, ...(isDelete && consent.answers) })}
+      onClose={cancel}
+    >
+      {consent.questions}
+    </PlanReview>
   );
 }

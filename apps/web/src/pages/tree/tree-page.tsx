@@ -204,11 +204,17 @@ function Asking({ asked, onClose, onDone }: AskingProps) {
         />
       );
     case 'delete':
-      return <DeleteDialog node={asked.node} onClose={onClose} onGone={(gone) => onDone(parentOf(gone))} />;
+      return (
+        <DeleteDialog
+          path={asked.node.path}
+          onClose={onClose}
+          onGone={() => onDone(parentOf(asked.node.path))}
+        />
+      );
     case 'export':
       return <ExportDialog path={asked.path} onClose={onClose} />;
     case 'import':
-      return <ImportDialog path={asked.path} onClose={onClose} />;
+      return <ImportDialog path={asked.path} onDone={onDone} onClose={onClose} />;
     default:
       return (
         <CopyDialog way={asked.what} path={asked.path} foreign={asked.foreign} {...{ onClose, onDone }} />

@@ -1,6 +1,7 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
+import type { CleanupPlanBody } from '@vivarium/contract';
 import { LISTING_PAGE, type ListingRowsQuery, type ListingView } from '@vivarium/contract';
-import { get, postMutation } from '../wire/call.ts';
+import { get, post } from '../wire/call.ts';
 
 const PROGRESS_MS = 250;
 /** How long rows stay cached after they have left the screen, ms. */
@@ -79,6 +80,4 @@ export const newerRowsQuery = (query: ListingRowsQuery, newer: string) =>
       (asked?.queryKey[1] as ListingRowsQuery | undefined)?.against === query.listing ? before : undefined,
   });
 
-export const planCleanupMutation = postMutation('/api/bulk/cleanup-plan');
-
-export const cleanupMutation = postMutation('/api/bulk/cleanup');
+export const planCleanup = (body: CleanupPlanBody) => post('/api/bulk/cleanup-plan', body);

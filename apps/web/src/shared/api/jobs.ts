@@ -1,9 +1,12 @@
-import { infiniteQueryOptions, mutationOptions } from '@tanstack/react-query';
+import { infiniteQueryOptions, mutationOptions, queryOptions } from '@tanstack/react-query';
 import type {
   AclPlanBody,
+  CleanupBody,
   CopyPlanBody,
   DeletePlanBody,
+  JobView,
   PlanRowsQuery,
+  PlanTicks,
   ReplacePlanBody,
   SearchBody,
   SizesBody,
@@ -21,9 +24,18 @@ export const fetchJobItems = (id: string, from: number) => get('/api/jobs/items'
 export const planRowsQuery = (id: string, only: PlanRowsQuery['only'] | null) =>
   infiniteQueryOptions({
     queryKey: ['plan rows', id, only],
-    queryFn: ({ pageParam, signal }) => get('/api/jobs/plan', { id, from: String(pageParam), only }, signal),
+    queryFn: ({ pageParam, signal }) =>
+      get('/api/jobs/plan', { id, from: String(pageParam), only, whole: 'true' }, signal),
     initialPageParam: 0,
     getNextPageParam: ({ from, rows, more }) => (more ? from + rows.length : undefined),
+    gcTime: 0,
+  });
+
+/** A finished preview with the counts of its ticked rows. */
+export const tickedPlanQuery = (id: string, ticks: PlanTicks) =>
+  queryOptions({
+    queryKey: ['ticked plan', id, ticks],
+    queryFn: () => post('/api/jobs/ticked', { id, ticks }),
     gcTime: 0,
   });
 
@@ -42,7 +54,11 @@ export const resumeJobMutation = postMutation('/api/jobs/resume');
 
 export const planDelete = (body: DeletePlanBody) => post('/api/bulk/delete-plan', body);
 
-export const deleteTreeMutation = postMutation('/api/bulk/delete');
+/** Carries out the plan of a subtree's delete, which has a digest, or that of a selection or a rule. */
+export const deleteTreeMutation = mutationOptions({
+  mutationFn: ({ digest, ...body }: CleanupBody & Pick<JobView, 'digest'>) =>
+    digest === null ? post('/api/bulk/cleanup', body) : post('/api/bulk/delete', { ...body, digest }),
+});
 
 export const planCopy = (body: CopyPlanBody) => post('/api/bulk/copy-plan', body);
 

@@ -1,4 +1,3 @@
-import { mutationOptions } from '@tanstack/react-query';
 import {
   type ChooseDifferencesBody,
   type ImportPlanBody,
@@ -32,14 +31,12 @@ interface Upload {
   readonly onProgress: (share: number) => void;
 }
 
-export const uploadMutation = mutationOptions({ mutationFn: upload });
-
 export const planImport = (body: ImportPlanBody) => post('/api/transfer/import-plan', body);
 
 export const importMutation = postMutation('/api/transfer/import');
 
 /** Uploads a file with XMLHttpRequest, because `fetch` cannot report upload progress. Rejects with `ApiFault`. */
-function upload({ file, choice, onProgress }: Upload): Promise<UploadResult> {
+export function upload({ file, choice, onProgress }: Upload): Promise<UploadResult> {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
     request.open('POST', postAddress('/api/transfer/upload', choice));

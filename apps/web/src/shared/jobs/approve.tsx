@@ -13,6 +13,7 @@ import { useJobTexts } from './en.ts';
 import { PlanFacts } from './job-plan.tsx';
 import { jobTitle } from './job-words.ts';
 import css from './jobs.module.css';
+import planCss from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
 import { useJobSubmit } from './use-job.ts';
 
@@ -62,7 +63,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
   };
   return (
     <Dialog title={t(isAlone ? 'alone.title' : 'approve.title')} danger={isAlone} onClose={onClose}>
-      <Form className={dialogCss.form} data-writes="true" onSubmit={approve}>
+      <Form className={planCss.parts} data-plan="wide" data-writes="true" onSubmit={approve}>
         <p className={dialogCss.op}>{jobTitle(job, t)}</p>
         <PlanFacts job={job} plan={plan} />
         <PlanView job={job} />

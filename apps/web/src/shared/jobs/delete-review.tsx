@@ -1,84 +1,85 @@
 import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { nameOf, visible } from '../path.ts';
-import { dialogCss as css, DialogActions } from '../ui/dialog.tsx';
 import { Checkbox, Field } from '../ui/field.tsx';
-import { IntentButton } from '../ui/intent-button.tsx';
 import { useJobTexts } from './en.ts';
+import { JobCounts } from './job-counts.tsx';
 import { countOf } from './job-words.ts';
-import planCss from './plan.module.css';
-import { PreviewPart } from './preview-part.tsx';
-import type { Preview } from './use-preview.ts';
+import css from './plan.module.css';
+import { deletesOf } from './plan-counts.ts';
 
-/** Shows how many znodes a recursive delete removes, and which. */
-export function DeletePreview({ preview }: { readonly preview: Preview }) {
+/** The counts that describe the deleted znodes. */
+const TOLD: readonly string[] = ['ephemeral', 'container', 'ttl', 'watches', 'withData', 'bytes', 'unticked'];
+
+/** Says how many znodes a delete removes. */
+export function DeleteSummary({
+  n,
+  counts = [],
+}: {
+  readonly n: number;
+  readonly counts?: JobView['counts'] | undefined;
+}) {
   const t = useJobTexts();
-  const { plan } = preview;
   return (
-    <>
-      {plan === undefined ? null : (
-        <p data-testid="will-delete">
-          <strong>{t('delete.will', { n: plan.total ?? plan.done })}</strong>
-        </p>
-      )}
-      <PreviewPart preview={preview} />
-      {plan === undefined ? null : <Limits plan={plan} />}
-    </>
+    <div className={css.summary}>
+      <strong data-testid="will-delete">{t('delete.will', { n })}</strong>
+      <JobCounts counts={counts.filter(([name]) => TOLD.includes(name))} />
+    </div>
   );
 }
 
-/** Says what the delete leaves, and that it can be undone. If it cannot, the plan has a warning. */
-function Limits({ plan }: { readonly plan: JobView }) {
-  const t = useJobTexts();
-  return (
-    <>
-      {countOf(plan, 'hidden') > 0 ? <p className={planCss.caution}>{t('delete.hidden')}</p> : null}
-      {countOf(plan, 'undoable') === 1 ? <p className={css.note}>{t('delete.undoable')}</p> : null}
-    </>
-  );
+interface DeleteConsent {
+  readonly questions: ReactNode;
+  readonly answers: { readonly typedName: string; readonly ephemeralsToo: boolean };
+  readonly isGiven: boolean;
 }
 
-interface QuestionsProps {
-  readonly plan: JobView;
-  readonly isReady: boolean;
-  /** Whether it would harm an application. The name must then be typed, however few the znodes are. */
-  readonly isHarmful: boolean;
-  readonly onClose: () => void;
-  readonly onStart: (typedName: string, ephemeralsToo: boolean) => void;
-  readonly children: React.ReactNode;
-}
-
-export function DeleteQuestions({ plan, isReady, isHarmful, onClose, onStart, children }: QuestionsProps) {
+/**
+ * Asks what the server wants confirmed before it deletes the ticked rows. Another preview asks again.
+ * @param isHarmful whether it would harm an application. The name must then be typed, however few the znodes are.
+ */
+export function useDeleteConsent(plan: JobView | undefined, isHarmful: boolean): DeleteConsent {
   const t = useJobTexts();
-  const [typed, setTyped] = useState('');
-  const [isSure, setSure] = useState(false);
-  const total = plan.total ?? 0;
-  const ephemerals = countOf(plan, 'ephemeral');
-  const name = nameOf(plan.path);
-  const needsName = isHarmful || total > TYPED_NAME_ABOVE;
-  const mayStart = isReady && (!needsName || typed === name) && (ephemerals === 0 || isSure);
-  return (
+  const unanswered = { id: plan?.id, typedName: '', ephemeralsToo: false };
+  const [held, setHeld] = useState(unanswered);
+  const given = held.id === plan?.id ? held : unanswered;
+  const { typedName, ephemeralsToo } = given;
+  const [n, ephemerals, owners] = [deletesOf(plan), countOf(plan, 'ephemeral'), countOf(plan, 'owners')];
+  const name = nameOf(plan?.path ?? '/');
+  const needsName = n > 0 && (isHarmful || n > TYPED_NAME_ABOVE);
+  const questions = (
     <>
+      {plan?.kind === 'deletePlan' && countOf(plan, 'hidden') > 0 ? (
+        <p className={css.caution}>{t('delete.hidden')}</p>
+      ) : null}
+      {countOf(plan, 'undoable') === 1 && ephemerals < n ? (
+        <p className="soft">{t('delete.undoable')}</p>
+      ) : null}
       {ephemerals === 0 ? null : (
-        <Checkbox className={`${planCss.consent} ${planCss.caution}`} checked={isSure} onCheck={setSure}>
-          <span>{t('delete.ephemerals', { n: ephemerals, owners: countOf(plan, 'owners') })}</span>
+        <Checkbox
+          className={`${css.consent} ${css.caution}`}
+          checked={ephemeralsToo}
+          onCheck={(isOn) => setHeld({ ...given, ephemeralsToo: isOn })}
+        >
+          <span>
+            {t(owners === 0 ? 'delete.chosenEphemerals' : 'delete.ephemerals', { n: ephemerals, owners })}
+          </span>
         </Checkbox>
       )}
       {needsName ? (
         <Field
-          label={t('delete.type', { name: visible(name), n: total })}
-          value={typed}
-          onText={setTyped}
-          autoFocus
+          label={t('delete.type', { name: visible(name), n })}
+          value={typedName}
+          onText={(text) => setHeld({ ...given, typedName: text })}
+          autoFocus={countOf(plan, 'unticked') === 0}
           data-confirms
         />
       ) : null}
-      {children}
-      <DialogActions onCancel={onClose}>
-        <IntentButton disabled={!mayStart} onClick={() => onStart(typed, isSure)}>
-          {t('delete.start', { n: total })}
-        </IntentButton>
-      </DialogActions>
     </>
   );
+  return {
+    questions,
+    answers: { typedName, ephemeralsToo },
+    isGiven: (!needsName || typedName === name) && (ephemerals === 0 || ephemeralsToo),
+  };
 }

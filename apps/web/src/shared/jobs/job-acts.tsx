@@ -1,7 +1,6 @@
 import type { Fault, JobView } from '@vivarium/contract';
 import { useState } from 'react';
-import { cancelJobMutation, jobFileMutation } from '../api/jobs.ts';
-import { useSubmit } from '../api/use-submit.ts';
+import { cancelJobMutation } from '../api/jobs.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useLive } from '../stores/live.ts';
@@ -9,12 +8,12 @@ import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
-import { saveFrom } from '../ui/save-file.ts';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, neededPaths } from './job-words.ts';
 import css from './jobs.module.css';
 import { ResumeDialog } from './resume-dialog.tsx';
+import { useDownload } from './use-download.ts';
 import { useJobSubmit, useUndoState } from './use-job.ts';
 
 const UndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
@@ -35,17 +34,14 @@ export function JobActs({ job, onFault }: JobActsProps) {
   const isOwn = useLive(({ guard }) => guard?.access?.id === job.who);
   const undone = useUndoState(job);
   const cancelling = useJobSubmit(cancelJobMutation);
-  const file = useSubmit(jobFileMutation);
+  const file = useDownload();
   const cancel = (): void => {
     onFault(null);
     void cancelling.submit(job.id, { onError: onFault });
   };
   const download = (): void => {
     onFault(null);
-    void file.submit(job.id, {
-      onSuccess: (address) => saveFrom(address, `znodes-${job.id}.jsonl`),
-      onError: onFault,
-    });
+    void file.submit(job.id, { onError: onFault });
   };
   if (job.endedAtMs === null) {
     return (

@@ -64,7 +64,12 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   );
 }
 
-function effectOf({ kind }: JobView, { overwrite, below, counts }: JobPlan, t: TranslateJob): string {
+function effectOf(
+  { kind, isSubset }: JobView,
+  { overwrite, below, counts }: JobPlan,
+  t: TranslateJob,
+): string {
+  if (isSubset) return t('does.subset');
   switch (kind) {
     case 'delete':
       return t(new Map(counts).get('undoable') === 0 ? 'does.deleteForGood' : 'does.delete');

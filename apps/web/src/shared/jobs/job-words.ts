@@ -27,9 +27,12 @@ export function jobTitle(job: JobView, t: TranslateJob): string {
 }
 
 /** Names what the user did, if the job's kind only names the mechanism. */
-function ownTitle({ kind, path, target, query }: JobView, t: TranslateJob): string | null {
+function ownTitle(job: JobView, t: TranslateJob): string | null {
+  const { kind, path, target, query, isSubset } = job;
+  if (isSubset && (kind === 'delete' || kind === 'copy' || kind === 'move' || kind === 'acl'))
+    return t(`subset.${kind}`, { path: sourceOf(job), target: visible(target ?? '') });
   if ((kind === 'cleanup' || kind === 'cleanupPlan') && query === SELECTION_QUERY)
-    return t(`selection.${kind}`, { path: visible(path) });
+    return t(kind === 'cleanup' ? 'subset.delete' : 'selection.cleanupPlan', { path: visible(path) });
   if ((kind === 'import' || kind === 'importPlan') && query?.startsWith(COMPARISON_QUERY)) {
     const source = visible(query.slice(COMPARISON_QUERY.length));
     return t(`comparison.${kind}`, { source, target: visible(target ?? path) });

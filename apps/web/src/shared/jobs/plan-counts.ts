@@ -7,6 +7,7 @@ const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
   widerThanParent: true,
   noUndo: false,
   breaksJson: false,
+  insideWord: false,
   denied: false,
   belowProtected: false,
   overHardQuota: false,
@@ -47,7 +48,12 @@ export function sumOf(counts: Counts, ...names: readonly string[]): number {
 /** Whether a preview is ready and has something to write. */
 export function hasWrites(plan: JobView | undefined, overwrite = true): boolean {
   if (plan === undefined) return false;
-  return sumOf(planCounts(plan, overwrite), 'create', 'change', 'delete', 'countersDue') > 0;
+  return sumOf(planCounts(plan, overwrite), 'create', 'change', 'countersDue') + deletesOf(plan) > 0;
+}
+
+/** Returns how many znodes a preview deletes. That of a subtree counts them by kind. */
+export function deletesOf(plan: JobView | undefined): number {
+  return plan?.kind === 'deletePlan' ? (plan.total ?? plan.done) : sumOf(plan?.counts ?? [], 'delete');
 }
 
 /** Whether a preview has found every znode as wanted, and has left none out. */

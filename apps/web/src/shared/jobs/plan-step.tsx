@@ -1,6 +1,6 @@
 import type { AclView, PlanRow, PlanValue } from '@vivarium/contract';
 import { LockOpen, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { formatBytes, formatSpan } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
@@ -9,19 +9,20 @@ import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Name } from '../ui/name.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
+import { excerptOf, textsOf } from './changed-lines.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import css from './plan.module.css';
 import { widens } from './plan-counts.ts';
-import { Replacements } from './plan-replacements.tsx';
+import { PlanDiff } from './plan-diff.tsx';
 import { reasonText } from './reason-text.ts';
-import { excerptOf } from './value-excerpt.ts';
 
-/** Shows the znode of a plan's row and, below it, its warnings, its values, its ACLs or why it is left out. */
+/** Shows the znode of a plan's row with its warnings and, beside it, its values, its ACLs or why it is left out. */
 export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: boolean }) {
   const t = useJobTexts();
   const idOf = useSessionId();
-  const { op, path, detail, acl, warnings, replacements } = row;
-  const data = replacements === undefined ? row.data : undefined;
+  const { op, path, detail, acl, warnings } = row;
+  const texts = useMemo(() => textsOf(row), [row]);
+  const data = texts === null ? row.data : undefined;
   const name = <Name of={path} />;
   // A line of an import file that cannot be read has no path.
   const isUnnamed = path === '/' && detail?.startsWith('BAD_UPLOAD') === true;
@@ -37,33 +38,36 @@ export function Step({ row, isKept }: { readonly row: PlanRow; readonly isKept: 
     </div>
   );
   return (
-    <>
-      <div data-op={op} data-path={path}>
-        <span className="mono">
-          {op === 'change' || op === 'delete' ? (
-            <ZnodeLink path={path}>{name}</ZnodeLink>
-          ) : isUnnamed ? null : (
-            name
-          )}
-        </span>{' '}
-        <span className="soft">{isKept ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
+    <div className={css.sides}>
+      <div>
+        <div data-op={op} data-path={path}>
+          <span className="mono">
+            {op === 'change' || op === 'delete' ? (
+              <ZnodeLink path={path}>{name}</ZnodeLink>
+            ) : isUnnamed ? null : (
+              name
+            )}
+          </span>{' '}
+          <span className="soft">{isKept ? t('why.change') : notesOf(row, t, idOf).join(' · ')}</span>
+        </div>
+        {warnings.map((warning) => {
+          const Icon = widens(warning) ? LockOpen : TriangleAlert;
+          return (
+            <div key={warning} className={css.flag} data-widens={widens(warning)}>
+              <Icon size={13} strokeWidth={2} aria-hidden="true" /> {t(`flag.${warning}`)}
+            </div>
+          );
+        })}
       </div>
-      {op === 'none' ? <Reason row={row} /> : null}
-      {warnings.map((warning) => {
-        const Icon = widens(warning) ? LockOpen : TriangleAlert;
-        return (
-          <div key={warning} className={css.flag} data-widens={widens(warning)}>
-            <Icon size={13} strokeWidth={2} aria-hidden="true" /> {t(`flag.${warning}`)}
-          </div>
-        );
-      })}
-      {replacements && <Replacements of={replacements} />}
-      {data?.before && line('data', 'old', <Value value={data.before} other={data.after} />)}
-      {hasData &&
-        line('data', data.before ? 'new' : 'first', <Value value={data.after} other={data.before} />)}
-      {acl?.before && line('acl', 'old', listed(acl.before))}
-      {acl && !isPlainlyOpen(row) && line('acl', acl.before ? 'new' : 'first', listed(acl.after))}
-    </>
+      <div>
+        {op === 'none' ? <Reason row={row} /> : null}
+        {texts && <PlanDiff {...texts} isWhole={row.whole !== undefined} />}
+        {data?.before && line('data', 'old', <Value value={data.before} />)}
+        {hasData && line('data', data.before ? 'new' : 'first', <Value value={data.after} />)}
+        {acl?.before && line('acl', 'old', listed(acl.before))}
+        {acl && !isPlainlyOpen(row) && line('acl', acl.before ? 'new' : 'first', listed(acl.after))}
+      </div>
+    </div>
   );
 }
 
@@ -75,9 +79,8 @@ export function isPlainlyOpen({ op, acl, warnings }: PlanRow): boolean {
 const listed = (acl: readonly AclView[]): string => acl.map((entry) => visible(aclText([entry]))).join(', ');
 
 function notesOf(row: PlanRow, t: TranslateJob, idOf: (alias: string) => string): string[] {
-  const { op, kind, ttlMs, counter, detail, data, acl } = row;
+  const { kind, ttlMs, counter, detail } = row;
   return [
-    op === 'change' ? t(`row.${acl === undefined ? 'data' : data === undefined ? 'acl' : 'both'}`) : null,
     row.isMissingParent ? t('row.parent') : null,
     row.inheritsAcl ? t('row.inherits') : null,
     kind === 'container' ? t('row.container') : null,
@@ -98,19 +101,26 @@ function Reason({ row: { path, what = '', detail } }: { readonly row: PlanRow })
   return <div className="soft">{reason ?? visible(detail ?? what)}</div>;
 }
 
-function Value({ value, other }: { readonly value: PlanValue; readonly other: PlanValue | null }) {
+function Value({ value }: { readonly value: PlanValue }) {
   const t = useJobTexts();
   const size = formatBytes(value.bytes, useTranslate());
   if (value.isMasked) return <em>{t('value.masked')}</em>;
   if (value.bytes === 0) return <em>{t('value.empty')}</em>;
   if (value.text === null) return <em>{t('value.binary', { size })}</em>;
-  const { lead, marked, rest } = excerptOf(value, other);
+  const text = excerptOf(value) ?? '';
+  const [first = ''] = /^.{0,120}/u.exec(text) ?? [];
+  if (first === value.text) return visible(first);
   return (
-    <>
-      {lead}
-      {marked === '' ? null : <mark>{marked}</mark>}
-      {rest}
-      {value.isCutBefore || value.isCutAfter ? <em> {t('value.cut', { size })}</em> : null}
-    </>
+    <details>
+      <summary>
+        {visible(first)} <em>{t('value.cut', { size })}</em>
+      </summary>
+      {text
+        .slice(first.length)
+        .replace(/^\r?\n/, '')
+        .split(/\r?\n/)
+        .map(visible)
+        .join('\n')}
+    </details>
   );
 }

@@ -1,6 +1,6 @@
 import { isTooLargeToUndo, type JobKind, type JobView } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
@@ -10,6 +10,7 @@ import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type RowFilter } from './plan-list.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 import { useJob, useJobItems } from './use-job.ts';
+import type { Ticking } from './use-ticks.ts';
 
 /** Kinds of jobs that create no znodes unless they are undone. */
 const DELETING: readonly JobKind[] = ['deletePlan', 'delete', 'cleanupPlan', 'cleanup'];
@@ -19,23 +20,31 @@ export interface PlanViewProps {
   readonly job: JobView;
   /** False for the preview of an import that will not make the changes. */
   readonly overwrite?: boolean;
+  /** Gives each row of a preview a tick. */
+  readonly ticking?: Ticking;
+  /** Replaces the counts. */
+  readonly summary?: ReactNode;
 }
 
 /** Shows the plan of a write to several znodes: its counts, its warnings, its rows, and what the znodes lose. */
-export function PlanView({ job, overwrite = true }: PlanViewProps) {
+export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewProps) {
   const [only, setOnly] = useState<RowFilter | null>(null);
-  const counts = planCounts(job, overwrite);
+  const counts = planCounts(ticking?.counted ?? job, overwrite);
   const preview = useJob(isPreview(job.kind) ? job.id : (job.plan?.preview ?? null));
-  const items = useJobItems(
-    sumOf(counts, 'countersLost', 'ephemeral', 'container', 'ttl') > 0 ? preview : undefined,
-  );
+  const items = useJobItems(sumOf(counts, 'countersLost') > 0 ? preview : undefined);
   const isDeleting = DELETING.includes(job.kind);
   return (
     <div className={css.view} data-testid="plan">
-      {job.plan === undefined ? <JobCounts counts={shownCounts(counts)} /> : null}
+      {summary ?? (job.plan === undefined ? <JobCounts counts={shownCounts(counts)} /> : null)}
       {isTooLargeToUndo(counts, overwrite) ? <NoUndo /> : null}
-      <PlanWarnings counts={counts} isDeleting={isDeleting} only={only} onFilter={setOnly} />
-      <PlanList key={only} job={job} preview={preview} items={items} only={only} overwrite={overwrite} />
+      <PlanWarnings
+        counts={planCounts(job)}
+        ticked={counts}
+        isDeleting={isDeleting}
+        only={only}
+        onFilter={setOnly}
+      />
+      <PlanList key={only} job={job} preview={preview} ticking={ticking} only={only} overwrite={overwrite} />
       {isDeleting && isTooLargeToUndo(counts) ? null : (
         <LossNotes
           by={isDeleting || job.kind === 'undo' ? 'undo' : 'plan'}

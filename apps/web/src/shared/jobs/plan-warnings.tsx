@@ -14,7 +14,9 @@ interface Sentence {
 }
 
 export interface PlanWarningsProps {
+  /** The counts of all rows, and of the ticked ones. */
   readonly counts: Counts;
+  readonly ticked: Counts;
   /** A plan that deletes has a row with a warning for each unreadable znode, and leaves none out. */
   readonly isDeleting: boolean;
   readonly only: RowFilter | null;
@@ -22,13 +24,15 @@ export interface PlanWarningsProps {
 }
 
 /** Shows a sentence for each warning of a plan and for what it leaves out, each with a button that filters the rows. */
-export function PlanWarnings({ counts, isDeleting, only, onFilter }: PlanWarningsProps) {
+export function PlanWarnings({ counts, ticked, isDeleting, only, onFilter }: PlanWarningsProps) {
   const t = useJobTexts();
   const sentences = PLAN_WARNINGS.flatMap((filter): Sentence[] => {
-    const n = sumOf(counts, filter);
-    return n === 0
-      ? []
-      : [{ filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n }) }];
+    const n = sumOf(ticked, filter);
+    if (n > 0)
+      return [{ filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n }) }];
+    // The line stays, so that the rows do not move under the pointer.
+    const text = t('warn.unticked', { flag: t(`flag.${filter}`) });
+    return sumOf(counts, filter) === 0 ? [] : [{ filter, level: 'note', text }];
   });
   const failed = sumOf(counts, 'failed');
   const left = isDeleting ? 0 : sumOf(counts, 'skipped', 'conflict', 'hidden');

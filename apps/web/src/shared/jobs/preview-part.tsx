@@ -1,13 +1,15 @@
+import type { ReactNode } from 'react';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useJobTexts } from './en.ts';
 import { JobBar } from './job-progress.tsx';
 import css from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
-import type { Preview } from './use-preview.ts';
+import type { TickedPreview } from './use-ticks.ts';
 
 export interface PreviewPartProps {
-  readonly preview: Preview;
+  readonly preview: TickedPreview;
+  readonly summary: ReactNode;
   /** False for an import that will not make the changes of its plan. */
   readonly overwrite?: boolean;
   /** False if repeating a failed preview would not help. */
@@ -15,15 +17,15 @@ export interface PreviewPartProps {
 }
 
 /** Shows a preview in a form: its progress, then its plan or the reason why there is none. */
-export function PreviewPart({ preview, overwrite = true, mayRepeat = true }: PreviewPartProps) {
+export function PreviewPart({ preview, summary, overwrite = true, mayRepeat = true }: PreviewPartProps) {
   const t = useJobTexts();
-  const { job, plan, isPending } = preview;
+  const { job, ticking, isPending } = preview;
   const fault = preview.fault ?? job?.fault ?? null;
   const hasFailed = !isPending && (job !== undefined || fault !== null);
   return (
-    <div className={css.preview} data-grows="true">
-      {plan !== undefined ? (
-        <PlanView key={plan.id} job={plan} overwrite={overwrite} />
+    <div className={css.parts}>
+      {job !== undefined && ticking !== undefined ? (
+        <PlanView key={job.id} job={job} ticking={ticking} summary={summary} overwrite={overwrite} />
       ) : isPending ? (
         <>
           <p role="status" className="soft">

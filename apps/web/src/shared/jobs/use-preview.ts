@@ -6,6 +6,9 @@ import { live, noteJob } from '../stores/live.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJob } from './use-job.ts';
 
+/** Pause in typing after which a preview starts, ms. */
+export const TYPING_MS = 400;
+
 export interface Preview {
   /** The job that plans the current request, in any state. */
   readonly job: JobView | undefined;

@@ -92,7 +92,11 @@ export interface MeaningGuard extends MeaningCheck {
 
 /** Holds the typed name that confirms a harmful change of one znode. `path` is null while no change is proposed. */
 export function useMeaningGuard(path: string | null, change: Change): MeaningGuard {
-  const check = useMeaningCheck(path === null ? [] : [path], change);
+  return useNameGuard(path, useMeaningCheck(path === null ? [] : [path], change));
+}
+
+/** Asks for the name of `path` if a check of any znodes finds their change harmful. */
+export function useNameGuard(path: string | null, check: MeaningCheck): MeaningGuard {
   const [given, setGiven] = useState({ path, typed: '' });
   // A typed name confirms one change only.
   if (given.path !== path) setGiven({ path, typed: '' });

@@ -3,19 +3,19 @@ import { many } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  'export.title': 'Export a subtree',
-  'export.selected': ({ path }) =>
-    `Writes ${path}, its selected children and everything below them as lines of JSON, with data, ACL and stat.`,
-  'export.note': ({ path }) =>
-    `Writes each node at and below ${path} as a line of JSON: its data as text, its ACL and its stat. Nodes that Vivarium has no permission to read are left out and listed in the job’s result.`,
+  'export.title': ({ path }) => `Export ${path}`,
+  'export.selected': ({ path }) => `Export the selected znodes under ${path}`,
+  'export.note':
+    'Each znode and each of its descendants becomes a line of JSON, with its data, ACL and stat.',
+  'export.files':
+    'Writes a folder, as Solr’s zk downconfig does. Files cannot hold ACLs, ephemeral znodes, or the types container and TTL. The result lists what is left out.',
+  'export.done': ({ n }) => `Exported ${many(n, 'znode', 'znodes')}`,
   'export.format': 'Format',
   'export.jsonl': 'JSON lines, with ACLs',
   'export.zip': 'ZIP archive, a file for each znode',
-  'export.files': ({ path }) =>
-    `Writes ${path} as a folder, as Solr’s zk downconfig does. Files cannot hold ACLs, ephemeral znodes, or the types container and TTL. The result lists what is left out.`,
-  'export.selectedFiles': 'Only the selected children are included.',
   'export.start': 'Export',
-  'import.title': 'Import',
+  'import.title': ({ path }) => `Import into ${path}`,
+  'import.stay': 'Znodes for which the upload has no file are not deleted.',
   'import.note':
     'A folder or ZIP archive becomes a subtree with a znode for each file. A single file can be an export of Vivarium, zkui, ZooNavigator, zk-shell or zoocreeper, a tree in JSON or YAML, a properties file, or lines of /path=value. Nothing is written until you confirm the planned changes.',
   'import.file': 'File',
@@ -28,13 +28,11 @@ export const en = {
     'The browser cannot read all of the files. Check their permissions, and choose them again.',
   'import.holdsFiles': ({ n }) => `${many(n, 'file', 'files')} to import.`,
   'target.askFiles': 'Where should the files go?',
-  'import.optional': 'optional',
   'target.ask': 'The file comes from another place. Where should its znodes go?',
   'target.into': ({ path }) => `Into ${path}`,
   'target.below': ({ path }) => `Into the child ${path}`,
   'target.source': ({ path }) => `Back to ${path}, as in the file`,
   'import.target': 'Target path',
-  'import.send': 'Upload and compare',
   'import.sending': ({ percent }) => `Uploading, ${percent} %`,
   'import.cut': 'The file is truncated. The nodes it does contain can still be imported.',
   'import.holds': ({ n, root, format }) =>
@@ -174,9 +172,7 @@ export const en = {
   'import.acls': 'Replace their ACLs too. Otherwise existing znodes keep their ACL.',
   'import.start': ({ n }) => `Import (${many(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything exists already.',
-  'import.another': 'Change target path or file',
   'import.done': ({ n }) => `Imported, ${many(n, 'znode', 'znodes')} written`,
-  close: 'Close',
 } satisfies Catalogue;
 
 export const useTransferTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

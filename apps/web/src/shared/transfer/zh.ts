@@ -2,18 +2,18 @@ import type { Message } from '../i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  'export.title': '导出子树',
-  'export.selected': ({ path }) => `将 ${path}、所选子节点及其所有下级逐行写成 JSON，包括数据、ACL 和 stat。`,
-  'export.note': ({ path }) =>
-    `将 ${path} 及其下的每个节点写成一行 JSON：数据（以文本形式）、ACL 和 stat。无权读取的节点不会导出，并会在任务结果中列出。`,
+  'export.title': ({ path }) => `导出 ${path}`,
+  'export.selected': ({ path }) => `导出 ${path} 下选中的节点`,
+  'export.note': '每个节点及其所有下级各写成一行 JSON，包括数据、ACL 和 stat。',
+  'export.files':
+    '保存为文件夹，与 Solr 的 zk downconfig 相同。文件无法保存 ACL、临时节点以及容器和 TTL 类型；未保存的内容会在结果中列出。',
+  'export.done': ({ n }) => `已导出 ${n} 个节点`,
   'export.format': '格式',
   'export.jsonl': 'JSON 行，含 ACL',
   'export.zip': 'ZIP 压缩包，每个节点一个文件',
-  'export.files': ({ path }) =>
-    `将 ${path} 保存为文件夹，与 Solr 的 zk downconfig 相同。文件无法保存 ACL、临时节点以及容器和 TTL 类型；未保存的内容会在结果中列出。`,
-  'export.selectedFiles': '只包含所选的子节点。',
   'export.start': '导出',
-  'import.title': '导入',
+  'import.title': ({ path }) => `导入到 ${path}`,
+  'import.stay': '上传内容中没有对应文件的节点不会被删除。',
   'import.note':
     '文件夹或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
   'import.file': '文件',
@@ -25,13 +25,11 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.unreadable': '浏览器无法读取部分文件。请检查文件权限，然后重新选择。',
   'import.holdsFiles': ({ n }) => `共 ${n} 个文件待导入。`,
   'target.askFiles': '要把这些文件导入到哪里？',
-  'import.optional': '可不填',
   'target.ask': '此文件来自其他路径。要把其中的节点导入到哪里？',
   'target.into': ({ path }) => `导入到 ${path}`,
   'target.below': ({ path }) => `导入到子节点 ${path}`,
   'target.source': ({ path }) => `按文件中的路径，导回 ${path}`,
   'import.target': '目标路径',
-  'import.send': '上传并比较',
   'import.sending': ({ percent }) => `正在上传，${percent}%`,
   'import.cut': '文件不完整，其中已有的节点仍可导入。',
   'import.holds': ({ n, root, format }) => `${format} 文件，${root} 及其下共 ${n} 个节点。`,
@@ -147,7 +145,5 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.acls': '同时替换它们的 ACL。否则已有节点保留原 ACL。',
   'import.start': ({ n }) => `导入（写入 ${n} 次）`,
   'import.nothing': '无须写入：内容都已存在。',
-  'import.another': '更换目标路径或文件',
   'import.done': ({ n }) => `已导入，写入 ${n} 个节点`,
-  close: '关闭',
 };

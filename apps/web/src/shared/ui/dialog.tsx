@@ -87,7 +87,7 @@ export function DialogActions({ autoFocus = false, children, ...exit }: DialogAc
   const isCancel = 'onCancel' in exit;
   return (
     <div className={css.actions}>
-      <Button onClick={isCancel ? exit.onCancel : exit.onClose} autoFocus={autoFocus}>
+      <Button onClick={isCancel ? exit.onCancel : exit.onClose} autoFocus={autoFocus} data-exit>
         {t(isCancel ? 'action.cancel' : 'action.close')}
       </Button>
       {children}

@@ -43,6 +43,15 @@ export const Diff = memo(({ before, after, beforeLabel, afterLabel, isHex = fals
   );
 });
 
+/** Shows some rows of a difference, without a frame. */
+export function DiffLines({ rows, isNumbered }: { readonly rows: DiffRow[]; readonly isNumbered: boolean }) {
+  return (
+    <pre className={`mono ${css.diffBody} ${isNumbered ? css.numbered : css.plain}`}>
+      <Section section={{ isFolded: false, rows }} isHex={false} />
+    </pre>
+  );
+}
+
 /** Scrolls a low box past the unchanged lines, which would otherwise be all that it shows. */
 function showFirstChange(box: HTMLElement | null): void {
   const first = box?.querySelector(`.${css.removed}, .${css.added}`);

@@ -36,6 +36,7 @@ import { useHeldOrder } from './use-held-order.ts';
 import { type ListingState, useListing } from './use-listing.ts';
 
 const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
+const DeleteDialog = lazyPart(async () => (await import('../node/delete-dialog.tsx')).DeleteDialog);
 const CopyDialog = lazyPart(async () => (await import('../node/copy-dialog.tsx')).CopyDialog);
 const ExportDialog = lazyPart(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
 
@@ -89,8 +90,18 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
         )}
         {asked?.what === 'export' ? (
           <ExportDialog path={path} selection={asked.selection} onClose={close} />
-        ) : asked !== null || (search.cleanup !== undefined && sourceHas('writes')) ? (
-          <CleanupDialog path={path} selection={asked?.selection} onEnd={ended} onClose={close} />
+        ) : asked !== null ? (
+          <DeleteDialog
+            path={path}
+            selection={asked.selection}
+            onClose={close}
+            onGone={() => {
+              ended();
+              close();
+            }}
+          />
+        ) : search.cleanup !== undefined && sourceHas('writes') ? (
+          <CleanupDialog path={path} onEnd={ended} onClose={close} />
         ) : null}
       </Part>
     </div>

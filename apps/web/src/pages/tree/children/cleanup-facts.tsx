@@ -1,11 +1,7 @@
-import type { CleanupRule, JobView } from '@vivarium/contract';
-import { formatBytes } from '../../../shared/i18n/format.ts';
-import { useTranslate } from '../../../shared/i18n/language.ts';
+import type { JobView } from '@vivarium/contract';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
-import { countersOf, countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-words.ts';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
-import { visible } from '../../../shared/path.ts';
-import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import css from './children.module.css';
 import { CleanupApplications } from './cleanup-applications.tsx';
 import { CleanupSamples } from './cleanup-samples.tsx';
@@ -22,39 +18,18 @@ const KEPT = [
   'hidden',
   'changedSince',
 ] as const;
-/** Up to this many znodes are listed without a click. */
-const LISTED_MAX = 5;
-/** Items that have their own place in the preview. */
-const NOTES = new Set(['application', 'maybeApplication', 'command', 'sample']);
 
-/** Says what a previewed clean-up deletes and keeps. `rule` is null for a selection. */
-export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly rule: CleanupRule | null }) {
+/** Says which znodes a selection or a rule keeps and why, and shows samples of what a rule deletes. */
+export function CleanupFacts({ plan, isSelected }: { readonly plan: JobView; readonly isSelected: boolean }) {
   const t = useChildrenTexts();
-  const tt = useTranslate();
   const items = useJobItems(plan);
   const samples = items.filter(({ what }) => what === 'sample');
-  const znodes = items.filter(({ what }) => !NOTES.has(what));
-  const [n, withData] = [countOf(plan, 'delete'), countOf(plan, 'withData')];
-  const size = formatBytes(countOf(plan, 'bytes'), tt);
-  const isUndoable = countOf(plan, 'undoable') === 1;
-  const ephemerals = countOf(plan, 'ephemeral');
-  const which = rule === null ? 'selection' : rule.anyDepth ? 'below' : 'children';
+  const reasons = KEPT.filter((why) => countOf(plan, why) > 0);
+  const kept = items.filter(({ what }) => reasons.some((why) => why === what));
   return (
     <>
-      {rule === null ? <CleanupApplications items={items} isSelected /> : null}
+      {isSelected ? <CleanupApplications items={items} isSelected /> : null}
       <dl className={css.facts} data-testid="cleanup-plan">
-        <dt>{t('deletes')}</dt>
-        <dd>
-          <strong>{t('deletes.n', { n })}</strong>
-          {n === 0 ? null : t(`deletes.${which}`, { path: visible(plan.path) })}{' '}
-          {withData === 0 ? null : t('deletes.data', { n: withData, size })}
-          {znodes.length === 0 ? null : (
-            <details open={znodes.length <= LISTED_MAX}>
-              <summary>{t('list')}</summary>
-              <ItemList job={plan} items={znodes} />
-            </details>
-          )}
-        </dd>
         {samples.length === 0 ? null : (
           <>
             <dt>{t('samples')}</dt>
@@ -63,33 +38,30 @@ export function CleanupFacts({ plan, rule }: { readonly plan: JobView; readonly 
             </dd>
           </>
         )}
-        <dt>{t('keeps')}</dt>
-        <dd>
-          {KEPT.map(
-            (why) =>
-              countOf(plan, why) > 0 && <p key={why}>{t(`keeps.${why}`, { n: countOf(plan, why) })}</p>,
-          )}
-          <p>{t('keeps.rest', { path: visible(plan.path) })}</p>
-          {rule === null ? null : <CleanupApplications items={items} isSelected={false} />}
-        </dd>
-        {countOf(plan, 'counters') === 0 ? null : (
+        {reasons.length === 0 ? null : (
+          <>
+            <dt>{t('keeps')}</dt>
+            <dd>
+              {reasons.map((why) => (
+                <p key={why}>{t(`keeps.${why}`, { n: countOf(plan, why) })}</p>
+              ))}
+              {isSelected ? null : <CleanupApplications items={items} isSelected={false} />}
+              {kept.length === 0 ? null : (
+                <details>
+                  <summary>{t('list')}</summary>
+                  <ItemList job={plan} items={kept} />
+                </details>
+              )}
+            </dd>
+          </>
+        )}
+        {isSelected || countOf(plan, 'counters') === 0 ? null : (
           <>
             <dt>{t('counters')}</dt>
             <dd>{t('counters.reset')}</dd>
           </>
         )}
-        {n === 0 ? null : (
-          <>
-            <dt>{t('undo')}</dt>
-            <dd>
-              {isUndoable ? null : <p className={css.warn}>{t('undo.no')}</p>}
-              {isUndoable && ephemerals < n ? <p>{t('undo.yes')}</p> : null}
-              {isUndoable && ephemerals > 0 ? <p className={css.warn}>{t('undo.notEphemerals')}</p> : null}
-            </dd>
-          </>
-        )}
       </dl>
-      {isUndoable ? <LossNotes by="undo" counters={countersOf(plan)} /> : null}
     </>
   );
 }

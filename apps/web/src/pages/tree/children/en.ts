@@ -68,8 +68,6 @@ export const en = {
   clear: 'Clear',
   export: 'Export…',
   delete: ({ n }) => `Delete ${many(n, 'znode', 'znodes')}…`,
-  'title.selection': ({ label }) => `Delete the selected znodes from ${label}?`,
-  'title.rule': ({ label }) => `Clean up znodes in ${label}`,
   'rule.about': ({ path }) =>
     `Finds the leftovers of locks below ${path}. A leftover is empty, once had children, and is one of at least 100 znodes with similar names. Znodes of known applications are kept.`,
   'rule.aboutWide': ({ path }) =>
@@ -81,13 +79,6 @@ export const en = {
   'rule.anyDepth': 'At any depth',
   'rule.withoutData': 'Only znodes without data',
   'rule.preview': 'Preview',
-  deletes: 'Deletes',
-  'deletes.n': ({ n }) => many(n, 'znode', 'znodes'),
-  'deletes.selection': ({ path }) => `: the selected children of ${path}, and everything below them.`,
-  'deletes.children': ({ path }) => `: the children of ${path} that match the rule.`,
-  'deletes.below': ({ path }) => `: all that match the rule, at any depth below ${path}.`,
-  'deletes.data': ({ n, size }) =>
-    `${count(n)} of them ${Number(n) === 1 ? 'has' : 'have'} data, ${size} in all.`,
   list: 'Show the list',
   samples: 'Samples',
   keeps: 'Keeps',
@@ -101,17 +92,9 @@ export const en = {
   'keeps.protected': ({ n }) => `${znodes(n)} in protected paths.`,
   'keeps.hidden': ({ n }) => `${znodes(n)} that Vivarium may not read.`,
   'keeps.changedSince': ({ n }) => `${znodes(n)} that changed since the table was read.`,
-  'keeps.rest': ({ path }) =>
-    `${path} itself, and any znode that changes or gets a child after this preview.`,
   counters: 'Counters',
   'counters.reset':
     'A deleted znode loses its sequence counter. If a client creates it again, its sequential children are numbered from 0.',
-  undo: 'Undo',
-  'undo.yes':
-    'You can undo this under Changes in Activity. The znodes then get new versions and creation times.',
-  'undo.notEphemerals': 'Undo does not restore ephemeral znodes.',
-  'undo.no':
-    'You cannot undo this, because the znodes are too many, too large or not fully readable. Export them first.',
   'application.known': ({ name, path }) =>
     `${name} keeps its state ${path === '/' ? 'here' : `below ${path}`}.`,
   'application.maybe': ({ name, path }) =>
@@ -128,13 +111,8 @@ export const en = {
   takes: ({ time }) =>
     `This runs as a job and takes ${time} or more. Cancelling it does not bring back the znodes that it has deleted.`,
   'takes.short': 'This runs as a short job.',
-  ephemerals: ({ n }) =>
-    `Delete ${many(n, 'ephemeral znode of a live session', 'ephemeral znodes of live sessions')}.`,
-  type: ({ name }) => `Type ${name} to confirm`,
   deleted: ({ n }) => `Deleted ${znodes(n)}.`,
   exportFirst: 'Export first',
-  cancel: 'Cancel',
-  start: ({ n }) => `Delete ${many(n, 'znode', 'znodes')}`,
 } satisfies Catalogue;
 
 export const useChildrenTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

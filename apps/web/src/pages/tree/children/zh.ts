@@ -60,8 +60,6 @@ export const zh: Record<keyof typeof en, Message> = {
   clear: '取消选择',
   export: '导出…',
   delete: ({ n }) => `删除 ${count(n)} 个节点…`,
-  'title.selection': ({ label }) => `从 ${label} 删除所选节点？`,
-  'title.rule': ({ label }) => `清理 ${label} 中的节点`,
   'rule.about': ({ path }) =>
     `查找 ${path} 下锁的残留：曾有子节点的空节点，且名称相似的同级节点不少于 100 个。已知应用的节点一律保留。`,
   'rule.aboutWide': ({ path }) =>
@@ -73,12 +71,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'rule.anyDepth': '包括所有层级',
   'rule.withoutData': '仅限没有数据的节点',
   'rule.preview': '预览',
-  deletes: '删除',
-  'deletes.n': ({ n }) => `${count(n)} 个节点`,
-  'deletes.selection': ({ path }) => `：${path} 下所选的子节点及其所有下级。`,
-  'deletes.children': ({ path }) => `：${path} 下符合规则的子节点。`,
-  'deletes.below': ({ path }) => `：${path} 下所有层级中符合规则的节点。`,
-  'deletes.data': ({ n, size }) => `其中 ${count(n)} 个有数据，共 ${size}。`,
   list: '查看列表',
   samples: '样本',
   keeps: '保留',
@@ -91,14 +83,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'keeps.protected': ({ n }) => `${count(n)} 个位于受保护路径的节点。`,
   'keeps.hidden': ({ n }) => `${count(n)} 个 Vivarium 无权读取的节点。`,
   'keeps.changedSince': ({ n }) => `${count(n)} 个在读取表格后有变更的节点。`,
-  'keeps.rest': ({ path }) => `${path} 本身，以及在本次预览之后发生变更或新增子节点的所有节点。`,
   counters: '计数器',
   'counters.reset':
     '节点被删除后，其顺序计数器随之丢失。若客户端重新创建该节点，其顺序子节点将从 0 开始编号。',
-  undo: '撤销',
-  'undo.yes': '可在“活动”的“变更”中撤销。恢复的节点会有新的版本号和创建时间。',
-  'undo.notEphemerals': '撤销不会恢复临时节点。',
-  'undo.no': '无法撤销：节点过多、过大或无法完整读取。请先导出。',
   'application.known': ({ name, path }) => `${name} 的状态保存在 ${path} 下。`,
   'application.maybe': ({ name, path }) =>
     `${name} 的状态直接保存在 ${path} 下，因此那里的其他节点也可能属于它。`,
@@ -111,10 +98,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'rate.range': ({ n }) => `请输入 1 到 ${count(n)} 之间的整数。`,
   takes: ({ time }) => `作为任务运行，至少需要 ${time}。取消后，已删除的节点不会恢复。`,
   'takes.short': '作为任务运行，很快即可完成。',
-  ephemerals: ({ n }) => `删除活动会话的 ${count(n)} 个临时节点。`,
   deleted: ({ n }) => `已删除 ${count(n)} 个节点。`,
-  type: ({ name }) => `输入 ${name} 以确认`,
   exportFirst: '先导出',
-  cancel: '取消',
-  start: ({ n }) => `删除 ${count(n)} 个节点`,
 };

@@ -102,7 +102,7 @@ export function DifferenceDetail({
             {t('delete')}
           </WriteButton>
           {isDeleting ? (
-            <DeleteDialog node={a} onClose={() => setDeleting(false)} onGone={onDeleted} />
+            <DeleteDialog path={a.path} onClose={() => setDeleting(false)} onGone={onDeleted} />
           ) : null}
         </div>
       )}

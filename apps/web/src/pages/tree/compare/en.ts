@@ -40,7 +40,7 @@ export const en = {
   gone: 'This znode exists on neither side now.',
   delete: 'Delete here…',
   apply: ({ n }) => (n === 0 ? 'Apply here…' : `Apply ${count(n)} here…`),
-  'apply.title': 'Apply differences',
+  'apply.title': ({ path }) => `Apply differences to ${path}`,
   'apply.note': ({ from, to }) =>
     `Copies the chosen znodes from ${from} to ${to}, and overwrites those that differ. Deletes nothing.`,
   'apply.acls': 'Copy ACLs too. Otherwise znodes keep their ACL, and new ones get that of their parent.',
@@ -48,7 +48,6 @@ export const en = {
   'apply.write': 'Apply',
   'apply.nothing': 'This choice would change nothing.',
   'apply.done': ({ n }) => `Wrote ${many(n, 'znode', 'znodes')}`,
-  close: 'Close',
   'column.what': 'Difference',
   'column.aspects': 'Details',
 } satisfies Catalogue;

@@ -40,7 +40,7 @@ export const zh: Record<keyof typeof en, Message> = {
   gone: '该 znode 现在两侧都不存在。',
   delete: '在本侧删除…',
   apply: ({ n }) => (n === 0 ? '应用到本侧…' : `应用 ${count(n)} 项到本侧…`),
-  'apply.title': '应用差异',
+  'apply.title': ({ path }) => `将差异应用到 ${path}`,
   'apply.note': ({ from, to }) =>
     `把选中的 znode 从 ${from} 复制到 ${to}，并覆盖不同的节点。不会删除任何节点。`,
   'apply.acls': '同时复制 ACL。否则已有节点保留原 ACL，新节点使用父节点的 ACL。',
@@ -48,7 +48,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'apply.write': '应用',
   'apply.nothing': '所选内容不会带来任何更改。',
   'apply.done': ({ n }) => `已写入 ${count(n)} 个 znode`,
-  close: '关闭',
   'column.what': '差异',
   'column.aspects': '详情',
 };

@@ -1,36 +1,26 @@
-import type { JobView } from '@vivarium/contract';
-import { type KeyboardEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
-import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
+import planCss from '../../../shared/jobs/plan.module.css';
 import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
-import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
-import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { type Preview, usePreview } from '../../../shared/jobs/use-preview.ts';
+import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
+import { isSelection, type Scope, useScopeMeaning } from '../../../shared/jobs/scope.ts';
+import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
+import { type Preview, TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
+import { useNameGuard } from '../../../shared/meaning/use-meaning.ts';
 import { joinPath, nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
-import { Form } from '../../../shared/ui/form.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
-import nodeCss from './node.module.css';
-import { hasUrlName, nameBelow, targetOf, typedNameOf } from './typed-paths.ts';
+import { nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
 
-/** Pause in typing after which the preview starts, ms. */
-const TYPING_MS = 400;
 const RENAMED_CHARS = 60;
 
-export interface CopyDialogProps {
+export interface CopyDialogProps extends Scope {
   readonly way: 'copy' | 'move' | 'rename';
-  readonly path: string;
   /** Set if `path` is in another ensemble: the name of that ensemble, and the path that the copy gets here. */
   readonly foreign?: { readonly source: string; readonly target: string } | undefined;
   readonly onClose: () => void;
@@ -38,120 +28,116 @@ export interface CopyDialogProps {
 }
 
 /**
- * Copies, moves or renames a subtree as a job. ZooKeeper has no rename, so a move or rename is a copy followed by a
+ * Copies, moves or renames a subtree or a selection. ZooKeeper has no rename, so a move or rename is a copy followed by a
  * delete.
  */
-export function CopyDialog({ way, path, foreign, onClose, onDone }: CopyDialogProps) {
+export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDialogProps) {
   const nt = useNodeTexts();
   const jt = useJobTexts();
-  const offerUndo = useOfferUndo();
+  const { path } = scope;
+  const isSelected = isSelection(scope);
   const [ensemble, setEnsemble] = useState('');
   const isElsewhere = ensemble !== '';
   const [edited, setEdited] = useState(foreign?.target);
-  const typed = edited ?? suggestion(way, path, isElsewhere);
+  const typed = edited ?? (isSelected ? withSlash(path) : suggestion(way, path, isElsewhere));
   const name = nameBelow(parentOf(path), typed);
-  const target = way === 'rename' ? joinPath(parentOf(path), name) : targetOf(path, typed);
+  const target =
+    way === 'rename'
+      ? joinPath(parentOf(path), name)
+      : isSelected
+        ? resolvedPath(path, typed)
+        : targetOf(path, typed);
   const kind = way === 'copy' ? 'copy' : 'move';
   const source = foreign && { ensemble: foreign.source };
   const request = { kind, path, target, ...source } as const;
   const { places, open } = useCrossing(foreign?.source ?? '', path, ensemble, target);
-  const guard = useGuardDraft(target, ...(kind === 'move' ? [path] : []));
-  const meaning = useMeaningGuard(kind === 'move' ? path : null, 'delete');
-  const { submit: start, job, fault, isPending, reset } = useJobSubmit(copyTreeMutation);
-  const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed.startsWith('/');
+  const meaning = useNameGuard(path, useScopeMeaning(kind === 'move' ? scope : null));
+  const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed !== '';
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
-  const mayMeanParent =
-    way !== 'rename' && path !== '/' && nameOf(target) !== nameOf(path) && target !== parentOf(path);
-  const preview = usePreview(planCopy, isValid && !isElsewhere ? request : null, TYPING_MS);
-  const { plan } = preview;
-  useJobEnd(job, (ended) => {
-    if (!isComplete(ended)) return;
-    const renamed = { name: shortPath(readable(name), RENAMED_CHARS) };
-    offerUndo(
-      way === 'rename' ? nt('rename.done', renamed) : nt(`${kind}.done`, places),
-      ended.undo,
-      guard.guard,
-    );
-    onDone(target);
+  const preview = usePreview(planCopy, isValid && !isElsewhere ? { ...scope, ...request } : null, TYPING_MS);
+  const copying = usePlanJob(preview, copyTreeMutation, {
+    paths: kind === 'move' ? [target, path] : [target],
+    doneText(job) {
+      if (job.isSubset) return jt(`done.${kind}`, places);
+      return nt(`${way}.done`, { ...places, name: shortPath(readable(name), RENAMED_CHARS) });
+    },
+    onDone: () => onDone(target),
   });
-  const isReady =
-    hasWrites(plan) && !isBlocked(kind, plan) && guard.isReady && meaning.isReady && job === undefined;
+  const { plan } = copying.preview;
+  // A move that cannot copy everything would delete nothing, and leave a partial copy.
+  const isBlocked = kind === 'move' && countOf(plan, 'failed') > 0;
+  const isConfirmed = !isBlocked && meaning.isReady;
   const send = (): void => {
     if (isElsewhere && isValid) open();
-    else if (isReady && plan !== undefined) void start({ ...request, plan: plan.id, guard: guard.guard });
+    else if (isConfirmed && hasWrites(plan)) copying.start(request);
   };
   const early = useEarlyEnter(preview, send);
   const type = (text: string): void => {
     early.forget();
-    reset();
     setEdited(text);
   };
-  const again = (): void => {
-    reset();
-    preview.again();
-  };
+  const isTaken = preview.fault?.code === 'NODEEXISTS';
+  const mayMeanParent =
+    way !== 'rename' && path !== '/' && nameOf(target) !== nameOf(path) && target !== parentOf(path);
+  const form = (
+    <>
+      <Field
+        label={isSelected ? jt('copy.folder') : nt(`${way}.target`)}
+        value={typed}
+        autoFocus
+        onText={type}
+        onFocus={({ target: field }) => {
+          // Select the last name, so that typing replaces it.
+          if (edited === undefined)
+            field.setSelectionRange(way === 'rename' ? 0 : typed.lastIndexOf('/') + 1, typed.length);
+        }}
+      />
+      {way === 'copy' && !foreign && !isSelected ? (
+        <EnsembleChoice value={ensemble} onChoose={setEnsemble} />
+      ) : null}
+      {way === 'copy' && !isSelected ? (
+        <p className="soft">{nt(isElsewhere ? 'copy.there' : path === '/' ? 'copy.whole' : 'copy.note')}</p>
+      ) : null}
+      {scope.paths?.some((each) => parentOf(each) !== path) ? (
+        <p className="soft">{jt('copy.keepsFolders', places)}</p>
+      ) : null}
+      {isPath || typed === '' ? null : <p role="status">{nt('copy.badName')}</p>}
+      <MeaningNote check={meaning} />
+    </>
+  );
+  const title = jt(way === 'rename' ? 'title.rename' : isSelected ? `subset.${way}` : `kind.${way}`, {
+    path: places.path,
+    target: isValid ? places.target : '…',
+  });
   return (
-    <Dialog title={nt(`${way}.title`)} onClose={onClose}>
-      <Form className={css.form} onSubmit={send}>
-        <Field
-          label={nt(`${way}.target`)}
-          value={typed}
-          autoFocus
-          disabled={job !== undefined}
-          readOnly={isPending}
-          onText={type}
-          onFocus={({ target: field }) => {
-            // Select the last name, so that typing replaces it.
-            if (edited === undefined)
-              field.setSelectionRange(way === 'rename' ? 0 : typed.lastIndexOf('/') + 1, typed.length);
-          }}
-          onKeyDown={early.onKeyDown}
-        />
-        {way === 'copy' && !foreign && !job ? (
-          <EnsembleChoice value={ensemble} onChoose={setEnsemble} />
-        ) : null}
-        {way === 'rename' && hasUrlName(typed) ? null : (
-          <p className={`mono ${css.op}`}>{nt(`${kind}.op`, places)}</p>
-        )}
-        <p className={css.note}>
-          {nt(isElsewhere ? 'copy.there' : path === '/' ? 'copy.whole' : `${kind}.note`)}
-        </p>
-        {isPath || typed === '' ? null : (
-          <p role="status">{nt(way === 'rename' ? 'copy.badName' : 'copy.badPath')}</p>
-        )}
-        {job !== undefined ? (
-          <JobReport job={job} />
-        ) : isElsewhere ? null : (
-          <>
-            <MeaningNote check={meaning} />
-            <MeaningField guard={meaning} />
-            <PreviewPart preview={preview} />
-            {mayMeanParent && preview.fault?.code === 'NODEEXISTS' ? (
-              <div>
-                <Button onClick={() => type(joinPath(target, nameOf(path)))}>{nt('copy.below')}</Button>
-              </div>
-            ) : null}
-            {kind === 'copy' && preview.fault?.code === 'NODEEXISTS' ? (
-              <CompareInstead path={target} other={path} {...source} />
-            ) : null}
-            {plan === undefined ? null : <Findings kind={kind} plan={plan} />}
-            <GuardFields draft={guard} />
-          </>
-        )}
-        <FaultNote fault={fault} />
-        <div className={css.actions}>
-          {job?.state === 'failed' || (job === undefined && isOutdated(job, fault)) ? (
-            <Button onClick={again}>{jt('preview.again')}</Button>
-          ) : null}
-          <Button onClick={onClose}>{nt(job === undefined ? 'cancel' : 'close')}</Button>
-          {job === undefined ? (
-            <Button type="submit" look="primary" disabled={isElsewhere ? !isValid : !isReady}>
-              {nt(isElsewhere ? 'copy.continue' : `${way}.submit`)}
-            </Button>
-          ) : null}
+    <PlanDialog
+      title={title}
+      of={copying}
+      form={form}
+      onEnter={early.enter}
+      summary={way === 'rename' && plan !== undefined && isPlainSingle(preview.job ?? plan) ? false : null}
+      acts={
+        isElsewhere ? (
+          <Button look="primary" disabled={!isValid} onClick={send}>
+            {nt('copy.continue')}
+          </Button>
+        ) : null
+      }
+      action={isElsewhere ? null : nt(`${way}.submit`)}
+      isConfirmed={isConfirmed}
+      onStart={send}
+      onClose={onClose}
+    >
+      {isTaken && mayMeanParent ? (
+        <div>
+          <Button onClick={() => type(joinPath(target, nameOf(path)))}>{nt('copy.below')}</Button>
         </div>
-      </Form>
-    </Dialog>
+      ) : null}
+      {isTaken && kind === 'copy' ? <CompareInstead path={target} other={path} {...source} /> : null}
+      {isBlocked ? <p className={planCss.caution}>{nt('move.blocked')}</p> : null}
+      {countOf(plan, 'quotasLeft') > 0 ? <p className={planCss.caution}>{nt('move.quota')}</p> : null}
+      <MeaningField guard={meaning} />
+    </PlanDialog>
   );
 }
 
@@ -169,24 +155,10 @@ function useEarlyEnter({ isPending, plan, hurry }: Preview, send: () => void) {
     setEntered(false);
     if (plan !== undefined && isPlainSingle(plan)) send();
   });
-  const onKeyDown = ({ key, nativeEvent }: KeyboardEvent): void => {
-    if (key !== 'Enter' || nativeEvent.isComposing || !isPending) return;
+  const enter = (): void => {
     hurry();
-    setEntered(true);
+    if (isPending) setEntered(true);
+    else send();
   };
-  return { onKeyDown, forget: () => setEntered(false) };
-}
-
-/** A move that cannot copy everything would delete nothing, and leave a partial copy. */
-function isBlocked(kind: 'copy' | 'move', plan: JobView | undefined): boolean {
-  return kind === 'move' && countOf(plan, 'failed') > 0;
-}
-
-/** Says why a plan cannot be started, or else what a move loses. */
-function Findings({ kind, plan }: { readonly kind: 'copy' | 'move'; readonly plan: JobView }) {
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
-  if (isBlocked(kind, plan)) return <p className={nodeCss.warn}>{nt('move.blocked')}</p>;
-  if (!hasWrites(plan)) return <p>{jt('preview.nothing')}</p>;
-  return countOf(plan, 'quotasLeft') > 0 ? <p className={nodeCss.warn}>{nt('move.quota')}</p> : null;
+  return { enter, forget: () => setEntered(false) };
 }

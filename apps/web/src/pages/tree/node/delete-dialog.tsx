@@ -1,51 +1,59 @@
+import { useQuery } from '@tanstack/react-query';
 import { COUNTER_STEPS_MAX, counterBoundsOf, isMaskedAcl, type NodeView } from '@vivarium/contract';
 import { useState } from 'react';
-import { deleteNodeMutation } from '../../../shared/api/tree.ts';
+import { deleteNodeMutation, nodeQuery } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
+import { DeleteSummary } from '../../../shared/jobs/delete-review.tsx';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { PlanFrame } from '../../../shared/jobs/plan-dialog.tsx';
+import { PlanTable } from '../../../shared/jobs/plan-table.tsx';
+import { isSelection, type Scope, titlePath } from '../../../shared/jobs/scope.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { nameOf, visible } from '../../../shared/path.ts';
-import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
+import { visible } from '../../../shared/path.ts';
+import { DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
-import { bytesOfText } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
-import { DeleteTree } from './delete-tree.tsx';
+import { DeletePlan } from './delete-plan.tsx';
 import nodeCss from './node.module.css';
+import { RawName } from './raw-name.tsx';
 
-export interface DeleteDialogProps {
-  readonly node: NodeView;
+interface Exits {
   readonly onClose: () => void;
-  readonly onGone: (path: string) => void;
+  readonly onGone: () => void;
 }
 
-/** Dialog for deleting a node. If the node has children, it counts the subtree first and deletes all of it. */
-export function DeleteDialog({ node, onClose, onGone }: DeleteDialogProps) {
-  const nt = useNodeTexts();
-  // Choose single or recursive delete on opening, so that live updates of the children do not switch the dialog.
-  const [hasChildren, setHasChildren] = useState(node.stat.numChildren > 0);
-  return (
-    <Dialog title={hasChildren ? nt('delete.treeTitle') : nt('delete.title')} danger onClose={onClose}>
-      {hasChildren ? (
-        <DeleteTree path={node.path} onClose={onClose} onGone={onGone} />
-      ) : (
-        <DeleteOne node={node} onClose={onClose} onGone={onGone} onChildren={() => setHasChildren(true)} />
-      )}
-    </Dialog>
-  );
+/** Deletes a znode, a subtree or a selection. */
+export function DeleteDialog({ onClose, onGone, ...scope }: Scope & Exits) {
+  const jt = useJobTexts();
+  const isSelected = isSelection(scope);
+  // Decide once whether it is a leaf, so that live updates of the children do not switch the dialog.
+  const [leaf, setLeaf] = useState<NodeView | null | undefined>(isSelected ? null : undefined);
+  const { data: node, isError } = useQuery({ ...nodeQuery(scope.path), enabled: leaf === undefined });
+  if (leaf === undefined) {
+    if (node !== undefined || isError) setLeaf(node?.stat.numChildren === 0 ? node : null);
+    return null;
+  }
+  if (leaf !== null)
+    return <DeleteOne node={leaf} onClose={onClose} onGone={onGone} onChildren={() => setLeaf(null)} />;
+  const title = jt(isSelected ? 'subset.delete' : 'title.delete', { path: titlePath(scope.path) });
+  return <DeletePlan title={title} scope={scope} onClose={onClose} onDone={onGone} />;
 }
 
-interface DeleteOneProps extends DeleteDialogProps {
+interface DeleteOneProps extends Exits {
+  readonly node: NodeView;
   readonly onChildren: () => void;
 }
 
-/** Deletes a single node at the displayed version, after showing the exact operation. */
+/** Deletes a znode without children at the displayed version. That is one write, so it needs no job or approval. */
 function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   const nt = useNodeTexts();
+  const jt = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
   const meaning = useMeaningGuard(node.path, 'delete');
@@ -57,7 +65,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       {
         onSuccess: ({ undo }) => {
           offerUndo(nt('delete.done', { path: visible(node.path) }), undo, guard.guard);
-          onGone(node.path);
+          onGone();
         },
         onError: ({ code, current }) => {
           // The node has children now, so switch to deleting the subtree.
@@ -68,14 +76,14 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       },
     );
   return (
-    <>
+    <PlanFrame title={jt('title.delete', { path: titlePath(node.path) })} danger onClose={onClose}>
       <MeaningNote check={meaning} />
-      <p className={`mono ${css.op}`}>
-        {nt('delete.op', { path: visible(node.path), version: seen.version })}
-      </p>
+      <DeleteSummary n={1} />
+      <PlanTable rows={[{ op: 'delete', path: node.path, warnings: [] }]} />
+      <p className="soft">{jt('delete.version', { version: seen.version })}</p>
       <RawName path={node.path} />
       {ownerKind(seen.ephemeralOwner) === 'session' ? (
-        <p className={css.note}>{nt('delete.ephemeral')}</p>
+        <p className={dialogCss.note}>{nt('delete.ephemeral')}</p>
       ) : null}
       {node.aclFault === 'NOAUTH' || isMaskedAcl(node.acl) ? (
         <p className={nodeCss.warn}>{nt('delete.noUndo')}</p>
@@ -87,7 +95,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       <MeaningField guard={meaning} isFocused />
       <GuardFields draft={guard} />
       <FaultNote fault={fault} />
-      <DialogActions onCancel={onClose} autoFocus>
+      <DialogActions onCancel={onClose}>
         <IntentButton
           disabled={isPending || !guard.isReady || !meaning.isReady}
           onClick={() => void submit()}
@@ -95,19 +103,6 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
           {nt('delete.submit')}
         </IntentButton>
       </DialogActions>
-    </>
-  );
-}
-
-/** Shows a name's bytes in hex if it has spaces or is not printable ASCII, because it could look like another name. */
-export function RawName({ path }: { readonly path: string }) {
-  const nt = useNodeTexts();
-  const name = nameOf(path);
-  if (/^[\x21-\x7e]*$/.test(name)) return null;
-  const bytes = [...bytesOfText(name)].map((byte) => byte.toString(16).padStart(2, '0'));
-  return (
-    <p className={css.note}>
-      {nt('delete.raw')} <span className="mono">{bytes.join(' ')}</span>
-    </p>
+    </PlanFrame>
   );
 }

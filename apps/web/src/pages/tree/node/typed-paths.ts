@@ -1,4 +1,4 @@
-import { absolute, decodedName, joinPath, nameOf } from '../../../shared/path.ts';
+import { absolute, decodedName, joinPath, nameOf, parentOf } from '../../../shared/path.ts';
 
 /** A URL at the end of a typed path, such as `override://10.0.0.1/com.example.Service?disabled=true`. */
 const URL_NAME = /(?<=^|\/)\s*[a-z][a-z\d+.-]*:\/\/.*$/is;
@@ -34,8 +34,22 @@ export function nameBelow(parent: string, typed: string): string {
   return absolute(path.startsWith(`${parent}/`) ? path.slice(parent.length) : path).slice(1);
 }
 
-/** Returns where a copy or a move of `source` goes. As with `mv`, a path that ends in a slash means "into this znode". */
-export function targetOf(source: string, typed: string): string {
+/** Returns the path that a typed name or path means in a form that shows `folder`. */
+export function resolvedPath(folder: string, typed: string): string {
   const path = withUrlEncoded(typed);
-  return path.endsWith('/') && source !== '/' ? joinPath(absolute(path), nameOf(source)) : absolute(path);
+  return absolute(path.startsWith('/') ? path : `${folder}/${path}`);
+}
+
+/** Returns a folder's path so that a name can be typed after it. */
+export function withSlash(folder: string): string {
+  return joinPath(folder, '');
+}
+
+/**
+ * Returns where a copy or a move of `source` goes. As with `mv`, a name stays in the folder of the source, and a path
+ * that ends in a slash means "into this znode".
+ */
+export function targetOf(source: string, typed: string): string {
+  const path = resolvedPath(parentOf(source), typed);
+  return withUrlEncoded(typed).endsWith('/') && source !== '/' ? joinPath(path, nameOf(source)) : path;
 }

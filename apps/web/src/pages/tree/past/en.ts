@@ -25,7 +25,6 @@ export const en = {
   'backup.inexact': ({ zxid }) =>
     `Clients kept writing while this backup was made, starting at zxid ${zxid}. Related znodes may therefore not match each other.`,
   'restore.subtree': 'Restore with all descendants…',
-  'dialog.backup': 'Restore from a backup',
   removed: ({ n }) => `${count(n)} removed`,
   changed: ({ n }) => `${count(n)} changed`,
   added: ({ n }) => `${count(n)} added`,
@@ -61,9 +60,8 @@ export const en = {
   'since.more': ({ n }) => `and ${many(n, 'more change', 'more changes')}`,
   'since.cut': 'There are too many changes to count.',
   'since.activity': 'Show in Activity',
-  'dialog.title': 'Restore an earlier state',
-  'dialog.op': ({ path, time }) => `restore ${path} as it was at ${time}`,
-  'dialog.opTree': ({ path, time }) => `restore ${path} and all below it as they were at ${time}`,
+  'dialog.title': ({ path, time }) => `Restore ${path} as it was at ${time}`,
+  'dialog.backup': ({ path, time }) => `Restore ${path} from a backup, as it was at ${time}`,
   'dialog.nothing': 'Nothing to restore: everything is as it was.',
   'dialog.changedSince': ({ version, time }) =>
     `This znode has changed since then: it is at version ${version}, set at ${time}. Restoring overwrites that version.`,
@@ -71,7 +69,6 @@ export const en = {
   'dialog.anew': 'Deleted znodes come back with version 0.',
   'dialog.then': 'At that time',
   'dialog.type': ({ name, n }) => `Type ${name} to restore ${count(n)} znodes`,
-  'dialog.close': 'Close',
   'dialog.submit': ({ n }) => `Restore ${many(n, 'znode', 'znodes')}`,
   'dialog.done': ({ n, path }) => `Restored ${many(n, 'znode', 'znodes')} at ${path}`,
   'tree.caption@files': 'earlier state, compared with the last',

@@ -25,7 +25,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'backup.inexact': ({ zxid }) =>
     `此备份从 zxid ${zxid} 开始读取，其间客户端仍在写入，相互关联的 znode 可能不一致。`,
   'restore.subtree': '连同所有下级节点恢复…',
-  'dialog.backup': '从备份恢复',
   removed: ({ n }) => `删除 ${count(n)}`,
   changed: ({ n }) => `更改 ${count(n)}`,
   added: ({ n }) => `新增 ${count(n)}`,
@@ -61,9 +60,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'since.more': ({ n }) => `另有 ${count(n)} 处更改`,
   'since.cut': '更改太多，无法全部计数。',
   'since.activity': '在活动中查看',
-  'dialog.title': '恢复历史状态',
-  'dialog.op': ({ path, time }) => `将 ${path} 恢复为 ${time} 时的状态`,
-  'dialog.opTree': ({ path, time }) => `将 ${path} 及其所有下级节点恢复为 ${time} 时的状态`,
+  'dialog.title': ({ path, time }) => `将 ${path} 恢复为 ${time} 时的状态`,
+  'dialog.backup': ({ path, time }) => `从备份将 ${path} 恢复为 ${time} 时的状态`,
   'dialog.nothing': '无需恢复：一切都与当时相同。',
   'dialog.changedSince': ({ version, time }) =>
     `此 znode 在那之后已更改：现为版本 ${version}，写入于 ${time}。恢复会覆盖该版本。`,
@@ -71,7 +69,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.anew': '已删除的 znode 恢复后版本为 0。',
   'dialog.then': '当时',
   'dialog.type': ({ name, n }) => `输入 ${name} 以恢复 ${count(n)} 个 znode`,
-  'dialog.close': '关闭',
   'dialog.submit': ({ n }) => `恢复 ${count(n)} 个 znode`,
   'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${count(n)} 个 znode`,
   'tree.caption@files': '较早的状态，与最后状态对比',

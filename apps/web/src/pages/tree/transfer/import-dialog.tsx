@@ -1,34 +1,24 @@
-import { type Fault, IMPORT_NOTES, isFolderFormat, type UploadResult } from '@vivarium/contract';
+import { IMPORT_NOTES, isFolderFormat, type UploadResult } from '@vivarium/contract';
 import { useState } from 'react';
-import {
-  importMutation,
-  planImport,
-  type UploadChoice,
-  uploadMutation,
-} from '../../../shared/api/transfer.ts';
-import { useSubmit } from '../../../shared/api/use-submit.ts';
-import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
+import { importMutation, planImport } from '../../../shared/api/transfer.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
-import { isComplete, isOutdated } from '../../../shared/jobs/outcome.ts';
-import { hasWrites } from '../../../shared/jobs/plan-counts.ts';
-import { PreviewPart } from '../../../shared/jobs/preview-part.tsx';
-import { useJobEnd, useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { absolute, visible } from '../../../shared/path.ts';
+import { isAllSame } from '../../../shared/jobs/plan-counts.ts';
+import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
+import { titlePath } from '../../../shared/jobs/scope.ts';
+import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
+import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
+import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
-import { type Picked, packFolder } from './picked-folder.ts';
+import { resolvedPath, withSlash } from '../node/typed-paths.ts';
 import { ReadAs } from './read-as.tsx';
 import { SourcePicker } from './source-picker.tsx';
 import { obviousTarget, TargetChoice } from './target-choice.tsx';
-import own from './transfer.module.css';
+import css from './transfer.module.css';
+import { useUpload } from './use-upload.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 
@@ -36,191 +26,137 @@ export interface ImportDialogProps {
   /** The znode in whose menu the user chose Import. */
   readonly path: string;
   readonly onClose: () => void;
+  readonly onDone: (target: string) => void;
 }
 
 /** Imports a file or a folder. Shows a plan first; nothing is written before the user has seen it. */
-export function ImportDialog({ path, onClose }: ImportDialogProps) {
+export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const t = useTransferTexts();
   const jt = useJobTexts();
-  const offerUndo = useOfferUndo();
-  const [picked, setPicked] = useState<Picked | null>(null);
-  const [packFault, setPackFault] = useState<Fault | 'unreadable' | null>(null);
-  const [choice, setChoice] = useState<UploadChoice>({});
-  const [share, setShare] = useState<number | null>(null);
-  const [target, setTarget] = useState<string | null>(null);
-  const [overwrite, setOverwrite] = useState(false);
+  const { picked, choice, share, result, fault = null, send } = useUpload();
+  const refusal = fault === 'unreadable' ? null : fault;
+  const sent = result?.otherFormat === undefined ? result : undefined;
+  const isFiles = isFolderFormat(sent?.format);
+  const [typed, setTyped] = useState<string | null>(null);
+  const obvious = (sent && obviousTarget(sent, path)) ?? null;
+  const target = typed === null ? obvious : resolvedPath(path, typed.trim());
+  // Files are uploaded in order to update their znodes, as with Solr's `zk upconfig`.
+  const [overwrite = isFiles, setOverwrite] = useState<boolean>();
   const [replacesAcls, setReplacesAcls] = useState(false);
-  /** The upload and target to preview; null while the user chooses them. */
-  const [source, setSource] = useState<{ readonly upload: string; readonly target: string } | null>(null);
-  const uploading = useSubmit(uploadMutation);
-  const preview = usePreview(planImport, source === null ? null : { ...source, keepAcls: !replacesAcls });
-  const importing = useJobSubmit(importMutation);
-  const sent = uploading.data ?? null;
-  const isUndecided = sent?.otherFormat !== undefined;
-  const isRereading = share !== null && Object.keys(choice).length > 0;
-  const { plan } = preview;
-  const { job } = importing;
-  const fault = (packFault === 'unreadable' ? null : packFault) ?? uploading.fault ?? importing.fault;
-  const guard = useGuardDraft(source?.target ?? target ?? path);
-  useJobEnd(job, (ended) => {
-    if (isComplete(ended)) offerUndo(t('import.done', { n: written(ended) }), ended.undo, guard.guard);
+  const keepAcls = !overwrite || !replacesAcls;
+  const request = sent === undefined || target === null ? null : { upload: sent.upload, target, keepAcls };
+  const preview = usePreview(planImport, request, typed === null ? 0 : TYPING_MS);
+  const importing = usePlanJob(preview, importMutation, {
+    paths: [target ?? path],
+    doneText: (job) => t('import.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
+    onDone: () => onDone(target ?? path),
   });
-  const makePlan = (result: UploadResult): void => {
-    const chosen = target === null ? obviousTarget(result, path) : absolute(target.trim());
-    if (result.otherFormat === undefined && chosen !== null)
-      setSource({ upload: result.upload, target: chosen });
-  };
-  const obvious = sent && obviousTarget(sent, path);
-  const needsTarget = sent !== null && !isUndecided && source === null && target === null && obvious === null;
-  const send = async (chosen: UploadChoice): Promise<void> => {
-    if (picked === null || share !== null) return;
-    back();
-    setChoice(chosen);
-    setShare(0);
-    const file = picked instanceof File ? picked : await packFolder(picked);
-    if (file instanceof Blob) {
-      const packed = picked instanceof File ? {} : ({ packed: 'folder' } as const);
-      const named = { name: picked.name, encoding: 'detect', ...packed, ...chosen } as const;
-      await uploading.submit({ file, choice: named, onProgress: setShare }, { onSuccess: makePlan });
-    } else setPackFault(file);
-    setShare(null);
-  };
-  const compare = (): void => (sent === null ? void send(choice) : makePlan(sent));
-  const chooseOverwrite = (isWanted: boolean): void => {
-    setOverwrite(isWanted);
-    if (!isWanted) setReplacesAcls(false);
-  };
-  const back = (): void => {
-    importing.reset();
-    chooseOverwrite(false);
-    setSource(null);
-  };
-  const again = (): void => {
-    importing.reset();
-    preview.again();
-  };
-  const start = (): void => {
-    if (plan !== undefined) void importing.submit({ plan: plan.id, overwrite, guard: guard.guard });
-  };
-  const changes = countOf(plan, 'change');
-  const writes = countOf(plan, 'create') + (overwrite ? changes : 0);
-  const counters = countOf(plan, 'countersDue');
-  const isPlanned = plan !== undefined && job === undefined;
+  const { plan } = importing.preview;
+  const changes = overwrite ? countOf(plan, 'change') : 0;
+  const [writes, counters] = [countOf(plan, 'create') + changes, countOf(plan, 'countersDue')];
   // A znode that counts as the same may still have another ACL in the file.
-  const hasOptions = job === undefined && (overwrite || changes + countOf(plan, 'same') > 0);
-  return (
-    <Dialog title={t('import.title')} onClose={onClose}>
-      {source === null && !isRereading ? (
-        <>
-          {needsTarget ? null : <p className={css.note}>{t('import.note')}</p>}
-          <SourcePicker
-            picked={picked}
-            onPick={(next) => {
-              setPicked(next);
-              setChoice({});
-              setPackFault(null);
-              uploading.reset();
-            }}
-          />
-          <Field
-            className={css.field}
-            label={t('import.target')}
-            value={target ?? ''}
-            placeholder={obvious === null ? t('import.optional') : visible(obvious)}
-            onText={(text) => setTarget(text.trim() === '' ? null : text)}
-          />
-        </>
-      ) : null}
-      {job === undefined ? (
-        <ReadAs upload={sent} fault={uploading.fault} choice={choice} onChoose={(next) => void send(next)} />
-      ) : null}
-      {sent === null || isUndecided ? null : (
-        <>
-          <p data-testid="upload">
-            {t(holdsKey(sent), {
-              n: sent.nodes,
-              root: visible(sent.isRelative ? (target ?? path) : sent.root),
-              format: formatName(sent.format),
-            })}{' '}
-            {sent.whole ? '' : t('import.cut')}
-          </p>
-          <UploadNotes upload={sent} />
-        </>
-      )}
-      {needsTarget ? (
-        <TargetChoice
-          upload={sent}
-          clicked={path}
-          onChoose={(chosen) => setSource({ upload: sent.upload, target: chosen })}
+  const hasOptions = !keepAcls || countOf(preview.plan, 'change') + countOf(plan, 'same') > 0;
+  const start = (): void => importing.start({ overwrite });
+  // The plan may appear just before Enter is pressed, so Enter never overwrites.
+  const enter = (): void => {
+    if (writes > 0 && changes === 0) start();
+    else if (target === null) setTyped(withSlash(path));
+    else preview.hurry();
+  };
+  const form = (
+    <>
+      <div className={css.ends}>
+        <SourcePicker picked={picked} onPick={(next) => void send(next, {})} />
+        <Field
+          label={t('import.target')}
+          value={typed ?? withSlash(obvious ?? path)}
+          placeholder={visible(withSlash(path))}
+          onText={setTyped}
         />
-      ) : null}
+      </div>
+      {picked === null ? (
+        <p className="soft">{t('import.note')}</p>
+      ) : (
+        <ReadAs
+          upload={result ?? null}
+          fault={refusal}
+          choice={choice}
+          onChoose={(next) => void send(picked, next)}
+        />
+      )}
+      {share === undefined ? null : (
+        <p role="status">{t('import.sending', { percent: Math.round(100 * share) })}</p>
+      )}
+      {fault === 'unreadable' ? <p role="alert">{t('import.unreadable')}</p> : null}
+      {refusal === null ? null : <FaultNote fault={refusal} cause={fileFaultText(refusal, t)} />}
+      {sent && <UploadNotes upload={sent} target={target ?? path} />}
+      {sent && target === null ? <TargetChoice upload={sent} clicked={path} onChoose={setTyped} /> : null}
       {hasOptions ? (
-        <div className={own.options}>
-          <Checkbox className={`check ${own.check}`} checked={overwrite} onCheck={chooseOverwrite}>
+        <div className={css.options}>
+          <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
             {t('import.overwrite')}
           </Checkbox>
-          <Checkbox
-            className={`check ${own.check}`}
-            checked={replacesAcls}
-            disabled={!overwrite}
-            onCheck={setReplacesAcls}
-          >
-            {t('import.acls')}
-          </Checkbox>
+          {isFiles ? (
+            <span className="soft">{t('import.stay')}</span>
+          ) : (
+            <Checkbox
+              className={`check ${css.check}`}
+              checked={!keepAcls}
+              disabled={!overwrite}
+              onCheck={setReplacesAcls}
+            >
+              {t('import.acls')}
+            </Checkbox>
+          )}
         </div>
       ) : null}
-      {job === undefined ? <PreviewPart preview={preview} overwrite={overwrite} /> : <JobReport job={job} />}
-      {isPlanned && writes + changes + counters + countOf(plan, 'failed') === 0 ? (
-        <p>{t('import.nothing')}</p>
-      ) : null}
-      {isPlanned ? <GuardFields draft={guard} /> : null}
-      {packFault === 'unreadable' ? <p role="alert">{t('import.unreadable')}</p> : null}
-      {fault === null ? null : <FaultNote fault={fault} cause={fileFaultText(fault, t)} />}
-      <div className={css.actions}>
-        {isOutdated(job, importing.fault) ? <Button onClick={again}>{jt('preview.again')}</Button> : null}
-        <Button onClick={onClose}>{t('close')}</Button>
-        {source === null ? (
-          <Button
-            look="primary"
-            disabled={picked === null || share !== null || isUndecided || needsTarget}
-            onClick={compare}
-          >
-            {share === null ? t('import.send') : t('import.sending', { percent: Math.round(100 * share) })}
-          </Button>
-        ) : job === undefined ? (
-          <>
-            <Button onClick={back}>{t('import.another')}</Button>
-            <Button look="primary" disabled={!hasWrites(plan, overwrite) || !guard.isReady} onClick={start}>
-              {writes === 0 && counters > 0
-                ? jt('counters.start', { n: counters })
-                : t('import.start', { n: writes })}
-            </Button>
-          </>
-        ) : null}
-      </div>
-    </Dialog>
+    </>
+  );
+  const action =
+    writes === 0 && counters > 0 ? jt('counters.start', { n: counters }) : t('import.start', { n: writes });
+  return (
+    <PlanDialog
+      title={t('import.title', { path: titlePath(target ?? path) })}
+      isWide
+      of={importing}
+      form={form}
+      onEnter={enter}
+      overwrite={overwrite}
+      nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
+      action={plan === undefined ? null : action}
+      onStart={start}
+      onClose={onClose}
+    />
   );
 }
 
-/** Lists what the import ignores or changes. */
-function UploadNotes({ upload: { findings = [] } }: { readonly upload: UploadResult }) {
+/** Says what a file holds, and lists what the import ignores or changes. */
+function UploadNotes({ upload, target }: { readonly upload: UploadResult; readonly target: string }) {
   const t = useTransferTexts();
+  const { nodes, root, isRelative, format, whole, findings = [] } = upload;
   const notes = findings.filter(({ code }) => NOTES.includes(code));
-  if (notes.length === 0) return null;
   return (
-    <ul className={`${css.note} ${own.notes}`}>
-      {notes.map((note) => (
-        <li key={`${note.code} ${note.about}`}>{findingText(note, t)}</li>
-      ))}
-    </ul>
+    <>
+      <p data-testid="upload">
+        {t(holdsKey(upload), {
+          n: nodes,
+          root: visible(isRelative ? target : root),
+          format: formatName(format),
+        })}{' '}
+        {whole ? '' : t('import.cut')}
+      </p>
+      {notes.length === 0 ? null : (
+        <ul className={`soft ${css.notes}`}>
+          {notes.map((note) => (
+            <li key={`${note.code} ${note.about}`}>{findingText(note, t)}</li>
+          ))}
+        </ul>
+      )}
+    </>
   );
 }
 
 function holdsKey({ format, isRelative }: UploadResult): `import.holds${'' | 'Names' | 'Files'}` {
   if (isFolderFormat(format)) return 'import.holdsFiles';
   return isRelative ? 'import.holdsNames' : 'import.holds';
-}
-
-function written(job: Parameters<typeof countOf>[0]): number {
-  return countOf(job, 'created') + countOf(job, 'changed');
 }

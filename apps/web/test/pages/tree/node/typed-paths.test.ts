@@ -16,6 +16,9 @@ it.each([
   ['/a/b', '/', '/b'],
   ['/a/b', '//c', '/c'],
   ['/', '/', '/'],
+  ['/a/b', 'c', '/a/c'],
+  ['/a/b', 'old/', '/a/old/b'],
+  ['/', 'c', '/c'],
 ])('a copy of %s to %s gets the path %s', (source, typed, target) => {
   expect(targetOf(source, typed)).toBe(target);
 });

@@ -1,0 +1,64 @@
+import { useQueryClient } from '@tanstack/react-query';
+import type { AclView, Fault } from '@vivarium/contract';
+import { useState } from 'react';
+import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
+import { invalidateNode } from '../../../shared/api/tree.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
+import { titlePath } from '../../../shared/jobs/scope.ts';
+import { useJobEnd } from '../../../shared/jobs/use-job.ts';
+import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
+import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
+import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
+import { Checkbox } from '../../../shared/ui/field.tsx';
+import { useNodeTexts } from '../en.ts';
+import css from './node.module.css';
+
+/** Whether the server has refused an ACL that would lock someone out. The user may override that. */
+export function isLockOut(fault: Fault | null): boolean {
+  return ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD', 'KEEPER_DROPS_ACL'].includes(fault?.code ?? '');
+}
+
+interface AclPlanProps {
+  readonly path: string;
+  readonly acl: readonly AclView[];
+  readonly onClose: () => void;
+  readonly onDone: () => void;
+}
+
+/** Previews an ACL for a whole subtree, then sets it on the ticked znodes. */
+export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
+  const nt = useNodeTexts();
+  const jt = useJobTexts();
+  const queries = useQueryClient();
+  const [lockOut, setLockOut] = useState(false);
+  const meaning = useMeaningGuard(path, 'aclBelow');
+  const request = { path, acl: [...acl] };
+  const setting = usePlanJob(usePreview(planTreeAcl, request), setTreeAclMutation, {
+    paths: [path],
+    doneText: (job) => jt('done.acl', { n: countOf(job, 'set') }),
+    onDone,
+  });
+  useJobEnd(setting.job, () => void invalidateNode(queries, path));
+  return (
+    <PlanDialog
+      title={jt('kind.acl', { path: titlePath(path) })}
+      isWide
+      of={setting}
+      form={<MeaningNote check={meaning} />}
+      action={nt('editor.send')}
+      isConfirmed={meaning.isReady && (lockOut || !isLockOut(setting.fault))}
+      onStart={() => setting.start({ ...request, ...(lockOut && { guard: { lockOut } }) })}
+      onClose={onClose}
+    >
+      <MeaningField guard={meaning} />
+      {isLockOut(setting.fault) ? (
+        <Checkbox className={css.check} checked={lockOut} onCheck={setLockOut}>
+          {nt('acl.lockOut')}
+        </Checkbox>
+      ) : null}
+    </PlanDialog>
+  );
+}

@@ -1,0 +1,153 @@
+import { CLEANUP_RATE, CLEANUP_RATE_MAX, type CleanupRule } from '@vivarium/contract';
+import { type ReactNode, useState } from 'react';
+import { planCleanup } from '../../../shared/api/children.ts';
+import { deleteTreeMutation, planDelete } from '../../../shared/api/jobs.ts';
+import { spanText } from '../../../shared/i18n/span-text.ts';
+import { DeleteSummary, useDeleteConsent } from '../../../shared/jobs/delete-review.tsx';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { deletesOf, hasWrites } from '../../../shared/jobs/plan-counts.ts';
+import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
+import { isSelection, type Scope, useScopeMeaning } from '../../../shared/jobs/scope.ts';
+import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
+import { usePreview } from '../../../shared/jobs/use-preview.ts';
+import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
+import { visible } from '../../../shared/path.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { dialogCss } from '../../../shared/ui/dialog.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Checkbox, Field } from '../../../shared/ui/field.tsx';
+import css from '../children/children.module.css';
+import { CleanupFacts } from '../children/cleanup-facts.tsx';
+import { useChildrenTexts } from '../children/en.ts';
+import { useNodeTexts } from '../en.ts';
+import { useExport } from '../transfer/use-export.ts';
+import { RawName } from './raw-name.tsx';
+
+interface DeletePlanProps {
+  readonly title: string;
+  readonly scope: Scope;
+  /** For a clean-up: its rule, which is null until the user asks for a preview, and the form that sets it. */
+  readonly rule?: CleanupRule | null;
+  readonly form?: ReactNode;
+  readonly onClose: () => void;
+  readonly onDone: () => void;
+}
+
+/** Previews which znodes a subtree, a selection or a rule has, then deletes the ticked ones as a job. */
+export function DeletePlan({ title, scope, rule, form, onClose, onDone }: DeletePlanProps) {
+  const t = useChildrenTexts();
+  const nt = useNodeTexts();
+  const jt = useJobTexts();
+  const { path } = scope;
+  const isSubtree = rule === undefined && !isSelection(scope);
+  const [applicationsToo, setApplicationsToo] = useState(false);
+  const [rate, setRate] = useState(String(CLEANUP_RATE));
+  const request = { ...scope, ...(rule && { rule }), ...(applicationsToo && { applicationsToo }) };
+  const preview = usePreview(isSubtree ? planDelete : planCleanup, rule === null ? null : request);
+  const deleting = usePlanJob(preview, deleteTreeMutation, {
+    paths: [path],
+    doneText(job) {
+      const n = countOf(job, 'deleted');
+      return isSubtree && !job.isSubset ? nt('delete.all', { n, path: visible(path) }) : t('deleted', { n });
+    },
+    onDone,
+  });
+  const { plan } = deleting.preview;
+  const n = deletesOf(plan);
+  const meaning = useScopeMeaning(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
+  const consent = useDeleteConsent(plan, meaning.needsName);
+  const exporting = useExport();
+  const exportBlock = useRightBlock('export');
+  const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;
+  const hasRate = !isSubtree && n >= (rule ? 1 : CLEANUP_RATE);
+  return (
+    <PlanDialog
+      title={title}
+      danger
+      of={deleting}
+      form={
+        form ?? (
+          <>
+            <MeaningNote check={meaning} />
+            {isSubtree ? <RawName path={path} /> : null}
+          </>
+        )
+      }
+      summary={<DeleteSummary n={n} counts={plan?.counts} />}
+      nothing={jt('delete.nothing')}
+      acts={
+        plan === undefined || n === 0 ? null : (
+          <Button
+            block={exportBlock}
+            onClick={() => exporting.start(isSubtree ? { path } : { path, plan: plan.id })}
+          >
+            {t('exportFirst')}
+          </Button>
+        )
+      }
+      action={hasWrites(preview.plan) ? jt('delete.start', { n }) : null}
+      isConfirmed={
+        consent.isGiven &&
+        !meaning.isPending &&
+        (!hasRate || isRate(rate)) &&
+        exporting.job?.endedAtMs !== null
+      }
+      onStart={() =>
+        deleting.start({
+          digest: plan?.digest ?? null,
+          ...consent.answers,
+          ...(hasRate && { perSecond: Number(rate) }),
+        })
+      }
+      onClose={onClose}
+    >
+      {isSubtree || plan === undefined ? null : <CleanupFacts plan={plan} isSelected={rule === undefined} />}
+      {rule === undefined && hasOwned ? (
+        <Checkbox
+          className={`${css.option} ${css.warn}`}
+          checked={applicationsToo}
+          onCheck={setApplicationsToo}
+        >
+          {t('applicationsToo')}
+        </Checkbox>
+      ) : null}
+      {hasRate ? <RateField n={n} rate={rate} onText={setRate} /> : null}
+      {consent.questions}
+      {exporting.job === undefined ? null : <JobProgress job={exporting.job} />}
+      <FaultNote fault={exporting.fault} />
+    </PlanDialog>
+  );
+}
+
+function isRate(text: string): boolean {
+  const perSecond = Number(text);
+  return Number.isInteger(perSecond) && perSecond >= 1 && perSecond <= CLEANUP_RATE_MAX;
+}
+
+function RateField({
+  n,
+  rate,
+  onText,
+}: {
+  readonly n: number;
+  readonly rate: string;
+  readonly onText: (text: string) => void;
+}) {
+  const t = useChildrenTexts();
+  const tookMs = (n * 1_000) / Number(rate);
+  return (
+    <div className={css.rule}>
+      <Field className={dialogCss.field} label={t('rate')} inputMode="numeric" value={rate} onText={onText} />
+      {isRate(rate) ? (
+        <p className="soft">
+          {tookMs < 1_000 ? t('takes.short') : t('takes', { time: spanText(tookMs, t) })}
+        </p>
+      ) : (
+        <p className={css.warn}>{t('rate.range', { n: CLEANUP_RATE_MAX })}</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,38 @@
+import type { Fault, UploadResult } from '@vivarium/contract';
+import { useRef, useState } from 'react';
+import { type UploadChoice, upload } from '../../../shared/api/transfer.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
+import { type Picked, packFolder } from './picked-folder.ts';
+
+interface UploadState {
+  readonly picked: Picked | null;
+  readonly choice: UploadChoice;
+  /** The share of the file that has been sent; absent once the server has answered. */
+  readonly share?: number;
+  readonly result?: UploadResult;
+  readonly fault?: Fault | 'unreadable';
+}
+
+/** Uploads a file or a folder. Only the last upload counts, so the user can choose another at any time. */
+export function useUpload(): UploadState & {
+  readonly send: (picked: Picked, choice: UploadChoice) => Promise<void>;
+} {
+  const [state, setState] = useState<UploadState>({ picked: null, choice: {} });
+  const turns = useRef(0);
+  const send = async (picked: Picked, choice: UploadChoice): Promise<void> => {
+    const turn = ++turns.current;
+    const show = (next: Partial<UploadState>): void => {
+      if (turn === turns.current) setState({ picked, choice, ...next });
+    };
+    show({ share: 0 });
+    const file = picked instanceof File ? picked : await packFolder(picked);
+    if (!(file instanceof Blob)) return show({ fault: file });
+    const packed = picked instanceof File ? {} : ({ packed: 'folder' } as const);
+    const named = { name: picked.name, encoding: 'detect', ...packed, ...choice } as const;
+    await upload({ file, choice: named, onProgress: (share) => show({ share }) }).then(
+      (result) => show({ result }),
+      (error: unknown) => show({ fault: faultOf(error) }),
+    );
+  };
+  return { ...state, send };
+}

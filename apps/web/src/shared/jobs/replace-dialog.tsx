@@ -1,0 +1,71 @@
+import type { JobView } from '@vivarium/contract';
+import { useState } from 'react';
+import { planReplace, replaceMutation } from '../api/jobs.ts';
+import { visible } from '../path.ts';
+import { Checkbox, Field } from '../ui/field.tsx';
+import { useJobTexts } from './en.ts';
+import { countOf } from './job-words.ts';
+import css from './plan.module.css';
+import { PlanDialog } from './plan-dialog.tsx';
+import { titlePath } from './scope.ts';
+import { usePlanJob } from './use-plan-job.ts';
+import { TYPING_MS, usePreview } from './use-preview.ts';
+
+interface ReplaceDialogProps {
+  /** A finished search for plain text. */
+  readonly search: JobView;
+  readonly matchCase: boolean;
+  /** Limits the plan to the results at or below these paths. */
+  readonly paths?: readonly string[] | undefined;
+  readonly onClose: () => void;
+}
+
+/** Replaces the text of a search in the values that it found. Nothing is written before the user has seen the plan. */
+export function ReplaceDialog({ search, matchCase, paths, onClose }: ReplaceDialogProps) {
+  const t = useJobTexts();
+  // Null until the user types or presses Enter, so that the first plan is not one that removes the text.
+  const [replacement, setReplacement] = useState<string | null>(null);
+  const [wholeWords, setWholeWords] = useState(false);
+  const options = { ...(wholeWords && { wholeWords }), ...(paths && { paths: [...paths] }) };
+  const preview = usePreview(
+    planReplace,
+    replacement === null ? null : { search: search.id, replacement, ...options },
+    TYPING_MS,
+  );
+  const replacing = usePlanJob(preview, replaceMutation, {
+    paths: [preview.plan?.path ?? search.path],
+    doneText: (job) => t('replace.done', { n: countOf(job, 'changed') }),
+    onDone: onClose,
+  });
+  const n = countOf(replacing.preview.plan, 'change');
+  const query = search.query ?? '';
+  const form = (
+    <div className={css.fields}>
+      <Field label={t('replace.with')} value={replacement ?? ''} onText={setReplacement} autoFocus />
+      <Checkbox className={css.consent} checked={wholeWords} onCheck={setWholeWords}>
+        {t('replace.wholeWords')}
+      </Checkbox>
+    </div>
+  );
+  return (
+    <PlanDialog
+      title={t(paths ? 'title.replaceSelected' : 'kind.replace', {
+        query: visible(query),
+        path: titlePath(search.path),
+      })}
+      isWide
+      of={replacing}
+      form={form}
+      onEnter={() => (replacement === null ? setReplacement('') : preview.hurry())}
+      action={n > 0 ? t('replace.in', { n }) : t('replace.start')}
+      onStart={() => replacing.start({})}
+      onClose={onClose}
+    >
+      {replacement === null ? <p className="soft">{t('replace.hint')}</p> : null}
+      {matchCase || query.toLowerCase() === query.toUpperCase() ? null : (
+        <p className="soft">{t('replace.anyCase')}</p>
+      )}
+      {search.itemsFound > search.items && !paths ? <p className="soft">{t('replace.listed')}</p> : null}
+    </PlanDialog>
+  );
+}

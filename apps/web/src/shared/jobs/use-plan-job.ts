@@ -1,0 +1,65 @@
+import type { UseMutationOptions } from '@tanstack/react-query';
+import type { Fault, JobResult, JobView, WriteGuard } from '@vivarium/contract';
+import { useState } from 'react';
+import { type GuardDraft, useGuardDraft } from '../guard/guard-fields.tsx';
+import { useOfferUndo } from '../guard/offer-undo.ts';
+import { isComplete } from './outcome.ts';
+import { useJobEnd, useJobSubmit } from './use-job.ts';
+import type { Preview } from './use-preview.ts';
+import { type TickedPreview, useTicks } from './use-ticks.ts';
+
+/** A plan on its way from the preview to the end of its job. */
+export interface PlanJob {
+  readonly preview: TickedPreview;
+  readonly guard: GuardDraft;
+  /** The job that writes, once it has been started. */
+  readonly job?: JobView | undefined;
+  /** Why the server refused to start it. */
+  readonly fault: Fault | null;
+  readonly isSending: boolean;
+  /** Returns to a new preview. */
+  readonly again: () => void;
+}
+
+interface PlanJobOptions {
+  /** The roots of the subtrees that the job writes to. */
+  readonly paths: readonly string[];
+  /** Returns the message that offers the undo. */
+  readonly doneText: (job: JobView) => string;
+  /** Called if the job has made all of its writes. Otherwise the dialog stays, and shows what is left. */
+  readonly onDone: () => void;
+}
+
+/** Carries out the ticked rows of a preview. `start` takes the fields of the request that are special to its kind. */
+export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
+  planned: Preview,
+  mutation: UseMutationOptions<JobResult, Error, Body>,
+  { paths, doneText, onDone }: PlanJobOptions,
+): PlanJob & { readonly start: (fields: Omit<Body, 'plan'>) => void } {
+  const offerUndo = useOfferUndo();
+  const preview = useTicks(planned);
+  const guard = useGuardDraft(...paths);
+  const { submit, job, fault, isPending, reset } = useJobSubmit(mutation);
+  const [sentPlan, setSentPlan] = useState<string | null>(null);
+  useJobEnd(job, (ended) => {
+    if (!isComplete(ended)) return;
+    offerUndo(doneText(ended), ended.undo, guard.guard);
+    onDone();
+  });
+  return {
+    preview,
+    guard,
+    job,
+    fault: sentPlan === preview.plan?.id ? fault : null,
+    isSending: isPending,
+    again() {
+      reset();
+      planned.again();
+    },
+    start(fields) {
+      if (preview.chosen === null || !guard.isReady || job !== undefined) return;
+      setSentPlan(preview.chosen.plan);
+      void submit({ ...fields, ...preview.chosen, guard: { ...guard.guard, ...fields.guard } } as Body);
+    },
+  };
+}

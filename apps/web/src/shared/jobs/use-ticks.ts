@@ -1,0 +1,52 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import type { Fault, JobView, PlanTicks } from '@vivarium/contract';
+import { useState } from 'react';
+import { tickedPlanQuery } from '../api/jobs.ts';
+import { faultOf } from '../wire/fault.ts';
+import { countOf } from './job-words.ts';
+import type { Preview } from './use-preview.ts';
+
+export interface Ticking {
+  readonly ticks: PlanTicks;
+  /** The preview with the counts of its ticked rows. */
+  readonly counted: JobView;
+  readonly set: (ticks: PlanTicks) => void;
+}
+
+/** A preview whose `plan` counts only the ticked rows, while its `job` counts all. */
+export interface TickedPreview extends Preview {
+  readonly ticking: Ticking | undefined;
+  /** The fields that name the plan in the request for its job; null until the counts are those of the current ticks. */
+  readonly chosen: { readonly plan: string; readonly ticks?: PlanTicks } | null;
+  readonly countFault: Fault | null;
+}
+
+/** Holds the ticks of a preview. They outlast another preview for the same target, so that no row returns unnoticed. */
+export function useTicks(preview: Preview): TickedPreview {
+  const { plan: whole } = preview;
+  const [held, setHeld] = useState<{ readonly target: string | null; readonly ticks: PlanTicks } | null>(
+    null,
+  );
+  const ticks = held !== null && held.target === whole?.target ? held.ticks : null;
+  const { data, error, isPlaceholderData } = useQuery({
+    ...tickedPlanQuery(whole?.id ?? '', ticks ?? {}),
+    enabled: ticks !== null,
+    placeholderData: keepPreviousData,
+  });
+  if (whole === undefined) return { ...preview, ticking: undefined, chosen: null, countFault: null };
+  const plan = ticks !== null && data?.job.id === whole.id ? data.job : whole;
+  const isCounted = ticks === null || (data !== undefined && !isPlaceholderData);
+  return {
+    ...preview,
+    plan,
+    ticking: {
+      ticks: ticks ?? {},
+      counted: plan,
+      set: (next) => setHeld({ target: whole.target, ticks: next }),
+    },
+    chosen: isCounted
+      ? { plan: plan.id, ...(ticks !== null && countOf(plan, 'unticked') > 0 && { ticks }) }
+      : null,
+    countFault: error === null ? null : faultOf(error),
+  };
+}
