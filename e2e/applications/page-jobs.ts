@@ -105,14 +105,13 @@ export const solrConfigsetSuite = onThePage('solr configset', 'solr', async (rep
   await report.check('a download has the files of downconfig, and uploads to the same znodes', async () => {
     await user.choose(`${CONFIGS}/books`, 'Export…');
     await user.dialog.getByLabel('Format').selectOption('zip');
-    await user.press('Export', user.dialog);
     const [download] = await Promise.all([
       user.page.waitForEvent('download'),
-      user.press(/Download/, user.dialog),
+      user.press('Export', user.dialog),
     ]);
     const archive = join(site.dir, download.suggestedFilename());
     await download.saveAs(archive);
-    await user.press('Close', user.dialog);
+    await expect(user.dialog).toHaveCount(0);
     mkdirSync(join(site.dir, 'ours'));
     await site.complete('unzip', ['-q', archive, '-d', 'ours']);
     await solrTool('downconfig', 'books', join(site.dir, 'theirs'));
@@ -175,12 +174,10 @@ async function upload(user: User, name: string | null, pick: () => Promise<void>
   await user.choose(CONFIGS, 'Import…');
   await expect(user.dialog.getByLabel('Target path')).toBeVisible();
   await pick();
-  if (name !== null) await user.dialog.getByLabel('Target path').fill(`${CONFIGS}/${name}`);
-  await user.press('Upload and compare', user.dialog);
-  if (name === null) await user.press(/^Into the child/, user.dialog);
+  if (name !== null) await user.dialog.getByLabel('Target path').fill(name);
+  else await user.press(/^Into the child/, user.dialog);
   await user.press(/^Import \(/, user.dialog);
-  await expect(user.dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
-  await user.press('Close', user.dialog);
+  await expect(user.dialog).toHaveCount(0);
 }
 
 /** Drags a folder from the disk into the page. Playwright itself can drop only files that a script has made. */

@@ -19,7 +19,7 @@ test('a subtree is counted, deleted after typing its name, and restored @ci', as
   await vivarium.open(page, treeUrl('/bulk'));
   await chooseDelete(page);
   const dialog = page.getByRole('dialog');
-  await expect(dialog.locator('[data-count=persistent]')).toContainText('31');
+  await expect(dialog.getByTestId('will-delete')).toContainText('31');
   await expect(dialog.getByTestId('plan-rows')).toContainText('/bulk/n10');
   await expect(dialog.getByTestId('plan-rows')).not.toContainText('/bulk2');
   const button = dialog.getByRole('button', { name: 'Delete 31 znodes' });
@@ -41,6 +41,25 @@ test('a subtree is counted, deleted after typing its name, and restored @ci', as
   expect(Buffer.from((await other.getData('/bulk/n7')).data ?? []).toString()).toBe('data 7');
 });
 
+test('an unticked folder stays with its content and its parent @ci', async ({ page, vivarium, other }) => {
+  for (const name of ['', '/kept', '/kept/a', '/old', '/old/a']) await other.create(`/ticks${name}`);
+  await vivarium.open(page, treeUrl('/ticks'));
+  await chooseDelete(page);
+  const dialog = page.getByRole('dialog', { name: 'Delete /ticks' });
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await dialog.getByLabel('delete /ticks/kept', { exact: true }).uncheck();
+  await expect(dialog.locator('[data-kept=false]').getByRole('link')).toHaveText([
+    '/ticks/old/a',
+    '/ticks/old',
+  ]);
+  await expect(dialog.getByRole('button', { name: 'Delete 2 znodes' })).toBeEnabled();
+  await page.keyboard.press('Control+Enter');
+  await expect(dialog).toHaveCount(0);
+  await other.sync('/');
+  expect(await other.exists('/ticks/old')).toBeNull();
+  expect(await other.exists('/ticks/kept/a')).not.toBeNull();
+});
+
 test('deleting ephemeral nodes needs a second confirmation', async ({ page, vivarium, other }) => {
   await other.create('/living');
   await other.create('/living/worker', null, { mode: 'ephemeral' });
@@ -50,7 +69,7 @@ test('deleting ephemeral nodes needs a second confirmation', async ({ page, viva
   await expect(dialog.locator('[data-count=ephemeral]')).toContainText('1');
   const button = dialog.getByRole('button', { name: 'Delete 2 znodes' });
   await expect(button).toBeDisabled();
-  await dialog.getByRole('checkbox').check();
+  await dialog.getByLabel('Also delete').check();
   await button.click();
   await expect(row(page, '/living')).toHaveCount(0);
   expect(await other.exists('/living')).toBeNull();
@@ -128,8 +147,7 @@ test('a node is renamed and copied with its subtree', async ({ page, vivarium, o
   await page.keyboard.press('F2');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('New name').fill('new');
-  await expect(dialog).toContainText('copy /old → /new, then delete /old');
-  await expect(dialog.getByTestId('plan-rows')).toBeVisible();
+  await expect(dialog.getByTestId('plan-rows')).toContainText(/create\/new.*delete\/old/);
   await expect(dialog).not.toContainText(/quota|TTL/);
   await dialog.getByRole('button', { name: 'Rename' }).click();
   await expect(row(page, '/new')).toHaveAttribute('aria-selected', 'true');
@@ -138,7 +156,7 @@ test('a node is renamed and copied with its subtree', async ({ page, vivarium, o
 
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Copy to…' }).click();
-  await dialog.getByLabel('Path of the copy').fill('/twin');
+  await dialog.getByLabel('Path of the copy').fill('twin');
   await expect(dialog.getByRole('link', { name: /another ensemble/ })).toHaveAttribute('href', '/add');
   await dialog.getByRole('button', { name: 'Copy' }).click();
   await expect(row(page, '/twin')).toHaveAttribute('aria-selected', 'true');
@@ -183,13 +201,14 @@ test('an ACL is set on a whole subtree', async ({ page, vivarium, other }) => {
     /new ACL.*world:anyone:crwa/,
   ]);
   await editor.getByRole('button', { name: 'Save' }).click();
-  await expect(editor.getByTestId('job')).toHaveAttribute('data-state', 'done');
-  await expect(editor.locator('[data-count=set]')).toContainText('3');
+  await expect(page.getByTestId('toast')).toContainText('Set the ACL of 3 znodes');
   await other.sync('/');
   expect((await other.getACL('/wide/a/b')).acl[0]?.perms).toBe(23);
 
   await other.setACL('/wide/a', [{ scheme: 'world', id: 'anyone', perms: 17 }]);
-  await editor.getByRole('button', { name: 'Undo 3 writes' }).click();
+  await openPage(page, 'Jobs');
+  await page.getByRole('link', { name: 'Set the ACL of /wide and all below it' }).click();
+  await page.getByRole('button', { name: 'Undo 3 writes' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens');
   await dialog.getByRole('button', { name: 'Undo', exact: true }).click();

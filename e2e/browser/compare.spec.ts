@@ -32,7 +32,6 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   await expect
     .poll(async () => String(Buffer.from((await other.getData('/production/db')).data ?? [])))
     .toContain('db2');
-  await dialog.getByRole('button', { name: 'Close' }).last().click();
   await expect(rows).toHaveText([/^flags/, /^old/]);
   await page.setViewportSize(PHONE);
   await rows.last().click();
@@ -55,9 +54,9 @@ test('Apply leaves a znode that changed after the preview, and offers to compare
   const expectPreviewOf = async (old: RegExp): Promise<void> => {
     await page.getByLabel('Select /production/db').check();
     await page.getByRole('button', { name: 'Apply 1 here…' }).click();
-    await expect(dialog.locator('[data-side=old]')).toHaveText(old);
+    await expect(dialog.getByTestId('changed-lines')).toHaveText(old);
   };
-  await expectPreviewOf(/db1/);
+  await expectPreviewOf(/− db1/);
   await other.setData('/production/db', 'hotfix');
   await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'failed');
@@ -66,5 +65,5 @@ test('Apply leaves a znode that changed after the preview, and offers to compare
   const before = page.url();
   await dialog.getByRole('button', { name: 'Compare again' }).click();
   await expect(page).not.toHaveURL(before);
-  await expectPreviewOf(/hotfix/);
+  await expectPreviewOf(/− hotfix/);
 });

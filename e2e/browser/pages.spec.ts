@@ -127,7 +127,7 @@ test('a dialog that scrolls keeps its buttons in view, and shows their error @ci
 }) => {
   await other.create('/long');
   for (let at = 0; at < 15; at += 1) await other.create(`/long/child-${at}`);
-  await page.setViewportSize({ ...LAPTOP, height: 400 });
+  await page.setViewportSize({ ...LAPTOP, height: 320 });
   await vivarium.open(page, treeUrl('/long'));
   await chooseDelete(page);
   const dialog = page.getByRole('dialog');
@@ -135,7 +135,7 @@ test('a dialog that scrolls keeps its buttons in view, and shows their error @ci
   await expect(dialog).toContainText('child-');
   await expect
     .poll(
-      () => dialog.evaluate((box: HTMLElement) => box.offsetWidth - box.clientWidth),
+      () => dialog.locator(':scope > div').evaluate((box: HTMLElement) => box.offsetWidth - box.clientWidth),
       'the scrollbar takes room',
     )
     .toBeGreaterThan(2);

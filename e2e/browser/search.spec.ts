@@ -26,9 +26,9 @@ test('a search finds names and data, replaces text, follows an edit, and is kept
   await expect(page.getByLabel('Text to find', { exact: true })).toHaveValue('needle');
   await page.getByRole('button', { name: 'Replace…' }).click();
   await page.getByLabel('Replace with').press('Enter');
-  await expect(page.getByTestId('replacement').locator('del')).toHaveText('needle');
+  await expect(page.getByTestId('changed-lines').locator('mark')).toHaveText(/needle/);
   await page.getByLabel('Replace with').fill('needles');
-  await expect(page.getByTestId('replacement').locator('ins')).toHaveText('needles');
+  await expect(page.getByTestId('changed-lines').locator('mark')).toHaveText(['needle', 'needles']);
   await page.getByRole('button', { name: 'Replace in 1 value' }).click();
   await expect(hits.locator('[data-what=data]')).toContainText('hay needles hay');
   await hits.getByRole('link', { name: '/find/stack' }).click();

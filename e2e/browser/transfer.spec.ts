@@ -15,28 +15,24 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Export…' }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Export' }).click();
   const download = page.waitForEvent('download');
-  await dialog.getByRole('button', { name: /Download/ }).click();
+  await dialog.getByRole('button', { name: 'Export' }).click();
   const file = await (await download).path();
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toHaveCount(0);
 
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Import…' }).click();
   await dialog.getByLabel('File').setInputFiles(file);
   await dialog.getByLabel('Target path').fill('/back');
-  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await expect(dialog.locator('[data-count=create]')).toContainText('9');
   expect(await other.exists('/back')).toBeNull();
   await dialog.getByRole('button', { name: 'Import (9 writes)' }).click();
-  await expect(dialog.locator('[data-count=created]')).toContainText('9');
-  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await expect(dialog).toHaveCount(0);
   for (const name of NAMES) {
     const { data } = await other.getData(`/back/${name}`);
     expect(Buffer.from(data ?? []).toString()).toBe(`data of ${name}`);
   }
   expect([...((await other.getData('/back/binary')).data ?? [])]).toEqual([0, 255, 1, 254]);
-  await dialog.getByRole('button', { name: 'Close' }).click();
 
   await other.setData('/back/a b', 'changed since');
   await other.delete('/back/ü€');
@@ -44,12 +40,11 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   await page.getByRole('menuitem', { name: 'Import…' }).click();
   await dialog.getByLabel('File').setInputFiles(file);
   await dialog.getByLabel('Target path').fill('/back');
-  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await expect(dialog.locator('[data-count=create]')).toContainText('1');
   await expect(dialog.locator('[data-count=differing]')).toContainText('1');
   await expect(dialog.locator('[data-count=same]')).toContainText('7');
   await dialog.getByRole('button', { name: 'Import (1 write)', exact: true }).click();
-  await expect(dialog.locator('[data-count=kept]')).toContainText('1');
+  await expect(dialog).toHaveCount(0);
   expect(Buffer.from((await other.getData('/back/a b')).data ?? []).toString()).toBe('changed since');
 });
 
@@ -66,7 +61,6 @@ async function uploadAt(page: Page, vivarium: Vivarium, path: string, name: stri
   await page.getByRole('menuitem', { name: 'Import…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('File').setInputFiles({ name, mimeType: 'text/plain', buffer });
-  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   return dialog;
 }
 
@@ -92,7 +86,7 @@ test('a properties file in Latin-1 is imported below the selected znode, in the 
   await dialog.getByLabel('Encoding').selectOption('latin1');
   await expect(dialog).toContainText('db.user=Müller');
   await dialog.getByRole('button', { name: 'Import (2 writes)' }).click();
-  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await expect(dialog).toHaveCount(0);
   expect(await textAt(other, '/shop/db.user')).toBe('Müller');
   expect(await textAt(other, '/shop/db.url')).toBe('jdbc:mysql://db1:3306/shop');
 });
@@ -105,11 +99,28 @@ test("lines that fit both zkui's form and path=value wait for a choice", async (
   const buffer = Buffer.from('/ldap/opts=-Dmode=fast\n/ldap/dn=cn=admin\n');
   const dialog = await uploadAt(page, vivarium, '/', 'path-value.txt', buffer);
   await expect(dialog).toContainText('fit two formats');
-  await expect(dialog.getByRole('button', { name: 'Upload and compare' })).toBeDisabled();
+  await expect(dialog.getByTestId('plan')).toHaveCount(0);
   await dialog.getByLabel('Read as').selectOption('paths');
   await dialog.getByRole('button', { name: 'Import (3 writes)' }).click();
-  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await expect(dialog).toHaveCount(0);
   expect(await textAt(other, '/ldap/dn')).toBe('cn=admin');
+});
+
+test('a typed name is imported below the open znode, and Enter starts the job', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/configs');
+  const dialog = await uploadAt(page, vivarium, '/configs', 'a.properties', Buffer.from('port=80\n'));
+  const target = dialog.getByLabel('Target path');
+  await expect(target).toHaveValue('/configs/');
+  await target.fill('products');
+  await expect(dialog).toHaveAccessibleName('Import into /configs/products');
+  await expect(dialog.getByRole('button', { name: 'Import (2 writes)' })).toBeEnabled();
+  await target.press('Enter');
+  await expect(dialog).toHaveCount(0);
+  expect(await textAt(other, '/configs/products/port')).toBe('80');
 });
 
 const RESTRICTED = [
@@ -141,11 +152,7 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
   other,
 }) => {
   const dialog = await previewStaging(page, vivarium, other);
-  await expect(dialog.locator('[data-path="/pay/db"]')).toHaveText([
-    '/pay/db data',
-    /old data.*db1/,
-    /new data.*db2/,
-  ]);
+  await expect(dialog.getByTestId('changed-lines')).toHaveText(['− db1 + db2', '− old + new']);
   await expect(dialog.getByRole('row', { name: /\/pay\/db/ }).getByRole('rowheader')).toHaveText('change');
   await other.setData('/pay/db', 'hotfix');
   await dialog.getByRole('button', { name: 'Import (2 writes)' }).click();
@@ -160,7 +167,7 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
   expect(Buffer.from((await other.getData('/pay/db')).data ?? []).toString()).toBe('hotfix');
   expect((await other.getACL('/pay/mode')).acl).toEqual(RESTRICTED);
   await dialog.getByRole('button', { name: 'Preview again' }).click();
-  await expect(dialog.locator('[data-side=old]')).toHaveText([/hotfix/]);
+  await expect(dialog.getByTestId('changed-lines')).toHaveText([/− hotfix/]);
 });
 
 test('an import that replaces ACLs warns that access widens', async ({ page, vivarium, other }) => {
@@ -168,18 +175,14 @@ test('an import that replaces ACLs warns that access widens', async ({ page, viv
   await dialog.getByLabel('Replace their ACLs too').check();
   await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens: 3 znodes');
   await dialog.getByRole('button', { name: 'Show only these' }).click();
-  await expect(dialog.locator('[data-op=change]')).toHaveText([
-    /\/pay ACL$/,
-    /db data and ACL$/,
-    /mode data and ACL$/,
-  ]);
+  await expect(dialog.locator('[data-op=change]')).toHaveText(['/pay', '/pay/db', '/pay/mode']);
   await expect(dialog.locator('[data-path="/pay"][data-line=acl]')).toHaveText([
     /ip:127.0.0.1:cdrwa/,
     /world:anyone:cdrwa/,
   ]);
   await expectClean(page);
   await dialog.getByRole('button', { name: 'Import (3 writes)' }).click();
-  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
+  await expect(dialog).toHaveCount(0);
   await other.sync('/');
   expect((await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
 });
@@ -196,13 +199,11 @@ test('the Undo of a message says first that it would widen ACLs', async ({ page,
   const lines = [STAGING[0], node, { end: true, nodes: 1, missed: [] }];
   const buffer = Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
   await dialog.getByLabel('File').setInputFiles({ name: 'pay.jsonl', mimeType: 'text/plain', buffer });
-  await dialog.getByRole('button', { name: 'Upload and compare' }).click();
   await dialog.getByLabel('Overwrite existing nodes').check();
   await dialog.getByLabel('Replace their ACLs too').check();
-  await expect(dialog.locator('[data-op=change]')).toHaveText(/data and ACL$/);
+  await expect(dialog.locator('[data-line=acl]')).toHaveCount(2);
   await dialog.getByRole('button', { name: /^Import \(/ }).click();
-  await expect(dialog.getByTestId('job')).toHaveAttribute('data-state', 'done');
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toHaveCount(0);
   const toast = page.getByTestId('toast');
   await toast.getByRole('button', { name: 'Undo' }).click();
   await expect(toast).toContainText('it would give 1 znode a wider ACL again');

@@ -28,7 +28,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   expect(Buffer.from((await other.getData('/writes/made')).data ?? []).toString()).toBe('{"a": 2}');
 
   await chooseDelete(page);
-  await expect(page.getByRole('dialog')).toContainText('delete /writes/made, expects version 1');
+  await expect(page.getByRole('dialog', { name: 'Delete /writes/made' })).toContainText('still at version 1');
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await expect(row(page, '/writes/made')).toHaveCount(0);
   expect(await other.exists('/writes/made')).toBeNull();

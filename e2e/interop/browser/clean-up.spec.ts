@@ -100,20 +100,22 @@ async function cleanUp(page: Page, address: string, client: ZooKeeper): Promise<
   const plan = dialog.getByTestId('cleanup-plan');
   await dialog.getByLabel('Unchanged for (days)').fill('0');
   await dialog.getByRole('button', { name: 'Preview' }).click();
-  await expect(plan).toContainText(`${(PARENTS - WITH_DATA.length).toLocaleString('en')} znodes`);
+  await expect(dialog.getByTestId('will-delete')).toContainText(
+    `${(PARENTS - WITH_DATA.length).toLocaleString('en')} znodes`,
+  );
   await expect(plan).toContainText(`${WITH_DATA.length} znodes that do not look like leftovers of locks`);
   await dialog.getByLabel('Include all znodes without children').check();
   await expect(dialog).toContainText('Old and childless does not mean unused.');
   await dialog.getByLabel('Only znodes without data').uncheck();
   await dialog.getByRole('button', { name: 'Preview' }).click();
-  await expect(plan).toContainText(`${PARENTS.toLocaleString('en')} znodes`);
+  await expect(dialog.getByTestId('will-delete')).toContainText(`${PARENTS.toLocaleString('en')} znodes`);
   await expect(dialog.getByTestId('cleanup-samples')).toContainText('Needle');
   await expect(plan).toContainText('loses its sequence counter');
   const spread = Array.from({ length: TAKEN }, (_, nth) => (nth * PARENTS) / TAKEN);
   const held = await Promise.all(spread.map((at) => lock(client, at)));
   for (const at of spread) await client.delete(await lock(client, at + 1));
   await dialog.getByLabel('Deletes per second').fill('2000');
-  await dialog.getByLabel('Type locks to confirm').fill('locks');
+  await dialog.getByLabel('Type locks to delete').fill('locks');
   const stop = new AbortController();
   const locking = keepLocking(client, stop.signal);
   const job = dialog.locator('[data-testid=job][data-kind=cleanup]');

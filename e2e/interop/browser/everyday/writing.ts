@@ -100,16 +100,14 @@ export const WRITING: Tasks = {
   async 'export, and import elsewhere'(user) {
     await user.given({ '/env/prod/db': 'db1', '/env/test': '' });
     await user.choose('/env/prod', 'Export…');
-    await user.press('Export', user.dialog);
     const [download] = await Promise.all([
       user.page.waitForEvent('download'),
-      user.press(/Download/, user.dialog),
+      user.press('Export', user.dialog),
     ]);
-    await user.press('Close', user.dialog);
+    await expect(user.dialog).toHaveCount(0);
     await user.choose('/env/test', 'Import…');
     await user.dialog.getByLabel('File').setInputFiles(await download.path());
-    for (const name of ['Upload and compare', 'Into /env/test', 'Import (1 write)'])
-      await user.press(name, user.dialog);
+    for (const name of ['Into /env/test', 'Import (1 write)']) await user.press(name, user.dialog);
     await user.stored('/env/test/db', 'db1');
     expect(download.suggestedFilename()).toContain('env-prod');
   },

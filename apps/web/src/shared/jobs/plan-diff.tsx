@@ -4,7 +4,8 @@ import { changedLines } from './changed-lines.ts';
 import { useJobTexts } from './en.ts';
 import css from './plan.module.css';
 
-const LINES_SHOWN = 6;
+/** Number of removed lines that a row shows at first, and of added ones. */
+const LINES_SHOWN = 4;
 
 interface PlanDiffProps {
   readonly before: string;
@@ -22,10 +23,12 @@ export function PlanDiff({ before, after, isWhole }: PlanDiffProps) {
     return (
       <Diff before={before} after={after} beforeLabel={t('row.data.old')} afterLabel={t('row.data.new')} />
     );
-  const isCut = rows.length > LINES_SHOWN || rows.some(({ text, pieces }) => pieces?.join('') !== text);
+  const seen = { same: 0, removed: 0, added: 0 };
+  const shown = rows.filter(({ kind }) => ++seen[kind] <= LINES_SHOWN);
+  const isCut = rows.length > shown.length || rows.some(({ text, pieces }) => pieces?.join('') !== text);
   return (
     <div data-testid="changed-lines">
-      <DiffLines rows={rows.slice(0, LINES_SHOWN)} isNumbered={isWhole && (before + after).includes('\n')} />
+      <DiffLines rows={shown} isNumbered={isWhole && (before + after).includes('\n')} />
       {isCut ? (
         <button type="button" className={css.more} onClick={() => setOpen(true)}>
           {t('row.whole', { n: rows.length })}

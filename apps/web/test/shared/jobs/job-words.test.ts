@@ -18,7 +18,7 @@ it('counts waiting jobs above the list of changes', () => {
 });
 
 it.each([
-  ['cleanup', null, 'selection', 'Delete selected children of /a/b'],
+  ['cleanup', null, 'selection', 'Delete the selected znodes under /a/b'],
   ['cleanup', null, null, 'Clean up below /a/b'],
   ['import', '/a/b', 'comparison:test: /c', 'Apply differences from test: /c to /a/b'],
   ['import', '/a/b', null, 'Import a file into /a/b'],

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { undo as undoTyping } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
-import { QueryObserver, useQuery } from '@tanstack/react-query';
+import { QueryObserver } from '@tanstack/react-query';
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -317,21 +317,18 @@ it('sets an ACL that locks everybody out only after a confirmation', async () =>
 
 it('deletes only the version that the dialog shows, and offers an undo', async () => {
   const onGone = vi.fn();
-  function LiveDialog() {
-    const { data = nodeOf('old') } = useQuery(nodeQuery('/a'));
-    return <DeleteDialog node={data} onClose={ignore} onGone={onGone} />;
-  }
+  cacheNode(bench.queries, '/a', nodeOf('old'));
   bench.answers['/tree/delete'] = () => refusal('BADVERSION', { current: nodeOf('theirs', 4) });
-  await bench.show(<LiveDialog />);
+  await bench.show(<DeleteDialog path="/a" onClose={ignore} onGone={onGone} />);
   await receive(nodeOf('theirs', 4));
   await press('Delete');
-  expect(document.body.textContent).toContain('delete /a, expects version 4');
+  expect(document.body.textContent).toContain('still at version 4');
   bench.answers['/tree/delete'] = () => ({ undo });
   await press('Delete');
   expect(bench.posts).toEqual(
     [3, 4].map((version) => ['/tree/delete', { path: '/a', version, czxid: '0x5', guard }]),
   );
-  expect(onGone.mock.calls).toEqual([['/a']]);
+  expect(onGone).toHaveBeenCalledOnce();
   await expectUndo();
 });
 
@@ -341,9 +338,8 @@ it('deletes a large subtree with ephemeral nodes only after both confirmations',
   bench.answers['/bulk/delete-plan'] = () => ({
     job: { ...job, ...counted, kind: 'deletePlan', state: 'done', endedAtMs: 1, fault: null },
   });
-  await bench.show(
-    <DeleteDialog node={nodeOf('', 3, { numChildren: 1 })} onClose={ignore} onGone={ignore} />,
-  );
+  cacheNode(bench.queries, '/a', nodeOf('', 3, { numChildren: 1 }));
+  await bench.show(<DeleteDialog path="/a" onClose={ignore} onGone={ignore} />);
   await settle();
   for (const [name, isDisabled] of [
     ['b', true],
