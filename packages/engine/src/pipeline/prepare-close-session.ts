@@ -1,6 +1,6 @@
 import { OpCode, parentOf } from '@vivarium/jute';
-import type { Prepared, WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
+import type { Prepared, WriteContext } from './write-checks.ts';
 
 /**
  * Closes a session and deletes its ephemerals in one transaction, including those whose creation is still

@@ -4,8 +4,8 @@ import { CONTAINER_OWNER, NO_OWNER, ownerKind, TTL_MS_MAX, ttlOwner } from '../t
 import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts';
 import type { TxnBody } from '../tree/txn.ts';
 import type { PathState } from './path-state.ts';
-import { mayChange, type Prepared, refusedByQuota, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
+import { mayChange, type Prepared, refusedByQuota, type WriteContext } from './write-checks.ts';
 import type { CreateWrite } from './write-request.ts';
 
 /**

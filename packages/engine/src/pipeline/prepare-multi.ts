@@ -1,8 +1,9 @@
 import { ErrorCode, JuteError, OpCode } from '@vivarium/jute';
 import type { SubBody } from '../tree/txn.ts';
-import { type Prepared, prepareOne, type WriteContext } from './prepare.ts';
+import { prepareOne } from './prepare-znode.ts';
 import { lacksTtl } from './read-multi.ts';
 import type { ServerState } from './server-state.ts';
+import type { Prepared, WriteContext } from './write-checks.ts';
 import type { OneWrite } from './write-request.ts';
 
 /**

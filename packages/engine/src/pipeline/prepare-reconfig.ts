@@ -2,8 +2,8 @@ import { ErrorCode, OpCode, Perms } from '@vivarium/jute';
 import { membershipText } from '../quorum/membership.ts';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
 import type { Ensemble } from './ensemble.ts';
-import { mayChange, type Prepared, type WriteContext } from './prepare.ts';
 import type { ServerState } from './server-state.ts';
+import { mayChange, type Prepared, type WriteContext } from './write-checks.ts';
 
 const CONFIG_PATH = '/zookeeper/config';
 /** Stat version of `/zookeeper/config`. It stays -1 even when the data changes. */

@@ -1,7 +1,8 @@
 import { type ByteReader, CreateMode, JuteError, OpCode } from '@vivarium/jute';
 import { readMultiHeader } from './multi-read.ts';
 import type { PendingChanges } from './pending-changes.ts';
-import { type CreateWrite, type OneWrite, readOneWrite } from './write-request.ts';
+import { readOneWrite } from './read-one-write.ts';
+import type { CreateWrite, OneWrite } from './write-request.ts';
 
 /**
  * Reads the operations of a multi. Throws JuteError for anything that fails the whole request, such as a read

@@ -4,7 +4,7 @@ import type { Instant } from '../ports/input.ts';
 import type { Connection } from '../session/connection.ts';
 import type { Session } from '../session/session.ts';
 import { type AuthId, DEFAULT_SCHEMES } from '../tree/acl.ts';
-import type { WriteContext } from './prepare.ts';
+import type { WriteContext } from './write-checks.ts';
 
 const NO_IDS: readonly AuthId[] = [];
 

@@ -5,6 +5,7 @@ import type { PathState } from './path-state.ts';
 import type { PendingChanges } from './pending-changes.ts';
 import { readAcl } from './read-acl.ts';
 import { readMulti } from './read-multi.ts';
+import { readOneWrite } from './read-one-write.ts';
 
 type CreateOp =
   | typeof OpCode.create
@@ -48,9 +49,6 @@ export type WriteRequest =
   | { readonly type: typeof OpCode.closeSession }
   | { readonly type: typeof OpCode.deleteContainer; readonly path: string };
 
-/** The TTL that Apache passes for operations that cannot have one. */
-const NO_TTL = -1;
-
 /** Parses the body of a write request. Znode data is a view of the reader's bytes, not a copy. Throws JuteError. */
 export function readWrite(op: number, reader: ByteReader, pending: PendingChanges): WriteRequest {
   switch (op) {
@@ -64,37 +62,4 @@ export function readWrite(op: number, reader: ByteReader, pending: PendingChange
       return { type: op };
   }
   return readOneWrite(op, reader, pending);
-}
-
-export function readOneWrite(op: number, reader: ByteReader, pending: PendingChanges): OneWrite {
-  switch (op) {
-    case OpCode.setData: {
-      const target = pending.read(reader);
-      const data = reader.buffer();
-      return { type: op, target, data, version: reader.i32() };
-    }
-    case OpCode.create:
-    case OpCode.create2:
-    case OpCode.createContainer: {
-      const target = pending.read(reader);
-      const data = reader.buffer();
-      const acl = readAcl(reader);
-      return { type: op, target, data, acl, flags: reader.i32(), ttlMs: NO_TTL };
-    }
-    case OpCode.createTTL: {
-      const target = pending.read(reader);
-      const data = reader.buffer();
-      const acl = readAcl(reader);
-      return { type: op, target, data, acl, flags: reader.i32(), ttlMs: reader.i64() };
-    }
-    case OpCode.delete: {
-      const target = pending.read(reader);
-      return { type: op, target, version: reader.i32() };
-    }
-    case OpCode.check: {
-      const target = pending.read(reader);
-      return { type: op, target, version: reader.i32() };
-    }
-  }
-  throw new Error(`operation ${op} is not a write`);
 }

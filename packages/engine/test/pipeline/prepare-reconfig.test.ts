@@ -1,9 +1,9 @@
 import { ErrorCode } from '@vivarium/jute';
 import { expect, it, vi } from 'vitest';
 import type { Ensemble } from '../../src/pipeline/ensemble.ts';
-import type { WriteContext } from '../../src/pipeline/prepare.ts';
 import { prepareReconfig } from '../../src/pipeline/prepare-reconfig.ts';
 import type { ServerState } from '../../src/pipeline/server-state.ts';
+import type { WriteContext } from '../../src/pipeline/write-checks.ts';
 
 it.each([
   ['nextLeader=any', null],
