@@ -46,6 +46,9 @@ const PREFIXES: readonly RegExp[] = [
   new RegExp(`^(?<time>${ZONED})(?! ${LEVEL})(?: std(?:out|err) [FP])?(?: |$)`),
 ];
 
+/** Lines that journalctl adds to the entries. They have no prefix, so they would count as another origin. */
+const JOURNAL_REMARK = /^-- (?:Logs begin|Journal begins|Boot|Reboot|No entries) .*--$/;
+
 const ANY_LEVEL = new RegExp(String.raw`\b${LEVEL}`);
 
 /** Returns the first word such as WARN in a text, as the layouts of all servers print it; null if there is none. */
@@ -71,6 +74,7 @@ export function unwrapLine(raw: string): LogLine[] {
   const docker = fromDockerJson(raw);
   let { time } = docker;
   let text = cleaned(docker.text.slice(0, RECORD_MAX));
+  if (JOURNAL_REMARK.test(text)) return [];
   let origin = '';
   for (const prefix of PREFIXES) {
     const match = prefix.exec(text.slice(0, LINE_MAX));

@@ -407,6 +407,16 @@ describe('prefixes and layouts', () => {
     ]);
   });
 
+  it.each([
+    '-- Logs begin at Mon 2026-03-02 08:00:00 UTC, end at Wed 2026-03-04 10:46:00 UTC. --',
+    '-- Journal begins at Mon 2026-03-02 08:00:00 UTC. --',
+    '-- Boot 6d4c1f0e9b7a4c2d8e3f5a6b7c8d9e0f --',
+    '-- Reboot --',
+  ])("does not take journalctl's line %s for a second log", (remark) => {
+    const lines = NO_CHANNEL.map((text) => `Mar 04 10:45:59 zk1 java[812]: ${text}`);
+    expect(readLogText([remark, ...lines].join('\n'))).toEqual(readLogText(lines.join('\n')));
+  });
+
   it("reads Kafka's layout, and one without a time", () => {
     const message = 'Failed to resolve address: zk2';
     const kafka = `[2026-03-04 10:45:59,123] WARN ${message} (org.apache.zookeeper.server.quorum.QuorumPeer)`;
