@@ -2,12 +2,13 @@ import { putNewest } from '../../base/put-newest.ts';
 import { classifyEntry } from './classify-entry.ts';
 import { type Joins, JoinWatch } from './joins.ts';
 import { EntrySplitter, type LogEntry } from './log-entry.ts';
-import { type LogEvent, type LogProblem, type LogRecovery, STALL_MS } from './log-event.ts';
+import { type LogEvent, type LogProblem, STALL_MS } from './log-event.ts';
 import { identityAfter, type LogIdentity, UNKNOWN_IDENTITY } from './log-identity.ts';
 import { type LogLine, type LogTime, levelIn } from './log-line.ts';
 import { type LoggedSetUp, setUpAfter, UNKNOWN_SET_UP } from './logged-set-up.ts';
 import { ConnectionWatch, type LostConnections } from './lost-connections.ts';
 import { quoteEntry } from './quote-entry.ts';
+import { ENDED_BY, LOADING, OF_PROCESS } from './recoveries.ts';
 import { type Trouble, TroubleWatch } from './trouble.ts';
 
 /** All entries of one kind about one client, session, peer or file. */
@@ -57,23 +58,6 @@ const TIMES_MAX = 20;
 /** Limit for each kind, so that a flood of one kind cannot displace another. */
 const SUBJECTS_MAX = 100;
 const SESSIONS_MAX = 10_000;
-const LOADING: readonly Kind[] = ['cannot-load', 'epoch-files', 'snapshot-skipped'];
-/** Faults of one process, which are no longer recent once another has started. */
-const OF_PROCESS: readonly Kind[] = ['oversized-transaction', 'disk-full', 'out-of-memory'];
-const OF_OUTAGE: readonly Kind[] = [
-  ...LOADING,
-  ...OF_PROCESS,
-  'epoch-ahead',
-  'peer-unreachable',
-  'cannot-listen',
-];
-const ENDED_BY: Readonly<Record<LogRecovery['kind'], readonly Kind[]>> = {
-  starting: ['digest-mismatch', 'cannot-listen'],
-  loaded: LOADING,
-  joining: OF_OUTAGE,
-  serving: OF_OUTAGE,
-  'purge-on': ['purge-off'],
-};
 
 /** Folds the lines of one member into its problems, in bounded memory. */
 export class MemberLog {

@@ -5,6 +5,7 @@ import type { LogEvent } from './log-event.ts';
 import { type LogTime, levelIn } from './log-line.ts';
 import { isOfClients, isOfMachine, type Meaning, meaningOf } from './meanings.ts';
 import { quoteEntry } from './quote-entry.ts';
+import { ends } from './recoveries.ts';
 import { type Occasion, withEntry } from './recurrence.ts';
 
 /** An entry that may show why a member does not serve, and that `classifyEntry` does not know. */
@@ -196,7 +197,7 @@ export class TroubleWatch {
   /** The listener has a thread of its own, so an election can begin between its failed binds and its end. */
   #followListener(kind: LogEvent['kind']): void {
     if (kind === 'cannot-listen') this.#cannotListen = true;
-    if (kind === 'starting' || kind === 'joining' || kind === 'serving') this.#cannotListen = false;
+    if (ends(kind, 'cannot-listen')) this.#cannotListen = false;
   }
 
   /** A server line or `secureClientPort` can name the port too. Apache opens it before the first election. */
