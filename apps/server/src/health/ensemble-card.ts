@@ -9,7 +9,7 @@ import {
 } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
 import { LEVELS } from './engine/levels.ts';
-import { isSilent, txnsPerSecond } from './facts/status.ts';
+import { isSilent, isUnseen, txnsPerSecond } from './facts/status.ts';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -53,14 +53,12 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
     health: health.verdict,
     findings: open.filter(({ symptomOf }) => symptomOf === undefined).slice(0, FINDINGS_MAX),
     verdict,
-    members: members.map(({ name, state, mode, isPolled, unreachableSinceMs }) => ({
-      name,
-      mode: state === 'up' ? mode : null,
-      isDown: state === 'unknown' ? null : state === 'down',
-      isBehind: behind.includes(name),
-      ...((isPolled === false && state === 'unknown') || unreachableSinceMs !== undefined
-        ? { isUnobserved: true as const }
-        : {}),
+    members: members.map((member) => ({
+      name: member.name,
+      mode: member.state === 'up' ? member.mode : null,
+      isDown: member.state === 'unknown' ? null : member.state === 'down',
+      isBehind: behind.includes(member.name),
+      ...(isUnseen(member) || member.unreachableSinceMs !== undefined ? { isUnobserved: true as const } : {}),
     })),
     leader: isLed ? verdict.leaderName : null,
     lag: isLed && last !== null ? { member: last.name, txns: last.lagTxns ?? 0 } : null,
