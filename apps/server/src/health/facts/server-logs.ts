@@ -110,8 +110,12 @@ function withWriters(read: readonly Read[], members: readonly MemberView[]): Mem
 /** Judges a member's rotated files by the end of its newest one. */
 function byNewestClock(logs: readonly MemberLogFact[]): MemberLogFact[] {
   return logs.map((log) => {
-    const { lagMs = 0, isStale = false } = (log.member && newestLogOf(logs, log.member.id)) ?? log;
-    return { ...log, lagMs, isStale };
+    const {
+      lagMs = 0,
+      isStale = false,
+      isOutdated = false,
+    } = (log.member && newestLogOf(logs, log.member.id)) ?? log;
+    return { ...log, lagMs, isStale, isOutdated };
   });
 }
 

@@ -16,6 +16,8 @@ export interface FollowedReport extends LogReport {
   readonly lagMs: number;
   /** Whether the file may lack the latest entries. */
   readonly isStale: boolean;
+  /** Whether it is also undated, or too old to be judged as of its last entry. */
+  readonly isOutdated: boolean;
 }
 
 /** Follows a member's log in a pipe or a file, also over rotation and truncation, and keeps what it says. */
@@ -74,7 +76,8 @@ export class FollowedLog {
     const ageMs = (this.#hasGrown ? this.#readAtMs : Date.now()) - endMs;
     const lagMs = ageMs > LAG_MAX_MS ? 0 : ageMs;
     const isStale = !this.#hasGrown && Math.abs(Date.now() - endMs) > CURRENT_MS;
-    return reports.map((report) => ({ ...report, lagMs, isStale }));
+    const isOutdated = isStale && ageMs > LAG_MAX_MS;
+    return reports.map((report) => ({ ...report, lagMs, isStale, isOutdated }));
   }
 
   async close(): Promise<void> {

@@ -110,7 +110,7 @@ describe('last-error', () => {
     });
 
     it('believes an outdated log only if the leader misses them all', () => {
-      const age = { isStale: true, lagMs: 0 };
+      const age = { isStale: true, isOutdated: true };
       expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
       expect(withLogs([FATAL], { followersInSync: 3 - ids.length }, age).findings).toEqual([]);
       expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);

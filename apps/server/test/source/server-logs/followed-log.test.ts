@@ -98,3 +98,15 @@ it('reads each entry of a growing gzip file once', async () => {
   appendFileSync(path, Buffer.concat([packed, gzipSync('Purge task is not scheduled.\n')]));
   await hasReported([{ count: 2 }, { event: { kind: 'purge-off' } }]);
 });
+
+it.each([
+  [0, false],
+  [20, false],
+  [30, true],
+  [null, true],
+])('calls a copy whose last entry is %s hours old outdated: %s', async (hours, isOutdated) => {
+  const time = hours === null ? '' : new Date(Date.now() - hours * 3_600_000).toISOString();
+  writeFileSync(path, `${time} ERROR Unable to load database on disk\n`);
+  await follow();
+  expect(log.reports()).toMatchObject([{ isOutdated }]);
+});

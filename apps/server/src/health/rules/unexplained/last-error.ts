@@ -70,7 +70,7 @@ export const lastError = defineRule({
         unmatched.flatMap((log) => errorIn(log) ?? []),
       ),
     );
-    errors.push(...endedLogs(logs, facts.status).flatMap((log) => errorIn(log) ?? []));
+    errors.push(...endedLogs(unseen, logs, facts.status).flatMap((log) => errorIn(log) ?? []));
     // Members that fail for the same known reason are one finding.
     const groups = grouped(
       errors,

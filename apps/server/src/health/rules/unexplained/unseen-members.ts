@@ -9,16 +9,15 @@ export function possiblyOut(fact: StatusFact): MemberView[] {
 }
 
 /** Returns the logs that show the end of such a member. Warnings do not count, because it may serve despite them. */
-export function endedLogs(logs: readonly MemberLogFact[], fact: StatusFact): MemberLogFact[] {
-  return possiblyOut(fact).flatMap((member) => {
+export function endedLogs(
+  members: readonly MemberView[],
+  logs: readonly MemberLogFact[],
+  fact: StatusFact,
+): MemberLogFact[] {
+  return members.flatMap((member) => {
     const log = newestLogOf(logs, member.id);
-    return log?.trouble?.fatal && (!isOutdated(log) || isMissed(member, fact) === true) ? log : [];
+    return log?.trouble?.fatal && (!log.isOutdated || isMissed(member, fact) === true) ? log : [];
   });
-}
-
-/** A stale log has no lag if it is undated, or too old to be judged as of its last entry. */
-function isOutdated({ isStale, lagMs }: MemberLogFact): boolean {
-  return isStale === true && lagMs === 0;
 }
 
 /** Whether the leader misses an unseen member; null if its count leaves that open. */
