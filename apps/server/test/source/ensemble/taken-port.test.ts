@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
-import { connect, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { Relay } from '../../../../../e2e/harness/relay.ts';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
 import { PageClient } from '../../page-client.ts';
 
@@ -15,8 +15,7 @@ let folder: string;
 let dashboard: Dashboard;
 let page: PageClient;
 let stranger: RunningServer;
-let proxy: Server;
-const sockets = new Set<Socket>();
+let relay: Relay;
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'vivarium-taken-port-'));
@@ -29,8 +28,7 @@ beforeEach(async () => {
   stranger = await startServer(config, { logger: lineLogger(() => undefined) });
 });
 afterEach(async () => {
-  for (const socket of sockets) socket.destroy();
-  proxy.close();
+  await relay.close();
   await page.close();
   await dashboard.close();
   await stranger.stop();
@@ -38,23 +36,12 @@ afterEach(async () => {
 });
 
 /** Forwards connections on `port` to the unrelated ZooKeeper server. Resolves after `DIALLED` connections. */
-function answerAt(port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    let dialled = 0;
-    proxy = createServer((near) => {
-      const far = connect(stranger.clientPort ?? 0, '127.0.0.1');
-      for (const socket of [near, far]) {
-        sockets.add(socket);
-        socket.on('error', () => undefined);
-      }
-      near.on('close', () => far.destroy());
-      far.on('close', () => near.destroy());
-      near.pipe(far).pipe(near);
-      dialled += 1;
-      if (dialled === DIALLED) resolve();
-    });
-    proxy.on('error', reject);
-    proxy.listen(port, '127.0.0.1');
+async function answerAt(port: number): Promise<void> {
+  relay = await Relay.before(stranger.clientPort ?? 0, { at: { host: '127.0.0.1', port } });
+  await new Promise<void>((resolve) => {
+    relay.onJoin = () => {
+      if (relay.connections === DIALLED) resolve();
+    };
   });
 }
 
