@@ -103,7 +103,7 @@ async function patiently<T>(path: string, signal: AbortSignal, read: () => Promi
       signal.throwIfAborted();
       if (!isPassing(error) || tries === TRIES)
         throw new SourceError((t) =>
-          t.walkBroke((error as ZooKeeperError).path ?? path, (error as Error).message),
+          t.walkBroke((error as ZooKeeperError).path ?? path, (error as Error).message.replace(/\.$/, '')),
         );
       await delay(RETRY_MS, undefined, { signal });
     }
