@@ -57,6 +57,7 @@ export type { Effect, Problem, ProblemKind } from './inspect/problem.ts';
 export { type LostRecord, lackedTails, type RepairedState, repairedState } from './inspect/repaired-state.ts';
 export { setAsideIn } from './inspect/salvage.ts';
 export { lengthLimitOf, listFolder, MAX_BUFFER_DEFAULT, scanFolder } from './inspect/scan-folder.ts';
+export { WITHOUT_LIMIT } from './inspect/scan-log.ts';
 export type { FolderScan, Run, ScannedFile, ScanOptions, TailScan, TxnMark } from './inspect/scan-types.ts';
 export { type ServerRefusal, serverRefusal } from './inspect/server-refusal.ts';
 export { type StoredZnode, storedZnodes, znodesOf } from './inspect/stored-znodes.ts';

@@ -7,14 +7,12 @@ import {
   type ScannedFile,
   scanFolder,
   usableChains,
+  WITHOUT_LIMIT,
 } from '@vivarium/host';
 import type { HistoryFiles, StoredFile } from '@vivarium/observe';
 import { en } from './en.ts';
 import { hidesLater } from './standing.ts';
 import { countOf } from './wording.ts';
-
-/** A restore writes a snapshot, so no record is too large for it. */
-const NO_LIMIT = 2 ** 31 - 1;
 
 /** The first place at which a member's files lack transactions. */
 export interface Loss {
@@ -54,7 +52,8 @@ export async function firstLoss(
     logs: await sized(files.logs.slice(firstLog, endLog)),
     ...{ misplaced: [], texts: {}, isLoneLog: false },
   };
-  const options = { limit: NO_LIMIT, onRead: () => signal.throwIfAborted() };
+  // A restore writes a snapshot, so no record is too large for it.
+  const options = { ...WITHOUT_LIMIT, onRead: () => signal.throwIfAborted() };
   const scan = await scanFolder(listed, options);
   const lastGood = chainsOf(scan)[0]?.last ?? fromZxid;
   if (lastGood >= until) return null;
