@@ -3,7 +3,7 @@ import { DigestMd5Client, SaslError } from '@vivarium/jute';
 import { LoginRefused, type SaslExchange } from '../machine/login.ts';
 
 const NO_DIGEST_MD5 =
-  'offers no SASL login by DIGEST-MD5: ZooKeeper 3.9 and later want -Dzookeeper.fips-mode=false for it';
+  'offers no SASL login by DIGEST-MD5: ZooKeeper 3.9.6 and later want -Dzookeeper.fips-mode=false for it';
 const NO_SASL = 'has no SASL login: no jaas configuration with a section "Server"';
 
 /** Logs in with a user name and a password by DIGEST-MD5, as configured in ZooKeeper's JAAS files. */

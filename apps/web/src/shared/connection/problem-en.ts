@@ -60,7 +60,7 @@ export const en = {
     'Correct the user name or the secret in the connection’s form, or under auth in its config file.',
   noSasl: ({ server }) => `${server} offers no SASL login by DIGEST-MD5.`,
   'fix.noSasl':
-    'Add a "Server" section to the server’s JAAS file. ZooKeeper 3.9 and later also need -Dzookeeper.fips-mode=false.',
+    'Add a "Server" section to the server’s JAAS file. ZooKeeper 3.9.6 and later also need -Dzookeeper.fips-mode=false.',
   kerberosModule: 'Kerberos needs the package koffi, which cannot be loaded.',
   'fix.kerberosModule': 'Run "npm install koffi" where Vivarium is installed, with -g if Vivarium is global.',
   kerberosLibrary: 'Kerberos needs the GSSAPI library of MIT Kerberos, which cannot be loaded.',

@@ -49,7 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'fix.credentials': '请在此连接的表单中，或在其配置文件的 auth 下更正用户名或密码。',
   noSasl: ({ server }) => `${server} 不提供 SASL DIGEST-MD5 登录。`,
   'fix.noSasl':
-    '请在服务器的 JAAS 文件中添加 "Server" 配置段；ZooKeeper 3.9 及以上版本还需要 -Dzookeeper.fips-mode=false。',
+    '请在服务器的 JAAS 文件中添加 "Server" 配置段；ZooKeeper 3.9.6 及以上版本还需要 -Dzookeeper.fips-mode=false。',
   kerberosModule: 'Kerberos 需要 koffi 包，但无法加载它。',
   'fix.kerberosModule':
     '请在安装 Vivarium 的目录运行 "npm install koffi"；如果 Vivarium 是全局安装的，请加上 -g。',
