@@ -73,8 +73,7 @@ export class DrawnTree {
     this.#postponed = isPointedAt && this.#shown !== null && plan.size === this.#plan?.size ? plan : null;
     if (this.#postponed !== null) return;
     return this.#draw(() => {
-      // The first size is rounded.
-      const isResized = Math.abs(plan.size.width - (this.#plan?.size.width ?? 0)) >= 1;
+      const isResized = plan.size.width !== this.#plan?.size.width;
       for (const path of plan.cards.keys())
         if (!this.#plan?.cards.has(path) && !this.#fitted.get(path)) this.#fitted.delete(path);
       this.#plan = plan;
