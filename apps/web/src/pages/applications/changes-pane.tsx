@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ApplicationEntry } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
+import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
 import { changesQuery } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
@@ -61,8 +62,10 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
   );
 }
 
-function Change({ entry: { text, zookeeper } }: { readonly entry: ApplicationEntry }) {
+function Change({ entry }: { readonly entry: ApplicationEntry }) {
   const local = useLocalText();
+  const { text, zookeeper } = entry;
+  if (!mentionsZooKeeper(entry)) return local(text);
   const { failover } = zookeeper;
   return (
     <>

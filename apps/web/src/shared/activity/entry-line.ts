@@ -22,6 +22,7 @@ import { readable, shortPath, visible } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
 import { sourceHas } from '../source.ts';
 import type { ActivityTranslate } from './en.ts';
+import { mentionsZooKeeper } from './mentions-zookeeper.ts';
 
 type AlertTranslate = ReturnType<typeof useAlertTexts>;
 
@@ -180,10 +181,12 @@ function withShortNames(line: EntryLine, { shorten }: Speech): EntryLine {
   return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail), doer: shorten(doer) };
 }
 
-function applicationLine({ name, text, zookeeper }: ApplicationEntry, { at, language }: Speech): EntryLine {
+function applicationLine(entry: ApplicationEntry, { at, language }: Speech): EntryLine {
+  const { name, text, zookeeper } = entry;
   const doer = visible(name[language]);
   const change = at('application.change', { name: doer, text: visible(text[language]) });
-  return plainLine(change, zookeeper.text[language], doer, at('application.from'));
+  const detail = mentionsZooKeeper(entry) ? zookeeper.text[language] : '';
+  return plainLine(change, detail, doer, at('application.from'));
 }
 
 function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {

@@ -9,6 +9,7 @@ import { english } from '../../english.ts';
 const speech = {
   at: translate(en),
   t: english,
+  language: 'en',
   actions: translate(actions),
   shorten: (text) => text,
 } as Speech;
@@ -52,6 +53,26 @@ it.each([
   ['later', 'zk-1', 'Action “later” run on zk-1'],
 ])('describes the action %s on "%s" in a sentence', (op, about, sentence) => {
   expect(sentenceOf({ what: 'controlled', op, about })[0]).toBe(sentence);
+});
+
+it.each([
+  ['joined', null, false],
+  ['leader', null, false],
+  ['unitsMoved', null, false],
+  ['unitsBack', null, false],
+  ['left', 'closed', false],
+  ['left', 'expired', true],
+  ['left', null, true],
+  ['noLeader', null, true],
+  ['unitsDown', null, true],
+] as const)('mentions a calm ZooKeeper beside the change %s (%s): %s', (what, how, isMentioned) => {
+  const text = { en: 'a sentence', zh: '' };
+  const change = { atMs: 1, application: 'solr', name: text, what, how, text, session: null, more: 0 };
+  const mentioned = (['noQuorum', 'election', 'pause', 'unobserved', 'led'] as const).map(
+    (state) =>
+      wordsOf({ kind: 'application', ...change, zookeeper: { state, failover: null, text } })[1] === text.en,
+  );
+  expect(mentioned).toEqual([true, true, true, isMentioned, isMentioned]);
 });
 
 it('names the host and the expiry of a member that left', () => {
