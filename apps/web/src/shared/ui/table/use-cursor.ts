@@ -94,7 +94,7 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     onClick(at: number, { target, currentTarget, shiftKey }: MouseEvent): void {
       // React also passes on the clicks in a dialog that a cell has opened.
       if (!(target instanceof Element) || !currentTarget.contains(target)) return;
-      if (target.closest('a, button, summary, dialog') !== null) return;
+      if (currentTarget.contains(target.closest('a, button, summary, dialog'))) return;
       // Ignore a click that selects text, so that ids and addresses can be copied.
       if (selection === undefined && getSelection()?.isCollapsed === false) return;
       focusAt(at);
