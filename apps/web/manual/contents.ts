@@ -48,6 +48,7 @@ const CHAPTERS = [
       'findings',
       'watching',
       'application-reference',
+      'job-reference',
       'backup-reference',
       'library-reference',
       'http-api',
