@@ -1,8 +1,8 @@
 import type { Hub } from '../../../stream/hub.ts';
 import type { TreeFeed } from './tree-feed.ts';
 
-/** The interval at which an idle session pings, ms. A check takes the place of that ping. */
-const CHECK_MS = 5_000;
+/** A little less than the interval at which an idle session pings, so that a check takes the place of that ping, ms. */
+const CHECK_MS = 4_900;
 
 /**
  * While a page is open, reads in turns the open znodes and one other znode in view. That finds the changes for which
