@@ -6,8 +6,8 @@ import { type OpenOverview, openOverview } from './overview.ts';
 import type { Setup } from './scene.ts';
 import { type RunningDrill, withDrill } from './with-drill.ts';
 
-/** `doctor` with the members' logs, with the observer tap, with neither; and the dashboard with the logs. */
-export const WAYS = ['logs', 'tap', 'plain', 'overview'] as const;
+/** `doctor` with the members' logs, with the observer tap, with neither, with only `srvr`; and the dashboard with the logs. */
+export const WAYS = ['logs', 'tap', 'plain', 'srvr', 'overview'] as const;
 export type Way = (typeof WAYS)[number];
 
 export interface CheckOptions extends Setup {
@@ -24,6 +24,8 @@ export interface CheckResult {
   readonly problems: readonly string[];
 }
 
+type Ask = (seconds?: number) => Promise<DoctorReport>;
+
 const SOAK_ROUND_SECONDS = 60;
 const SOAK_POLL_SECONDS = 5;
 const OVERVIEW_CELL_MAX = 90;
@@ -35,17 +37,17 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
   return withDrill(drill, options, async (running) => {
     const { scene, connection, logFlags, subjects, strike } = running;
     const seconds = Math.max(options.seconds, drill.secondsMin ?? 0);
-    const flags = { logs: logFlags, tap: ['--probe', '--tap'], plain: [] };
+    const flags = { logs: logFlags, tap: ['--probe', '--tap'], plain: [], srvr: [] };
     // The tap is an observer, which a standalone server cannot have.
     const canTap = scene.members.length > 1 && 'server.1' in scene.member(1).config;
     const ways = options.ways.filter((way) => way !== 'overview').filter((way) => way !== 'tap' || canTap);
     const overview = options.ways.includes('overview') ? await startDashboard(running) : null;
     const problems: string[] = [];
     const asked = ways.map(async (way) => {
-      const args = [...connection, ...flags[way]];
-      const report = await askDoctor(args, drill.setsNoTime ? undefined : seconds);
+      const ask: Ask = (forSeconds) => askDoctor([...connection, ...flags[way]], forSeconds, way === 'srvr');
+      const report = await ask(drill.setsNoTime ? undefined : seconds);
       const isOpen = drill.rule === null && report.state === 'checking';
-      const settled = isOpen ? await settle(drill, args, report) : report;
+      const settled = isOpen ? await settle(drill, ask, report) : report;
       problems.push(...(drill.problemsIn?.(settled) ?? []).map((text) => `${way}: ${text}`));
       return [way, judge(drill, subjects, settled)] as const;
     });
@@ -56,7 +58,8 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     for (const [way, verdict] of verdicts) {
       const wrong = verdict.falseFindings.length;
       cells[way] = wrong === 0 ? verdict.outcome : `${verdict.outcome}, ${wrong} false`;
-      const isLenient = options.allowsUnchecked || (drill.needsLog === true && way !== 'logs');
+      const isLenient =
+        options.allowsUnchecked || way === 'srvr' || (drill.needsLog === true && way !== 'logs');
       problems.push(...problemsOf(drill, subjects, verdict, isLenient).map((text) => `${way}: ${text}`));
     }
     if (overview !== null) {
@@ -86,10 +89,10 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
  * On a busy machine, a suspicion can be open when `--for` ends. A run that waits for open checks then decides
  * the exit code, and the findings of both runs count.
  */
-async function settle({ name }: Drill, args: readonly string[], first: DoctorReport): Promise<DoctorReport> {
+async function settle({ name }: Drill, ask: Ask, first: DoctorReport): Promise<DoctorReport> {
   const rules = first.unchecked.map(({ rule }) => rule).join(', ');
   process.stdout.write(`${name}: doctor has not settled, and runs again. Not checked: ${rules}\n`);
-  const second = await askDoctor(args);
+  const second = await ask();
   return { ...second, findings: [...first.findings, ...second.findings] };
 }
 

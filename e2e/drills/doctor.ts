@@ -29,13 +29,22 @@ const MARGIN_MS = 180_000;
 const SETTLE_SECONDS = 600;
 
 /** Runs `vivarium doctor --json`; without `seconds`, until it has settled. Rejects if it prints no report. */
-export async function askDoctor(flags: readonly string[], seconds?: number): Promise<DoctorReport> {
+export async function askDoctor(
+  flags: readonly string[],
+  seconds?: number,
+  hasOnlySrvr = false,
+): Promise<DoctorReport> {
   const time = seconds === undefined ? [] : ['--for', `${seconds}s`];
   // Do not query the default AdminServer port: an unrelated server may listen there.
   const args = ['doctor', '--json', ...time, '--admin-port', '0', ...flags];
-  const { code, stdout, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args], {
-    timeoutMs: (seconds ?? SETTLE_SECONDS) * 1_000 + MARGIN_MS,
-  });
+  const preload = hasOnlySrvr ? ['--require', `${import.meta.dirname}/only-srvr.cjs`] : [];
+  const { code, stdout, stderr } = await run(
+    vivariumCommand.file,
+    [...preload, ...vivariumCommand.args, ...args],
+    {
+      timeoutMs: (seconds ?? SETTLE_SECONDS) * 1_000 + MARGIN_MS,
+    },
+  );
   if (!stdout.startsWith('{'))
     throw new Error(`vivarium ${args.join(' ')}: exit code ${code}\n${stdout}${stderr}`);
   return { ...(JSON.parse(stdout) as DoctorReport), exitCode: code };

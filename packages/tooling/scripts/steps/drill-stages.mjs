@@ -5,10 +5,10 @@ const drills = (...args) => ({ arguments: () => [...FROM_SOURCE, 'e2e/drills/run
 const check = (...args) => drills('check', '--at-once', '1', ...args);
 
 /** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
-function allDrills(name, ...args) {
+function allDrills(name, form, ...args) {
   return ['1/4', '2/4', '3/4', '4/4'].map((part) => ({
     name: `${name}: ${part}`,
-    gate: check('--part', part, ...args),
+    [form]: check('--part', part, ...args),
   }));
 }
 
@@ -19,8 +19,9 @@ const loadDrills = (server, ...more) => check('--server', server, ...more, ...LO
 
 /** The stages of the release check that stage incidents on real servers. */
 export const DRILL_STAGES = [
-  ...allDrills('drills, all commands allowed'),
-  ...allDrills("drills, Apache's default whitelist", '--whitelist', 'srvr', '--allow-unchecked'),
+  ...allDrills('drills, all commands allowed', 'gate'),
+  // In the gate, one `doctor` of each drill has only `srvr`.
+  ...allDrills("drills, Apache's default whitelist", 'long', '--whitelist', 'srvr', '--allow-unchecked'),
   { name: 'drills on Apache 3.6.4', gate: loadDrills('3.6.4', 'zxid-rollover') },
   { name: 'drills on Apache 3.4.14', gate: loadDrills('3.4.14', '--allow-unchecked', 'zxid-rollover') },
   { name: 'drills on our members', gate: loadDrills('vivarium') },
