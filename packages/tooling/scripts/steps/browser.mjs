@@ -40,6 +40,8 @@ async function downloaded() {
   return [chromium.executablePath()].find(existsSync);
 }
 
+const installed = async () => onPath(NAMES) || installedPlaces().find(existsSync) || (await downloaded());
+
 /** Installs a Debian package and a Chinese font. Returns false if not root, not on Debian, or if apt-get fails. */
 async function installedFromDebian(name) {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return false;
@@ -54,10 +56,11 @@ async function installedFromDebian(name) {
 }
 
 /**
- * Returns the path of a browser for the tests: $VIVARIUM_CHROMIUM, the headless shell, or else that of `fullBrowser`.
+ * Returns the path of a browser for the tests: $VIVARIUM_CHROMIUM, the headless shell, or another that is installed.
+ * If there is none, installs the headless shell.
  */
 export async function testBrowser() {
-  const found = process.env.VIVARIUM_CHROMIUM || onPath([SHELL]);
+  const found = process.env.VIVARIUM_CHROMIUM || onPath([SHELL]) || (await installed());
   if (found) return found;
   return ((await installedFromDebian(SHELL)) && onPath([SHELL])) || fullBrowser();
 }
@@ -67,11 +70,7 @@ export async function testBrowser() {
  * Chromium from Debian's packages (needs root). Returns null if that fails too.
  */
 export async function fullBrowser() {
-  const found =
-    process.env.VIVARIUM_CHROMIUM ||
-    onPath(NAMES) ||
-    installedPlaces().find(existsSync) ||
-    (await downloaded());
+  const found = process.env.VIVARIUM_CHROMIUM || (await installed());
   return found || ((await installedFromDebian('chromium')) && onPath(NAMES)) || null;
 }
 
