@@ -19,7 +19,7 @@ import { isRelease } from '../form.ts';
 import type { Suite } from '../report.ts';
 import { subject } from '../subject.ts';
 
-const KILLS = isRelease ? 200 : 4;
+const KILLS = isRelease ? 200 : 8;
 /** Maximum random delay before the dashboard is killed. It is short, so that writes are still in progress. */
 const LIFE_MAX_MS = 400;
 const NODES = 1_200;

@@ -7,7 +7,7 @@ import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 import { type KillTarget, Round, summariseKills } from './kill-rounds.ts';
 
-const kills = isRelease ? 60 : 4;
+const kills = isRelease ? 60 : 6;
 const acknowledgedInTotal = kills * 1_700;
 /**
  * Number of `vivarium up` processes that are tested in parallel, each with a share of the kills. While one restarts,

@@ -4,7 +4,7 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 import { Round, summariseKills } from './kill-rounds.ts';
 
-const kills = isRelease ? 60 : 6;
+const kills = isRelease ? 60 : 10;
 const acknowledgedInTotal = kills * 1_700;
 
 /** Kills the server under load again and again; acknowledged writes must exist after each restart. */
