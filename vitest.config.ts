@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { COMPILED, compiledModules } from './packages/tooling/compiled-modules.ts';
 import { system } from './packages/tooling/scripts/steps/run.mjs';
-import { LISTED_TESTS } from './packages/tooling/test-stages.ts';
+import { unitTests } from './packages/tooling/scripts/steps/test-files.mjs';
 
 /** `npm test` sets this after it has built everything. Otherwise the tests import the source. */
 const isBuilt = process.env.VIVARIUM_BUILT === '1';
@@ -13,7 +13,13 @@ const cores = availableParallelism();
 
 /** Member threads and commands run from the build, also in tests that import the source. */
 const NEEDS_BUILD = { globalSetup: ['packages/tooling/scripts/steps/first-build.mjs'] };
-const UNLISTED = { exclude: [...configDefaults.exclude, ...Object.values(LISTED_TESTS).flat()] };
+const slow = unitTests(/^\/\/ @module-tag (?:ci|release)$/m);
+const fuzz = unitTests(/^\/\/ @module-tag fuzz$/m);
+const sim = slow.filter((file) => file.startsWith('packages/sim/') && !fuzz.includes(file));
+const servers = slow.filter((file) => !fuzz.includes(file) && !sim.includes(file));
+/** Tests that replace modules need a process of their own. */
+const isolated = unitTests(/vi\.mock\(|syncBuiltinESMExports/).filter((file) => !slow.includes(file));
+const QUICK = { exclude: [...configDefaults.exclude, ...isolated, ...slow] };
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>;
 
@@ -47,8 +53,9 @@ export default defineConfig({
       { name: 'needs-linux', skip: system() !== 'linux' },
       // Signals, file modes, symbolic links, sh, and paths without backslashes.
       { name: 'needs-posix', skip: system() === 'win32' },
-      { name: 'release', description: 'a long test of a slow stage, which CI leaves to the release check' },
-      { name: 'ci', description: 'an interop suite whose short form runs in CI' },
+      { name: 'release', description: 'runs only in the release check' },
+      { name: 'ci', description: 'runs in CI, but not in npm test' },
+      { name: 'fuzz', description: 'a slow test with many random runs, which gets a process of its own' },
     ],
     // Share modules between test files, because reloading them for each file takes longer than its tests.
     isolate: false,
@@ -59,21 +66,21 @@ export default defineConfig({
       reporter: ['text-summary', 'html'],
     },
     projects: [
-      project('rules', ['packages/tooling/test/**/*.test.ts'], UNLISTED),
+      project('rules', ['packages/tooling/test/**/*.test.ts'], QUICK),
       project('unit', ['{apps,packages}/!(tooling)/test/**/*.test.ts', 'e2e/released/*.test.ts'], {
-        ...UNLISTED,
+        ...QUICK,
         ...NEEDS_BUILD,
       }),
       // Tests with a DOM are kept apart, because a worker loses its modules whenever the environment changes.
       project('page', ['apps/web/test/**/*.test.tsx'], {
-        ...UNLISTED,
+        ...QUICK,
         // Each worker would load more than a thousand files for the icons.
         alias: { 'lucide-react': 'lucide-react/dist/cjs/lucide-react.js' },
       }),
-      project('isolated', LISTED_TESTS.isolated, { isolate: true }),
-      project('fuzz', LISTED_TESTS.fuzz, { ...NEEDS_BUILD, isolate: true }),
-      project('servers', LISTED_TESTS.servers, NEEDS_BUILD),
-      project('sim', LISTED_TESTS.sim, {}),
+      project('isolated', isolated, { isolate: true }),
+      project('fuzz', fuzz, { ...NEEDS_BUILD, isolate: true }),
+      project('servers', servers, NEEDS_BUILD),
+      project('sim', sim, {}),
       ...(hasInterop ? [interop] : []),
     ],
   },

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { CORRECTIONS } from './answers/corrections.ts';

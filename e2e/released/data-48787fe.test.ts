@@ -1,3 +1,4 @@
+// @module-tag ci
 // Starts `vivarium up` and `vivarium serve` on the data folders of 48787fe. The tests run in order: the later ones
 // undo and resume what the earlier ones read.
 

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { expect, it } from 'vitest';
 import { ALL_THERE, runOwnCheck } from './archive.ts';
 

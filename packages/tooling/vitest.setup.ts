@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import threads, { type WorkerOptions } from 'node:worker_threads';
 import { configureGlobal } from 'fast-check';
 import { afterAll, expect, vi } from 'vitest';
+import { runs } from '../../e2e/harness/runs.ts';
 
 /**
  * Makes Node.js cache the real path of every workspace package. Node's `realpathSync` does not resolve symbolic links
@@ -83,5 +84,5 @@ if (process.env.VIVARIUM_BUILT === '1') {
   useBundledUploads();
 }
 // A fixed seed gives each commit one result. Set the variable to try other cases.
-configureGlobal({ seed: Number(process.env.VIVARIUM_PROPERTY_SEED ?? 1) });
+configureGlobal({ seed: Number(process.env.VIVARIUM_PROPERTY_SEED ?? 1), numRuns: runs(100) });
 expect.addEqualityTesters([equalBytes]);

@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag needs-posix
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

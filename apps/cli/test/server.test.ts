@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag needs-posix
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

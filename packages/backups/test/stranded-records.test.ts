@@ -4,13 +4,14 @@ import { join } from 'node:path';
 import { NO_NODE, Prng } from '@vivarium/engine';
 import { FILE_HEADER_BYTES, makeZxid } from '@vivarium/jute';
 import { expect, it, onTestFinished } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { examine, findingsOf, findPoint, locateFiles, Repair } from '../src/index.ts';
 import { LOG, recovered, writeMember } from './folders.ts';
 
 const OPTIONS = { limit: 1 << 20, onRead: () => undefined, onProgress: () => undefined };
 /** Records of this size cover a whole sector. */
 const OLD = `/${'o'.repeat(1100)}`;
-const SEEDS = Array.from({ length: 12 }, (_, at) => at + 1);
+const SEEDS = Array.from({ length: runs(12) }, (_, at) => at + 1);
 
 /**
  * Writes a folder in which a power cut has left zeros in place of a record. A second log goes on from the record before

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { Samples, Trends } from '../src/index.ts';
 
-const SEEDED = { seed: 1, numRuns: 200 };
+const SEEDED = { seed: 1, numRuns: runs(200) };
 
 it('keeps the latest sample, covers the window and stays bounded, also if the clock is set back', () => {
   const steps = fc.array(fc.integer({ min: -5, max: 30 }), { minLength: 100 });
@@ -18,7 +19,7 @@ it('keeps the latest sample, covers the window and stays bounded, also if the cl
       atMs += goesBack ? step : Math.abs(step);
     }
   });
-  fc.assert(property, { ...SEEDED, numRuns: 30 });
+  fc.assert(property, { ...SEEDED, numRuns: runs(30) });
 });
 
 it('measures a steady rate exactly, at any interval, from the last fall on', () => {

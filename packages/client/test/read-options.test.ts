@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { Barrier, Configuration, Counter, ErrorCode, Lock, OPEN_ACL, ZooKeeper } from '../src/index.ts';
 import { Rig } from './recipes/rig.ts';
 
@@ -36,7 +37,7 @@ it('takes a number in place of the options as the version, in every write', asyn
       await expect(write(path, wrong)).rejects.toMatchObject({ code: ErrorCode.badVersion });
       await write(path, right);
     }),
-    { numRuns: 30 },
+    { numRuns: runs(30) },
   );
   expect(warnings).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { compareNames, sortByName } from '../src/index.ts';
 
 /** Returns a text whose plain order is the wanted one: each number is padded, and followed by its width. */
@@ -24,7 +25,7 @@ describe('the order of names', () => {
         const [a, b] = [keyOf(prefix + restA), keyOf(prefix + restB)];
         expect(Math.sign(compareNames(prefix + restA, prefix + restB))).toBe(a < b ? -1 : a > b ? 1 : 0);
       }),
-      { seed: 1, numRuns: 5_000 },
+      { seed: 1, numRuns: runs(5_000) },
     );
   });
 });

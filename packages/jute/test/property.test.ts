@@ -1,6 +1,9 @@
+// @module-tag ci
+// @module-tag fuzz
 import { ByteReader, JuteError } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { codecs, encode, toHex } from './records.ts';
 
 const MAX_ITEMS = 4;
@@ -62,7 +65,7 @@ describe('every record', () => {
           );
           expect(accepted).toEqual([]);
         }),
-        { numRuns: 60 },
+        { numRuns: runs(60) },
       );
     });
 
@@ -77,7 +80,7 @@ describe('every record', () => {
           }
           expect(reader.offset).toBeLessThanOrEqual(junk.length);
         }),
-        { numRuns: 100 },
+        { numRuns: runs(100) },
       );
     });
   }

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag may-repeat: the demo runs on real timers
 import { ZooKeeper } from '@vivarium/client';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { perform, removeTree, SCENARIOS, type ScenarioName } from '../src/index.ts';

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { WriteBudget } from '../src/index.ts';
 
 /** A fake clock that jumps straight to the next timer. */
@@ -47,7 +48,7 @@ describe('a write budget', () => {
           }
         },
       ),
-      { numRuns: 50 },
+      { numRuns: runs(50) },
     );
   });
 

@@ -1,3 +1,4 @@
+// @module-tag fuzz
 // @module-tag release
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../src/index.ts';

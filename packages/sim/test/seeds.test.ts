@@ -1,8 +1,10 @@
+// @module-tag ci
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { derivedRun, FIXED_ORIGIN, REGRESSIONS } from '../bin/swarm-seeds.mjs';
 import { simulate } from '../src/index.ts';
 
-const SAMPLE = Array.from({ length: 3 }, (_, index) => derivedRun(FIXED_ORIGIN, index));
+const SAMPLE = Array.from({ length: runs(3) }, (_, index) => derivedRun(FIXED_ORIGIN, index));
 /** Long runs take most of the time, and `npm run sim -- --swarm` repeats them. */
 const QUICK_REGRESSIONS = REGRESSIONS.filter((run) => run.minutes < 10);
 

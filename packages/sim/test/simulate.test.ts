@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../src/index.ts';
 

@@ -20,6 +20,7 @@ if (unknown !== undefined) {
 await ensureInstalled();
 await ensureBuilt();
 
+process.env.VIVARIUM_TEST_SCALE ??= '1';
 const tally = new Tally();
 const stages = named.length === 0 ? CI_STAGES : named;
 const chosen = PROJECTS.filter((name) => stages.includes(name));

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { root } from './sources.ts';
 
 const ENTRYPOINT = join(root, 'apps/server/container/entrypoint.sh');
@@ -82,7 +83,7 @@ describe("the image's entry point", { tags: ['needs-posix'] }, () => {
         expect(stdout).toContain('\nup\n--connect\nzk1:2181\n');
         expect(stdout.split('\n').slice(-words.length - 1, -1)).toEqual(words);
       }),
-      { numRuns: 20 },
+      { numRuns: runs(20) },
     );
   });
 

@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag needs-linux
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { javaOutline } from '../src/java-outline.ts';
 import { openValue } from '../src/view.ts';
 import { STREAMS } from './java-streams.ts';
@@ -101,7 +102,7 @@ describe('serialized Java object', () => {
       fc.property(fc.integer({ min: 4, max: whole.length - 1 }), fc.nat(255), (at, byte) => {
         expect(javaOutline(whole.with(at, byte))).not.toBeNull();
       }),
-      { seed: 1, numRuns: 500 },
+      { seed: 1, numRuns: runs(500) },
     );
   });
 });

@@ -1,6 +1,7 @@
 import { deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { editableText, editsAlike, encodeText, fileNameOf, openValue, replacement } from '../src/view.ts';
 
 const viewOf = (data: string | Uint8Array, view?: string): string =>
@@ -85,7 +86,7 @@ describe('an edited text', () => {
         const text = editableText(opened);
         if (text !== null) expect(encodeText(opened, text)).toEqual(data);
       }),
-      { seed: 1, numRuns: 1_000 },
+      { seed: 1, numRuns: runs(1_000) },
     );
   });
 

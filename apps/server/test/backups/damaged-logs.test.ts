@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import {
   existsSync,
   mkdirSync,

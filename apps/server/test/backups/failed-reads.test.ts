@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';

@@ -1,6 +1,7 @@
 import type { StoredZnode } from '@vivarium/host';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { fatesBetween, fatesOf, outcomeOf } from '../../src/backups/compare/missing-writes.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
 import * as model from './model-tree.ts';
@@ -95,7 +96,7 @@ it('never passes a tree that has lost a write, and never fails one that has only
     if (isWriteLost || isDeleteLost)
       expect(outcomeOf(await fatesOf(copy, model.readerOf(served)))).not.toBe('complete');
   });
-  await fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: runs(500) });
 });
 
 it('lists exactly the znodes that a restore of an earlier tree would set back', () => {
@@ -108,5 +109,5 @@ it('lists exactly the znodes that a restore of an earlier tree would set back', 
       new Set(paths.filter((path) => restored.get(path)?.mtime !== copy.get(path)?.mtime)),
     );
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  fc.assert(property, { seed: 1, numRuns: runs(500) });
 });

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { createServer } from 'node:net';
 import type { ReachResult } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -2,12 +2,13 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode, joinPath } from '@vivarium/jute';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { SPOT_CHECK_MS, TreeIndex } from '../../src/tree/index/tree-index.ts';
 import type { IndexedTree } from '../../src/tree/index/view.ts';
 import { namesOf, orNull, type TreeReader } from '../../src/tree/tree-reader.ts';
 import { ModelTree } from './model-tree.ts';
 
-const SEEDS = Number(process.env.VIVARIUM_INDEX_SEEDS ?? 30);
+const SEEDS = Number(process.env.VIVARIUM_INDEX_SEEDS ?? runs(30));
 const TOPS = ['/a', '/b', '/c'];
 const PATHS = TOPS.flatMap((top) => [top, `${top}/x`, `${top}/y`, `${top}/x/z`]);
 

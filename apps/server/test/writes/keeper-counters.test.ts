@@ -1,3 +1,4 @@
+// @module-tag ci
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';

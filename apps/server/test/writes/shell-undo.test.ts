@@ -2,6 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { Fault, ShellBody, ShellResult } from '@vivarium/contract';
 import { joinPath, OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { seeds } from '../../../../e2e/harness/runs.ts';
 import { Asker, countOf } from '../asker.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { SHELL_LINES } from '../http/routes/shell-lines.ts';
@@ -9,7 +10,7 @@ import { seeded } from '../seeded.ts';
 import { beforeNth, type OnRequest } from '../slow-link.ts';
 
 const LOGIN = 'ada:secret';
-const SEEDS = [1, 2, 3, 4];
+const SEEDS = seeds(4);
 const LINES = 30;
 
 let page: TestDashboard;

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Confirmation } from '../../src/machine/confirmation.ts';
 
 const STEP_MS = 50;
@@ -40,7 +41,7 @@ it('confirms a lease until its follower is cut off, and never in the last third 
         if (!isHeld && at >= acquiredAt && at < cutAt) expect.fail(`warned without a fault at step ${at}`);
       }
     }),
-    { numRuns: 500 },
+    { numRuns: runs(500) },
   );
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { CLOSE_SESSION, DELETE } from '../../src/operations.ts';
 import { type NamedRequest, Rig, request, requestOf, server } from './rig.ts';
 
@@ -196,7 +197,7 @@ describe('random inputs of the connection machine', () => {
         expect(xids.length).toBe(new Set(xids).size);
         expect(rig.machine.outstanding).toBe(0);
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Fifo } from '../../src/machine/fifo.ts';
 
 it('Fifo returns items in the same order as an array', () => {
@@ -29,6 +30,6 @@ it('Fifo returns items in the same order as an array', () => {
       expect(fifo.drain()).toEqual(model);
       expect(fifo.size).toBe(0);
     }),
-    { numRuns: 20 },
+    { numRuns: runs(20) },
   );
 });

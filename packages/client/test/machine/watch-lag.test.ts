@@ -1,13 +1,14 @@
 import { OpCode, Xid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { type NamedRequest, Rig, requestOf, server } from './rig.ts';
 
 const TIMEOUT_MS = 15_000;
 const STEP_MS = 100;
 const EVENT = server.event('nodeDataChanged', '/busy'.padEnd(1_000, 'x'));
 const PONG = server.reply(Xid.ping, OpCode.ping, 0, 0);
-const RUNS = { seed: 1, numRuns: 30 };
+const RUNS = { seed: 1, numRuns: runs(30) };
 
 /** A client with a recursive watch, and a server with one queue for its events and its answers to pings. */
 class Watched {

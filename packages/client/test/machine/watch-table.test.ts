@@ -1,6 +1,7 @@
 import { ByteWriter, EventType, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { writeRestore } from '../../src/machine/frames.ts';
 import type { WatchKind } from '../../src/machine/request.ts';
 import { RESTORE_CHUNK_BYTES, restoreRequests } from '../../src/machine/watch-restore.ts';
@@ -86,7 +87,7 @@ describe('restoring watches', () => {
           expect(out.length).toBeLessThanOrEqual(RESTORE_CHUNK_BYTES);
         }
       }),
-      { numRuns: 30 },
+      { numRuns: runs(30) },
     );
   });
 

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { getDataResponse, OpCode, pathRecord, statResponse } from '@vivarium/jute';
 import { afterEach, describe, expect, it } from 'vitest';
 import { BulkReader, type HoldBack, ZooKeeper } from '../../src/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LeaderElection, Lock, Membership, WorkQueue, type ZooKeeper } from '../../src/index.ts';
 import { type Relay, Rig, untilTree } from './rig.ts';

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { expect, it } from 'vitest';
 import { FuzzedMember } from './fuzzed-member.ts';
 

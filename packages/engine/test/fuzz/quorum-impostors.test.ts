@@ -1,5 +1,8 @@
+// @module-tag ci
+// @module-tag fuzz
 import { makeZxid, PacketType, type Zxid } from '@vivarium/jute';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import {
   anyZxid,
   entry,
@@ -16,7 +19,7 @@ import { type Dial, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
 /** Number of frames to fuzz with. Release checks set a higher number and another seed through the environment. */
-const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 30_000);
+const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? runs(30_000));
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_MEMBER = 2_000;
 const TIMEOUT_MS = 300_000;

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { ByteWriter } from '@vivarium/jute';
 import { expect, it } from 'vitest';
 import { PacketStream } from '../../src/quorum/links/packet-stream.ts';

@@ -1,12 +1,15 @@
+// @module-tag ci
+// @module-tag fuzz
 import { createRequest, OpCode, setDataRequest } from '@vivarium/jute';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { SharedClient } from './quorum-client.ts';
 import { anySid, garbage, greeting, learnerPacket, mutate, notificationFrame } from './quorum-grammar.ts';
 import { type Port, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
 /** Number of frames to send. Release checks use environment variables to raise this number and to change the seed. */
-const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? 30_000);
+const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? runs(30_000));
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_ENSEMBLE = 5_000;
 const LINKS = 12;

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { it } from 'vitest';
 import { STORM_FRAMES, STORM_SEED, STORM_TIMEOUT_MS, weather } from './storm.ts';
 

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { SnappyUnpacker } from '../../src/log/snappy.ts';
 import { SnapshotError } from '../../src/log/snapshot-error.ts';
 import { Random } from '../fuzz/random.ts';
@@ -75,7 +76,7 @@ function unpack(packed: Uint8Array, chunkBytes = 50): Uint8Array {
 
 describe('SnappyUnpacker', () => {
   it('SN8 unpacks literals and copies of every form, in chunks of any size', () => {
-    for (let seed = 1; seed <= 500; seed++) {
+    for (let seed = 1; seed <= runs(500); seed++) {
       const { packed, plain } = sampleOf(seed);
       expect(Buffer.compare(unpack(packed, 1 + (seed % 200)), plain), `seed ${seed}`).toBe(0);
     }
@@ -98,7 +99,7 @@ describe('SnappyUnpacker', () => {
 
   it("SN8 answers damage with a SnapshotError, or with bytes that the snapshot's seal rejects", () => {
     const random = new Random(3);
-    for (let seed = 1; seed <= 2000; seed++) {
+    for (let seed = 1; seed <= runs(2000); seed++) {
       const { packed } = sampleOf(seed);
       for (let flips = 1 + random.below(4); flips > 0; flips--) {
         packed[random.below(packed.length)] = random.below(256);

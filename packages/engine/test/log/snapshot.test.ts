@@ -1,6 +1,7 @@
 import { adler32, type SessionId, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { SnapshotError } from '../../src/log/snapshot-error.ts';
 import { type SnapshotContent, SnapshotReader } from '../../src/log/snapshot-reader.ts';
 import { SnapshotWriter } from '../../src/log/snapshot-writer.ts';
@@ -88,7 +89,7 @@ describe('a snapshot', () => {
         expect(treeDigest(loaded)).toBe(digest);
         expect(contentsOf(tree)).toEqual(model.contents());
       }),
-      { numRuns: 150 },
+      { numRuns: runs(150) },
     );
   });
 
@@ -138,7 +139,7 @@ describe('a snapshot', () => {
         const second = drain(new SnapshotWriter(load(first, chunk).tree, SESSIONS, 9 as Zxid), chunk);
         expect(second).toEqual(first);
       }),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { LogError } from '../../src/log/log-error.ts';
 import { SECTOR_BYTES, UNSYNCED_LIMIT_BYTES } from '../../src/log/log-tail.ts';
 import { entryOf, logOf, readLog, zxidOf } from './log-fixture.ts';
@@ -35,7 +36,7 @@ describe('reading a complete log', () => {
         expect(read.sizeBytes).toBe(log.bytes.length);
         expect(read.lostWrite).toBeNull();
       }),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 
@@ -118,7 +119,7 @@ describe('reading a log after an interrupted write', () => {
         expect(read.records).toBe(intact);
         expect(read.validBytes).toBe(log.offsets[intact]);
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { ByteWriter } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Dialogue, frame } from './dialogue.ts';
 import { exists } from './requests.ts';
 
@@ -69,7 +70,7 @@ describe('SE14 hostile bytes', () => {
         expect(exists(neighbour, '/')).toMatchObject({ err: 0 });
         expect(dialogue.member.view()).toMatchObject({ serving: true, outstanding: 0, connections: 1 });
       }),
-      { numRuns: 500 },
+      { numRuns: runs(500) },
     );
   });
 
@@ -93,7 +94,7 @@ describe('SE14 hostile bytes', () => {
           expect(exists(neighbour, '/').err).toBe(0);
         },
       ),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
   });
 });

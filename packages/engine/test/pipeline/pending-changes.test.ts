@@ -1,6 +1,7 @@
 import { ByteReader, ByteWriter, parentOf, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { PathState } from '../../src/pipeline/path-state.ts';
 import { PathStates } from '../../src/pipeline/path-states.ts';
 import { PendingChanges } from '../../src/pipeline/pending-changes.ts';
@@ -43,7 +44,7 @@ describe('pending changes', () => {
           pending[ending]();
         }
       }),
-      { seed: 1, numRuns: 300 },
+      { seed: 1, numRuns: runs(300) },
     );
   });
 

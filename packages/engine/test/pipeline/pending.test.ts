@@ -11,6 +11,7 @@ import {
 } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { digestIdOf, OPEN_ACL } from '../../src/tree/acl.ts';
 import { treeDigest } from '../../src/tree/digest.ts';
 import { type Client, Dialogue } from '../member/dialogue.ts';
@@ -98,7 +99,7 @@ describe('PI7 pending writes', () => {
           expect(mixed).toEqual(patient);
         },
       ),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 });

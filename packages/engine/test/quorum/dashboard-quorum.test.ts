@@ -1,6 +1,7 @@
 import { Quorum } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { HierarchicalVerifier } from '../../src/quorum/verifier/hierarchical.ts';
 
 it('agrees with the dashboard on every quorum and its margin, for any groups and weights', () => {
@@ -22,6 +23,6 @@ it('agrees with the dashboard on every quorum and its margin, for any groups and
         expect(Math.max(-1, quorum.margin(up))).toBe(marginOf(up.map(({ id }) => id)));
       }
     }),
-    { numRuns: 60 },
+    { numRuns: runs(60) },
   );
 });

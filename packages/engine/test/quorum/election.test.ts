@@ -1,6 +1,7 @@
 import { makeZxid, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { type Candidate, Election, type ElectionOutcome } from '../../src/quorum/election/election.ts';
 import {
   type Notification,
@@ -241,7 +242,7 @@ describe('an election', () => {
           .reduce((one, other) => (beats(other, one) ? other : one));
         return floor.outcomes.size === there.length && leaders(floor).every((sid) => sid === best.leader);
       }),
-      { numRuns: 300 },
+      { numRuns: runs(300) },
     );
   });
 });

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Prng } from '../../src/ports/prng.ts';
 import { QuorumNet, type Seat } from '../fuzz/quorum-net.ts';
 import { Cluster } from './cluster.ts';
 
-const SEEDS = 40;
+const SEEDS = runs(40);
 /**
  * Limit for the median failover, in simulated time. A message takes 10 to 30 ms, and each of the three disk operations
  * takes up to 30 ms.

@@ -1,4 +1,7 @@
+// @module-tag ci
+// @module-tag fuzz
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Prng } from '../../src/ports/prng.ts';
 import { Cluster } from './cluster.ts';
 
@@ -54,7 +57,7 @@ describe('peers', () => {
     for (const sid of [1, 2, 3]) expect(three.applied(sid)).toEqual(['a', 'b']);
   });
 
-  const SEEDS = Number(process.env.SEEDS ?? 60);
+  const SEEDS = Number(process.env.SEEDS ?? runs(60));
   it(`ZB4 members agree on one growing history in spite of crashes and cut links (${SEEDS} seeds)`, () => {
     for (let seed = 1; seed <= SEEDS; seed++) stormy(seed);
   });

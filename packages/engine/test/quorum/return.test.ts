@@ -1,4 +1,7 @@
+// @module-tag ci
+// @module-tag fuzz
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Prng } from '../../src/ports/prng.ts';
 import { Cluster } from './cluster.ts';
 
@@ -37,7 +40,7 @@ const allServe = (each: Cluster) => [...each.seats.values()].every((seat) => !se
 
 describe('members that join late or return', () => {
   it('ZB3 a member that was elected but lost its supporters does not wait for initLimit', () => {
-    for (let seed = 1; seed <= 150; seed++) {
+    for (let seed = 1; seed <= runs(150); seed++) {
       const prng = new Prng(seed);
       const three = cluster(3, seed);
       for (let change = 0; change < 12; change++) {
@@ -59,7 +62,7 @@ describe('members that join late or return', () => {
   });
 
   it('ZB3 a leader whose followers return after their ACKEPOCH was lost does not wait for initLimit', () => {
-    for (let seed = 1; seed <= 20; seed++) {
+    for (let seed = 1; seed <= runs(20); seed++) {
       const three = cluster(3, seed);
       three.runUntil(() => three.events.some(({ event }) => event.type === 'epochProposed'), PROMPT_MS);
       for (const sid of [1, 2]) {
@@ -75,7 +78,7 @@ describe('members that join late or return', () => {
   });
 
   it('EL10 isolated members serve again soon after their links are restored, however long they were isolated', () => {
-    for (let seed = 1; seed <= 30; seed++) {
+    for (let seed = 1; seed <= runs(30); seed++) {
       const five = cluster(5, seed);
       five.runUntil(() => allServe(five), 5_000);
       for (const away of [5, 2, 4]) {
@@ -103,7 +106,7 @@ describe('members that join late or return', () => {
   ])(
     'EL10 a leader that lost its supporters serves again soon: $away isolated, $back rejoin, dials refused: $refuses',
     ({ away, back, refuses }) => {
-      for (let seed = 1; seed <= 100; seed++) {
+      for (let seed = 1; seed <= runs(100); seed++) {
         const three = cluster(3, seed);
         three.cutsRefuse = refuses;
         three.runUntil(() => allServe(three), 5_000);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { type ArenaRef, ByteArena, EMPTY_REF, NULL_REF } from '../../src/tree/byte-arena.ts';
 
 function read(arena: ByteArena, ref: ArenaRef, length: number): string {
@@ -41,7 +42,7 @@ describe('ByteArena', () => {
         });
         for (const { ref, content } of held) expect(read(arena, ref, content.length)).toBe(hex(content));
       }),
-      { numRuns: 60 },
+      { numRuns: runs(60) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { ByteReader, ByteWriter, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { DataTree } from '../../src/tree/data-tree.ts';
 import { NO_LISTENER } from '../../src/tree/tree-listener.ts';
 import { OPEN } from './model-tree.ts';
@@ -42,7 +43,7 @@ describe('lists of children that are read repeatedly', () => {
             for (const each of PARENTS) expect(read(tree, each)).toEqual(tree.children(tree.find(each)));
         }
       }),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 });

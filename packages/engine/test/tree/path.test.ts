@@ -1,6 +1,7 @@
 import { parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { checkPath, hasParentAndNoNul, nameOf, sequentialSuffix } from '../../src/tree/path.ts';
 
 describe('checkPath', () => {
@@ -73,7 +74,7 @@ describe('checkPath', () => {
         const path = units.join('');
         expect(checkPath(path, true) === null).toBe(checkPath(`${path}1`) === null);
       }),
-      { numRuns: 2000 },
+      { numRuns: runs(2000) },
     );
   });
 });

@@ -9,6 +9,7 @@ import {
 } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { readEntry, readTxn, type SubBody, type TxnBody, writeTxn } from '../../src/tree/txn.ts';
 
 const text = fc.string({ maxLength: 20 });
@@ -65,7 +66,7 @@ describe('the bodies of transactions', () => {
         expect(read.digest).toEqual(digested ? { version: 2, treeDigest: 12345n } : null);
         expect(reader.remaining()).toBe(0);
       }),
-      { numRuns: 1000 },
+      { numRuns: runs(1000) },
     );
   });
 

@@ -1,6 +1,7 @@
 import { EventType, WatcherType } from '@vivarium/jute';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { WatchTable } from '../../src/watch/watch-table.ts';
 import { NaiveWatches } from './naive-watches.ts';
 
@@ -245,7 +246,7 @@ describe('the watch table compared with a simple model', () => {
         for (const watcher of watchers) subject.drop(watcher);
         expect(subject.count).toBe(0);
       }),
-      { numRuns: 1500 },
+      { numRuns: runs(1500) },
     );
   });
 });

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ByteWriter, QUORUM_AUTH_MAGIC, quorumAuthPacket } from '@vivarium/jute';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { QuorumSaslConfig } from '../../src/config/zoo-config.ts';

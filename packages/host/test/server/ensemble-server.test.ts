@@ -1,3 +1,4 @@
+// @module-tag ci
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { dial, readToEnd } from '../net/port-fixture.ts';
 import { EnsembleFixture } from './ensemble-fixture.ts';

@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag needs-posix
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

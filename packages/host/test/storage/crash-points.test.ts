@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import fs from 'node:fs';
 import path from 'node:path';
 import { DataTree, type DiskOrder, SnapshotWriter } from '@vivarium/engine';

@@ -1,9 +1,11 @@
+// @module-tag ci
 import fs from 'node:fs';
 import path from 'node:path';
 import { UNSYNCED_LIMIT_BYTES } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { NEXT_LOG_NAME } from '../../src/storage/log-file.ts';
 import {
   dataFiles,
@@ -123,7 +125,7 @@ describe('appending to the log', () => {
           await again.storage.close();
         },
       ),
-      { numRuns: 25 },
+      { numRuns: runs(25) },
     );
   });
 });

@@ -5,6 +5,7 @@ import { type AuthId, DataTree, treeDigest } from '@vivarium/engine';
 import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { PastTrees, subtreeSteps, TreeHistory, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries, OPEN } from '../entries.ts';
 
@@ -90,7 +91,7 @@ describe('the tree at an earlier transaction', () => {
         expect(treeDigest(found?.tree ?? new DataTree())).toBe(treeDigest(replayed.tree));
         await close();
       }),
-      { numRuns: 30 },
+      { numRuns: runs(30) },
     );
   });
 

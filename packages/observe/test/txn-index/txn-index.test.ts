@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { TreeHistory, TreeReplica } from '../../src/index.ts';
 import { IndexFeed } from '../../src/txn-index/index-feed.ts';
 import { INDEXED_OPS, type IndexedOp, RowFlag } from '../../src/txn-index/indexed-op.ts';
@@ -102,7 +103,7 @@ describe('TxnIndex', () => {
           expect(await found(index)).toEqual(all);
         },
       ),
-      { numRuns: 50 },
+      { numRuns: runs(50) },
     );
   });
 

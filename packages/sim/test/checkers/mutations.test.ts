@@ -1,3 +1,4 @@
+// @module-tag fuzz
 // @module-tag release
 import type { TxnEntry } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';

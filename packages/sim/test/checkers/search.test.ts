@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { type RegisterOperation, search } from '../../src/index.ts';
 import { isLinearizable } from './every-order.ts';
 
@@ -61,7 +62,7 @@ describe('the search for a valid order', () => {
         seen[expected]++;
         expect(search(history, 100_000)).toBe(expected);
       }),
-      { numRuns: 10_000, seed: 1 },
+      { numRuns: runs(10_000), seed: 1 },
     );
     expect(seen.linearizable).toBeGreaterThan(1000);
     expect(seen.violation).toBeGreaterThan(1000);

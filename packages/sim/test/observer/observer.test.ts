@@ -1,3 +1,4 @@
+// @module-tag ci
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.ts';
 import { INCIDENT_CASES, simulateIncident } from './simulate-incident.ts';

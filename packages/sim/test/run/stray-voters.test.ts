@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { Nemesis } from '../../src/nemesis/nemesis.ts';
 import { Prng } from '../../src/prng/prng.ts';
 import { OnlineChecks } from '../../src/run/online-checks.ts';
@@ -7,7 +8,7 @@ import { production } from '../../src/run/simulate.ts';
 import { demandElections, type Strays } from '../../src/run/stray-voters.ts';
 import { World } from '../../src/run/world.ts';
 
-const SEEDS = 4;
+const SEEDS = runs(4);
 const START_US = 2_000_000;
 
 it.each<Strays>([

@@ -1,9 +1,10 @@
-import { mkdtempSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { browserAdvice, testBrowser } from './browser.mjs';
 import { memoryFolder } from './memory-folder.mjs';
-import { bin, node, root } from './run.mjs';
+import { bin, node } from './run.mjs';
+import { testsIn } from './test-files.mjs';
 
 /**
  * V8 flags for the processes of the tests, which are too short-lived to profit from early optimization or from
@@ -53,13 +54,7 @@ export async function runVitest(tally, args, env) {
   tally.addReport('vitest', report, code);
 }
 
-/** Returns the arguments that select a tag. They name its files, because Playwright needs seconds to load all others. */
-function tagged(tag) {
-  const files = readdirSync(join(root, 'e2e/browser'), { recursive: true })
-    .map((name) => `e2e/browser/${name.replaceAll('\\', '/')}`)
-    .filter((file) => file.endsWith('.spec.ts') && readFileSync(join(root, file), 'utf8').includes(tag));
-  return [`--grep=${tag}`, ...files];
-}
+const tagged = (tag) => [`--grep=${tag}`, ...testsIn('e2e/browser', new RegExp(tag))];
 
 /** Selects the browser tests of each stage by the tags in their titles. */
 export const BROWSER_STAGES = {

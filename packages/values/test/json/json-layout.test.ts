@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { layOutJson } from '../../src/json/json-layout.ts';
 
 describe('formatted JSON', () => {
@@ -19,7 +20,7 @@ describe('formatted JSON', () => {
         expect(layOutJson(JSON.stringify(value))).toBe(expected);
         expect(layOutJson(expected)).toBe(expected);
       }),
-      { seed: 9, numRuns: 50 },
+      { seed: 9, numRuns: runs(50) },
     );
   });
 

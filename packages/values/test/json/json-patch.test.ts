@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { layOutJson } from '../../src/json/json-layout.ts';
 import { patchJson } from '../../src/json/json-patch.ts';
 
@@ -36,7 +37,7 @@ const blanks = fc.array(fc.constantFrom('', '', ' ', '\t', '\n', '\r\n  ', '   '
   maxLength: 23,
 });
 const start = fc.constantFrom('', '\ufeff');
-const RUNS = { seed: 28, numRuns: 500 };
+const RUNS = { seed: 28, numRuns: runs(500) };
 
 /** Returns the blanks and the tokens in turn. */
 function spaced(tokens: readonly string[], gaps: readonly string[], bom: string): string[] {

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { once } from 'node:events';
 import type { AccessPage, Fault, Right, Role, ServerMessage } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { once } from 'node:events';
 import { ZooKeeper } from '@vivarium/client';
 import type { DeclaredEnsemble } from '@vivarium/config';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Me } from '@vivarium/contract';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import type { ApplicationDetails, DemoActorId } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';

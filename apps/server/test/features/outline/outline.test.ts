@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import type { Change, OutlineView } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';

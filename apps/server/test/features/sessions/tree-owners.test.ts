@@ -1,5 +1,6 @@
 import type { Stat } from '@vivarium/jute';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { searchOwners } from '../../../src/features/sessions/tree-owners.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 
@@ -39,7 +40,7 @@ function generate(seed: number) {
 
 it('finds every ephemeral znode with its owner, or says that the search is partial', async () => {
   const outcomes = new Set<boolean>();
-  for (let seed = 1; seed <= 200; seed++) {
+  for (let seed = 1; seed <= runs(200); seed++) {
     const { tree, owned } = generate(seed);
     const isLimited = seed % 4 === 0;
     const found = await searchOwners(tree, isLimited ? 20 : 41);

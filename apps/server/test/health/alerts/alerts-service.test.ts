@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag may-repeat: waits for the timers of alerts
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

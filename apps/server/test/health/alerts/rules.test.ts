@@ -1,3 +1,4 @@
+// @module-tag ci
 import { plain } from '@vivarium/base';
 import type { DeclaredRule } from '@vivarium/config';
 import type { AlertRule, Finding, MemberView } from '@vivarium/contract';

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { failedWrites } from '../../../src/health/rules/clients/failed-writes.ts';
 import { failingClient } from '../../../src/health/rules/clients/failing-client.ts';
 import { seeded } from '../../seeded.ts';
@@ -8,7 +9,7 @@ import { watch } from './client-bench.ts';
 // `cons` shows the request after which a client rests, and says nothing about the others. So a rule may blame a client
 // only for requests that the members' counters leave room for.
 
-const SEEDS = Array.from({ length: 12 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: runs(12) }, (_, seed) => seed);
 
 /** Requests a second of one client, which is the only one that writes. */
 interface Mix {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { EventLevel } from '@vivarium/contract';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { EventLog, type LoggedEvent } from '../../../src/history/activity/event-log.ts';
 import { gapEntries, gapsOf } from '../../../src/history/activity/gaps.ts';
 import { latestEvents } from '../../../src/history/activity/latest-events.ts';
@@ -64,7 +65,7 @@ it('counts every change in a bounded number of lines, and lists a changed config
     expect(list('important')).toEqual(['1 setData /config/db']);
     expect(list('routine', '/config')).toContain('1 setData /config/db');
   });
-  fc.assert(property, { seed: 1, numRuns: 40 });
+  fc.assert(property, { seed: 1, numRuns: runs(40) });
 });
 
 it.each<[Op, string, EventLevel]>([

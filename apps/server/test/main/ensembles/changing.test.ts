@@ -1,3 +1,4 @@
+// @module-tag ci
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { AddEnsembleResult, GuardView } from '@vivarium/contract';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import type { AddEnsembleResult, CreateResult, GuardView, ReachResult, SafeMode } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { Desktop, formOf, SAVED, type Standalone, startStandalone } from './desktop.ts';

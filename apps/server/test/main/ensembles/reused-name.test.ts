@@ -1,3 +1,4 @@
+// @module-tag ci
 import { join } from 'node:path';
 import { findPoint } from '@vivarium/backups';
 import { ensembleFolder } from '@vivarium/platform';

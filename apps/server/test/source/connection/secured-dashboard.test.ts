@@ -1,3 +1,4 @@
+// @module-tag ci
 // @module-tag needs-linux
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

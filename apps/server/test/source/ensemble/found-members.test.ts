@@ -1,3 +1,4 @@
+// @module-tag ci
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { connect, createServer, Socket } from 'node:net';

@@ -3,6 +3,7 @@ import { type Answer, readConfiguration, type Where } from '@vivarium/observe';
 import { because, type TimelineEvent } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import type { ServerIdentity } from '../../../src/source/connection/same-ensemble.ts';
 import { GivenAddresses, type GivenPorts } from '../../../src/source/ensemble/members/given-addresses.ts';
 import { LeaderConfig } from '../../../src/source/ensemble/members/leader-config.ts';
@@ -119,7 +120,7 @@ it('polls the same members whichever wrong addresses the connect string has, and
       );
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: runs(500) });
 });
 
 it.each(Object.entries(SET_UPS))('polls a member that is down from the start: %s', async (_, setUp) => {

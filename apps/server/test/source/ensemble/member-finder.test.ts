@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { type PolledMember, readConfiguration } from '@vivarium/observe';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { type GivenAddress, MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll, withAddresses } from '../../../src/source/ensemble/members/members-to-poll.ts';
 import { lineAddress } from '../../../src/source/ensemble/members/server-lines.ts';
@@ -102,7 +103,7 @@ it('polls each member once, where it is, while pods move and other servers take 
       }
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: runs(300) });
 });
 
 it('polls a pod that is missing from the start, if the others answer at their server lines', async () => {
@@ -146,7 +147,7 @@ it('polls the saved members after a restart, whichever are down, but none whose 
       );
     },
   );
-  await fc.assert(property, { seed: 1, numRuns: 100 });
+  await fc.assert(property, { seed: 1, numRuns: runs(100) });
 });
 
 it('polls the given address again if the saved ones belong to another network', async () => {

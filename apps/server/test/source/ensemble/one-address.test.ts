@@ -1,3 +1,4 @@
+// @module-tag ci
 import { mkdtemp, rm } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';

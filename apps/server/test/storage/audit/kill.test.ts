@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { firstBrokenLine } from '../../../src/storage/audit/audit-log.ts';

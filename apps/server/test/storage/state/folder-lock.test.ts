@@ -1,3 +1,4 @@
+// @module-tag ci
 import type { ChildProcess } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { ZooKeeper } from '@vivarium/client';
 import {
   type AuditPage,
@@ -8,6 +10,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { subject } from '../../../../../e2e/interop/subject.ts';
 import { countOf } from '../../asker.ts';
 import type { Sent } from '../../send.ts';
@@ -19,7 +22,7 @@ import { FaultyLink } from './faulty-link.ts';
 import { type Scenario, scenarioOf } from './scenario.ts';
 
 const FIRST_SEED = Number(process.env.VIVARIUM_FAULT_SEED ?? 1);
-const RUNS = Number(process.env.VIVARIUM_FAULT_RUNS ?? 11);
+const RUNS = Number(process.env.VIVARIUM_FAULT_RUNS ?? runs(11));
 const DELETING = ['delete', 'deleteall', 'cleanup', 'move', 'single'];
 const WRITE_COUNTS = ['created', 'changed', 'copied', 'deleted', 'set', 'undone'];
 

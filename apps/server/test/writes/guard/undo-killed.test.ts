@@ -1,3 +1,4 @@
+// @module-tag ci
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobList, NodeView, UndoResult } from '@vivarium/contract';

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import type {
   AuditPage,

@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 // Each kind of job runs again and again, and each time a later one of its storage calls fails. With
 // VIVARIUM_DISK_STRIDE=1 no call is skipped. VIVARIUM_PLAN_RUNS and VIVARIUM_PLAN_SEED ask for other trees.
 import { readdir } from 'node:fs/promises';
@@ -6,6 +8,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { JobView, NodeView, UndoOffer, UndoResult } from '@vivarium/contract';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { UndoStore } from '../../../src/writes/guard/undo-store.ts';
 import { JobRunner } from '../../../src/writes/jobs/job-runner.ts';
 import { Asker } from '../../asker.ts';
@@ -14,7 +17,7 @@ import { disk, type Failure } from './failing-disk.ts';
 import { PREVIEWS, type Preview, shape, treeAt } from './job-kinds.ts';
 import { OPEN, plant, readTree, type Tree, type Znode } from './trees.ts';
 
-const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 1);
+const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? runs(1));
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
 const STRIDE = Number(process.env.VIVARIUM_DISK_STRIDE ?? 29);
 const CREATES = ['persistent-sequential', 'ephemeral'];

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';

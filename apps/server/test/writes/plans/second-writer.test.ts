@@ -1,16 +1,19 @@
+// @module-tag ci
+// @module-tag fuzz
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView, PlanRow, UndoResult } from '@vivarium/contract';
 import { isWithin, OpCode, parentOf } from '@vivarium/jute';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { NAMES, PREVIEWS, type Preview, shape, treeAt } from './job-kinds.ts';
 import { RIVAL_OPS, Rival } from './rival.ts';
 import { entriesOf, OPEN, plant, readTree, type Tree } from './trees.ts';
 
-const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 3);
+const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? runs(3));
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
 const WRITES: Readonly<Record<number, string>> = {
   [OpCode.create]: 'create',
@@ -25,7 +28,7 @@ let dashboard: TestDashboard;
 let asker: Asker;
 let zk: ZooKeeper;
 let onRequest = async (_request: Buffer): Promise<void> => undefined;
-let runs = 0;
+let started = 0;
 
 beforeAll(async () => {
   dashboard = await startTestDashboard({ onRequest: (request) => onRequest(request) });
@@ -107,8 +110,8 @@ function expectTruthful(job: JobView | null, after: Tree, rows: readonly PlanRow
 }
 
 async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo }: Scenario): Promise<void> {
-  runs += 1;
-  const root = `/run${runs}`;
+  started += 1;
+  const root = `/run${started}`;
   const [here, there] = [`${root}/here`, `${root}/there`];
   const placed = (writes: Scenario['inJob']) =>
     writes.map(({ op, name, isThere, at }) => {

@@ -1,3 +1,4 @@
+// @module-tag ci
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ZooKeeper, ZooKeeperError } from '@vivarium/client';

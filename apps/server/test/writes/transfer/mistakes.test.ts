@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import type { UploadChoice } from '../../../src/writes/transfer/found-node.ts';
 import { read, refusal } from './read-upload.ts';
 
@@ -36,7 +37,7 @@ describe('broken JSON', () => {
         if (found?.notes.length === 0) expect([found.source, found.lines]).toEqual(['json', lines]);
       },
     );
-    await fc.assert(property, { seed: 80, numRuns: 80 });
+    await fc.assert(property, { seed: 80, numRuns: runs(80) });
   });
 
   it.each<[string, UploadChoice, string[]]>([

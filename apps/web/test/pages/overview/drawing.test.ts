@@ -1,13 +1,14 @@
 import type { StatView } from '@vivarium/contract';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { DrawnTree } from '../../../src/pages/overview/drawing/drawn-tree.ts';
 import { type Placed, ROW_MIN } from '../../../src/pages/overview/drawing/layout.ts';
 import { compareNames, lineageOf, nameOf, parentOf } from '../../../src/shared/path.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 
 const SIZE = { width: 800, height: 20 * ROW_MIN };
-const SEEDED = { seed: 1, numRuns: 25 };
+const SEEDED = { seed: 1, numRuns: runs(25) };
 const names = fc.constantFrom('a', 'b', '配置', 'x'.repeat(80), 'n-0000000001', 'n-0000000002');
 const anyPath = fc.array(names, { minLength: 1, maxLength: 4 }).map((parts) => `/${parts.join('/')}`);
 const anyTree = fc.array(anyPath, { minLength: 8, maxLength: 30 }).map((paths) => ['/a', '/b', ...paths]);
