@@ -24,8 +24,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported Node.js, and that of apps/server/Dockerfile.
-        node: [20, 24]
+        # The oldest supported Node.js, that of apps/server/Dockerfile, and the newest.
+        node: [20, 24, 26]
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -20,6 +20,7 @@ import { node } from './steps/run.mjs';
 
 const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
 It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
+  --half NAME    only the stages for the dashboard, or those for the server: dashboard or server
   --long         run the long forms instead: fresh seeds, long runs under load, and soaks
   --for 60m      stop after so many minutes (m) or hours (h); the units that run are finished first
   --only TEXT    only stages whose name contains this; may be given more than once
@@ -29,6 +30,7 @@ It can be stopped at any time and resumes where it stopped. Units that failed ru
   --restart      forget the results of all earlier calls
   --list         the stages and how far they are, and nothing else
 Exit codes: 0 nothing failed (complete or not), 1 something failed, 2 usage.`;
+const HALVES = ['dashboard', 'server'];
 const TAIL_LINES = 40;
 const MINUTE_MS = 60_000;
 const UNITS_MS = { m: MINUTE_MS, h: 60 * MINUTE_MS };
@@ -43,6 +45,7 @@ function options() {
     return parseArgs({
       options: {
         long: { type: 'boolean', default: false },
+        half: { type: 'string' },
         for: { type: 'string' },
         only: { type: 'string', multiple: true, default: [''] },
         part: { type: 'string', default: '1/1' },
@@ -69,8 +72,11 @@ function laneCount(text) {
   return /^[1-8]$/.test(text) ? Number(text) : usage(`--at-once ${text}: must be a number from 1 to 8`);
 }
 
-function chosenStages({ only, long, part }) {
-  const stages = [...new Set(only.flatMap((text) => stagesNamed(text, long)))];
+function chosenStages({ only, long, part, half }) {
+  if (half !== undefined && !HALVES.includes(half)) usage(`--half ${half}: must be ${HALVES.join(' or ')}`);
+  const stages = [...new Set(only.flatMap((text) => stagesNamed(text, long)))].filter(
+    (stage) => stage.half === (half ?? stage.half),
+  );
   if (stages.length === 0) usage(`no stage's name contains ${only.join(' or ')}`);
   const [, first = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(part)?.map(Number) ?? [];
   if (first < 1 || first > parts) usage(`--part ${part}: must be K/N, with K from 1 to N`);
@@ -90,6 +96,7 @@ async function runUnit(unit, lane) {
     CI: undefined,
     // As in `npm test`, unit tests import the build, which is several times faster than the source.
     VIVARIUM_BUILT: '1',
+    VIVARIUM_TEST_SCALE: '1',
     TEST_PORT_PART: stage.runsAlone ? '1/1' : `${lane}/${lanes}`,
     ...stage.environment?.(seed),
   };
@@ -115,7 +122,13 @@ function exitWithSummary(stages) {
   const results = readResults(commits);
   console.log(`\nCommit ${commit}`);
   for (const stage of stages) console.log(describeStage(stage, results).join('\n'));
-  if (!values.long) console.log(describeGate(GATE_STAGES, results, commit));
+  if (!values.long) {
+    for (const half of HALVES) {
+      const ofHalf = GATE_STAGES.filter((stage) => stage.half === half);
+      console.log(describeGate(ofHalf, results, commit, `${half}'s half`));
+    }
+    console.log(describeGate(GATE_STAGES, results, commit));
+  }
   const complete = stages.filter((stage) => isComplete(stage, results));
   const failed = stages.filter((stage) => failuresOf(stage, results).length > 0);
   console.log(`${complete.length} of ${stages.length} stages are complete, ${failed.length} failed`);

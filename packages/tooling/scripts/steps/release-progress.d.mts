@@ -20,5 +20,10 @@ export interface Result {
 export function failuresOf(stage: Stage, results: readonly Result[]): Result[];
 export function isComplete(stage: Stage, results: readonly Result[]): boolean;
 export function openUnits(stages: readonly Stage[], results: readonly Result[]): Unit[];
-export function describeGate(stages: readonly Stage[], results: readonly Result[], commit: string): string;
+export function describeGate(
+  stages: readonly Stage[],
+  results: readonly Result[],
+  commit: string,
+  title?: string,
+): string;
 export function describeStage(stage: Stage, results: readonly Result[]): string[];

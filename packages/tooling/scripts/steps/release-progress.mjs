@@ -78,9 +78,9 @@ export function describeStage(stage, results) {
   ];
 }
 
-/** Returns the verdict on all stages of the gate, and names those that passed only when repeated. */
-export function describeGate(stages, results, commit) {
-  const verdict = verdictOf(stages, results, commit);
+/** Returns the verdict on all stages of the gate or of a half, and names those that passed only when repeated. */
+export function describeGate(stages, results, commit, title = 'gate') {
+  const verdict = verdictOf(stages, results, commit, title);
   const flaky = stages
     .filter((stage) => unitsOf(stage, results).some(isFlaky))
     .map(({ name }) => `"${name}"`);
@@ -88,13 +88,13 @@ export function describeGate(stages, results, commit) {
 }
 
 /** Only the results of one unmodified commit let the gate pass. */
-function verdictOf(stages, results, commit) {
+function verdictOf(stages, results, commit, title) {
   const countOpen = (counted) => stages.filter((stage) => !isComplete(stage, counted)).length;
   const open = countOpen(results);
-  if (open > 0) return `The gate has not passed: it lacks ${open} of its ${stages.length} stages.`;
+  if (open > 0) return `The ${title} has not passed: it lacks ${open} of its ${stages.length} stages.`;
   const [hash] = commit.split(' ');
   const elsewhere = countOpen(results.filter((each) => each.commit === hash));
   return elsewhere === 0
-    ? `The gate has passed at ${shortName(hash)}.`
-    : `All stages of the gate have passed, but ${elsewhere} of them at an earlier commit or with changes.`;
+    ? `The ${title} has passed at ${shortName(hash)}.`
+    : `All stages of the ${title} have passed, but ${elsewhere} of them at an earlier commit or with changes.`;
 }

@@ -1,6 +1,8 @@
 /** A stage of the release check in one of its two forms. */
 export interface Stage {
   readonly name: string;
+  /** The server's half also has the client, the shell, the files, and what concerns the whole package. */
+  readonly half: 'dashboard' | 'server';
   /** False for the form that `--long` runs. */
   readonly isGate: boolean;
   /** Number of passed runs of the command that make the stage complete. */

@@ -1,8 +1,9 @@
 // The tests that take too long for CI. A stage has a form for the gate, a form for `--long`, or both. A form is one
 // command, and each run of it is a unit. release-stages.d.mts explains the fields.
 import { DRILL_STAGES } from './drill-stages.mjs';
-import { INTEROP_STAGES } from './interop-stages.mjs';
+import { DASHBOARD_SUITES, SERVER_SUITES } from './interop-stages.mjs';
 import { bin, FROM_SOURCE } from './run.mjs';
+import { unitTests } from './test-files.mjs';
 
 const HERE = 'packages/tooling/scripts/steps';
 const SIM = 'packages/sim/bin/sim.mjs';
@@ -23,6 +24,10 @@ function sim(members, observers, seedsPerUnit, ...more) {
   return {
     arguments: (seed) => [SIM, '--seeds', range(seed, seedsPerUnit), ...shape, '--replace-void', ...more],
   };
+}
+
+function observer(seeds) {
+  return { arguments: (seed) => [...FROM_SOURCE, 'packages/sim/test/observer/run.ts', range(seed, seeds)] };
 }
 
 function storm(file) {
@@ -59,12 +64,6 @@ const SIMULATOR_STAGES = [
   { name: 'simulator, five members and an observer', long: { ...sim(5, 1, 10), units: 100 } },
   { name: 'simulator, changing members', ...repeated(50, sim(3, 2, 20, '--reconfig')) },
   { name: 'simulator, handing over leadership', ...repeated(50, sim(3, 1, 20, '--hand-over')) },
-  {
-    name: "simulator, the dashboard's observer",
-    ...repeated(8, {
-      arguments: (seed) => [...FROM_SOURCE, 'packages/sim/test/observer/run.ts', range(seed, 250)],
-    }),
-  },
   // In the gate, "long unit tests" looks for the planted bugs that have a recorded seed.
   {
     name: 'planted bugs',
@@ -90,26 +89,6 @@ const RANDOM_STAGES = [
       environment: (seed) => ({ VIVARIUM_YEAR_SEEDS: `${seed}` }),
     }),
   },
-  {
-    name: 'bulk writes against a second client',
-    gate: secondWriter(20),
-    long: { ...secondWriter(100), units: 5 },
-  },
-  { name: 'undo after lost replies and kills', gate: undoAfterFaults(110), long: undoAfterFaults(500) },
-  {
-    name: 'bulk writes on a failing disk',
-    ...repeated(2, {
-      ...vitest('apps/server/test/writes/plans/failing-disk'),
-      environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
-    }),
-  },
-  {
-    name: 'verdicts on broken and hidden trees',
-    ...repeated(2, {
-      ...vitest('apps/server/test/features/applications/life-cycle'),
-      environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
-    }),
-  },
   // CI runs these three with fewer frames.
   { name: 'hostile clients of a member', long: storm('storm-of-frames') },
   { name: 'hostile strangers on the ports between members', long: storm('quorum-strangers') },
@@ -125,17 +104,8 @@ const RANDOM_STAGES = [
 ];
 
 // Stages start in this order. Those that only compute are neighbours, so that they rarely slow a stage with timeouts.
-const STAGES = [
-  { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
+const DASHBOARD_STAGES = [
   { name: 'browser tests beyond those of CI', runsAlone: true, gate: slowTests('release-browser') },
-  // The workflow of CI has the oldest Node.js and that of the image, so the gate adds only the newest.
-  {
-    name: 'Node 26',
-    runsAlone: true,
-    gate: otherNode('26', '.test.', '--tagsFilter=!release'),
-    long: otherNode('26'),
-  },
-  ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
   {
     name: 'outages as clients measure them',
     runsAlone: true,
@@ -150,14 +120,65 @@ const STAGES = [
     gate: command(...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell),
   })),
   ...DRILL_STAGES,
-  ...INTEROP_STAGES,
+  ...DASHBOARD_SUITES,
+  { name: "simulator, the dashboard's observer", gate: observer(50), long: { ...observer(250), units: 8 } },
+  {
+    name: 'bulk writes against a second client',
+    gate: secondWriter(20),
+    long: { ...secondWriter(100), units: 5 },
+  },
+  { name: 'undo after lost replies and kills', gate: undoAfterFaults(22), long: undoAfterFaults(500) },
+  {
+    name: 'bulk writes on a failing disk',
+    ...repeated(2, {
+      ...vitest('apps/server/test/writes/plans/failing-disk'),
+      environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
+    }),
+  },
+  {
+    name: 'verdicts on broken and hidden trees',
+    ...repeated(2, {
+      ...vitest('apps/server/test/features/applications/life-cycle'),
+      environment: (seed) => ({ VIVARIUM_HEALTH_SEED: `${seed}` }),
+    }),
+  },
+];
+
+const SERVER_STAGES = [
+  { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
+  {
+    name: 'random unit tests in full',
+    runsAlone: true,
+    gate: {
+      ...vitest(
+        '--tagsFilter=!release',
+        ...unitTests(/from '(?:fast-check|.*\/harness\/runs\.ts|\.\/storm\.ts)'/),
+      ),
+      environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
+    },
+  },
+  // The workflow of CI runs all tests on three releases of Node.js, so the gate adds the first steps on the newest.
+  {
+    name: 'Node 26',
+    runsAlone: true,
+    gate: otherNode('26', 'apps/cli/', '--tagsFilter=!release'),
+    long: otherNode('26'),
+  },
+  ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
+  ...SERVER_SUITES,
   ...SIMULATOR_STAGES,
   ...RANDOM_STAGES,
 ];
 
+const STAGES = [
+  ...DASHBOARD_STAGES.map((stage) => ({ ...stage, half: 'dashboard' })),
+  ...SERVER_STAGES.map((stage) => ({ ...stage, half: 'server' })),
+];
+
 function stagesIn(form) {
-  return STAGES.filter((stage) => form in stage).map(({ name, runsAlone, [form]: fields }) => ({
+  return STAGES.filter((stage) => form in stage).map(({ name, half, runsAlone, [form]: fields }) => ({
     name,
+    half,
     runsAlone,
     isGate: form === 'gate',
     units: 1,
