@@ -1,5 +1,6 @@
 import { DataTree } from '@vivarium/engine';
 import { type Acl, ZERO_ZXID } from '@vivarium/jute';
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ReplicaReader, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries, OPEN } from '../entries.ts';
@@ -39,6 +40,19 @@ describe('the children of a znode in a replica', () => {
     expect(names(reader, { isDescending: true, after: 'c' })).toEqual(['b', 'a']);
     expect(names(reader, { order: 'ctime' })).toEqual(['b', 'c']);
     expect(names(reader, { order: 'ctime', after: 'c' })).toEqual(['a', 'd']);
+  });
+
+  it('have the same first page in whatever order they were created', () => {
+    const all = Array.from({ length: 40 }, (_, at) => `n${at}`);
+    fc.assert(
+      fc.property(fc.shuffledSubarray(all), fc.integer({ min: 1, max: 8 }), (created, limit) => {
+        const { reader } = replica(['/p', ...created.map((name) => `/p/${name}`)].map((path) => [path, '']));
+        expect(names(reader, { limit })).toEqual(
+          all.filter((name) => created.includes(name)).slice(0, limit),
+        );
+        expect(reader.children('/p', { ...FIRST, limit }).more).toBe(created.length > limit);
+      }),
+    );
   });
 
   it('follow what changes', () => {
