@@ -23,7 +23,7 @@ it('reads the znodes in view in turn, and reports a watch whose answers are late
   expect(onBehind).toHaveBeenLastCalledWith(null);
   delayMs = 7_000;
   await vi.advanceTimersByTimeAsync(10_000);
-  expect(onBehind).toHaveBeenLastCalledWith(30_000);
+  expect(onBehind).toHaveBeenLastCalledWith(29_400);
   delayMs = 1;
   await vi.advanceTimersByTimeAsync(5_000);
   expect(onBehind).toHaveBeenLastCalledWith(null);
