@@ -1,4 +1,4 @@
-import { type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
+import { hashKey, type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
 
 /** Creates the cache of the page's queries. */
 export function createQueryClient(): QueryClient {
@@ -18,6 +18,8 @@ export function createQueryClient(): QueryClient {
 export interface KeyedQuery {
   readonly queryKey: QueryKey;
 }
+
+export const hashOf = ({ queryKey }: KeyedQuery): string => hashKey(queryKey);
 
 /** Returns the cache's entry of a query. Its `fetch()` joins a request that is under way. */
 export function cachedQuery<T>(queries: QueryClient, { queryKey }: KeyedQuery): Query<T> | undefined {

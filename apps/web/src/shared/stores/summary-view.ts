@@ -1,7 +1,7 @@
-import { hashKey, type Query, useQueryClient } from '@tanstack/react-query';
+import { type Query, useQueryClient } from '@tanstack/react-query';
 import type { Change } from '@vivarium/contract';
 import { useEffect, useEffectEvent } from 'react';
-import { cachedQuery, type KeyedQuery } from '../api/query-client.ts';
+import { cachedQuery, hashOf, type KeyedQuery } from '../api/query-client.ts';
 import { changes } from './changes.ts';
 import { live } from './live.ts';
 import { ZnodeView } from './znode-view.ts';
@@ -119,5 +119,5 @@ export function useSummaryView(query: KeyedQuery, need: SummaryNeed | null): voi
     viewsOfQueries.set(cached, view);
     const { fetchStatus, dataUpdatedAt } = cached.state;
     return view.follow({ intervalMs, isUrgent }, fetchStatus === 'idle' ? dataUpdatedAt : Date.now());
-  }, [queries, hashKey(query.queryKey), intervalMs]);
+  }, [queries, hashOf(query), intervalMs]);
 }
