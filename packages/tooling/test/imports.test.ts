@@ -164,8 +164,9 @@ describe('imports', () => {
   });
 
   it('never leave their package with a relative path', () => {
-    // `npm run dev` patches classes of the server, which exports nothing for that purpose.
-    const bound = sources.filter((file) => !file.startsWith('packages/tooling/dev/'));
+    // `npm run dev` patches classes of the server, which exports nothing for that purpose. The set-up of vitest
+    // uses the harness, as tests do.
+    const bound = sources.filter((file) => !/^packages\/tooling\/(dev\/|vitest\.setup)/.test(file));
     const broken = bound.flatMap((file) =>
       importsOf(file)
         .filter((target) => target.startsWith('.'))

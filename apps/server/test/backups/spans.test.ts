@@ -6,6 +6,7 @@ import { archiveOf, findPoint, folderPlace, type RestoreSource, S3Place } from '
 import { loadS3, parseBackupKeep } from '@vivarium/config';
 import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { seeds } from '../../../../e2e/harness/runs.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { restoreFolder } from '../../src/backups/restore/restore-folder.ts';
 import { type ListOptions, listBackups } from '../../src/main/backup-list.ts';
@@ -163,7 +164,7 @@ describe('a place of backups', () => {
     },
   );
 
-  it.each([1, 2, 3])('refuses exactly the zxids that it has stored of two trees (seed %i)', async (seed) => {
+  it.each(seeds(3))('refuses exactly the zxids that it has stored of two trees (seed %i)', async (seed) => {
     const draw = seeded(seed);
     const { states } = site.model;
     const first = Number((await site.store.list())[0]?.manifest.zxid);

@@ -3,6 +3,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { AuditPage, ShellResult, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { seeds } from '../../../../e2e/harness/runs.ts';
 import { Asker } from '../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { DashboardProcess } from '../dashboard-process.ts';
@@ -54,7 +55,7 @@ async function undo(result: ShellResult, by = asker): Promise<void> {
 }
 
 describe('a script’s deleteall', () => {
-  it.each([1, 2, 3, 4, 5, 6])(
+  it.each(seeds(6))(
     'deletes a subtree that others change, and its undo has their writes: seed %i',
     async (seed) => {
       const draw = seeded(seed);

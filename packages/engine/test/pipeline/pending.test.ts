@@ -99,7 +99,7 @@ describe('PI7 pending writes', () => {
           expect(mixed).toEqual(patient);
         },
       ),
-      { numRuns: runs(100) },
+      { numRuns: runs(300) },
     );
   });
 });

@@ -64,8 +64,8 @@ describe('the search for a valid order', () => {
       }),
       { numRuns: runs(10_000), seed: 1 },
     );
-    expect(seen.linearizable).toBeGreaterThan(1000);
-    expect(seen.violation).toBeGreaterThan(1000);
+    expect(seen.linearizable).toBeGreaterThan(runs(1_000));
+    expect(seen.violation).toBeGreaterThan(runs(1_000));
   });
 
   it('finds stale reads, lost writes and writes that reappear', () => {

@@ -2,6 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { ActivityPage, AuditPage } from '@vivarium/contract';
 import { digestIdOf } from '@vivarium/jute';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { Asker } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { EditRun } from './edit-run.ts';
@@ -26,7 +27,7 @@ afterAll(async () => {
 
 it('shows and restores every replaced value, and undoes exactly what no other client has changed', async () => {
   const run = new EditRun(editing, Number(process.env.VIVARIUM_PROPERTY_SEED ?? 1));
-  await run.run(100);
+  await run.run(20 + runs(80));
   expect(Object.values(run.counts)).not.toContain(0);
 });
 
