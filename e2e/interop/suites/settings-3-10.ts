@@ -29,6 +29,7 @@ export async function settingsOf310(kind: ServerKind, answers: Map<string, strin
       'ssl.trustStore.type': 'PEM',
       'ssl.server.trustStore.location': join(folder, 'ca.crt'),
       'ssl.server.trustStore.type': 'PEM',
+      extendedTypesEnabled: 'true',
       'multiRead.maxOps': '4',
       'multiRead.maxResponseBytes': '30',
     },
@@ -44,7 +45,8 @@ export async function settingsOf310(kind: ServerKind, answers: Map<string, strin
     answers.set('limits of multiRead', await exceedMultiRead(client));
     await sendOtherRequests(client);
     await client.close();
-    const counters = (await fourLetterWord(server.port, 'mntr')).match(/^zk_op_count_.*/gm) ?? [];
+    const counters =
+      (await fourLetterWord(server.port, 'mntr')).match(/^zk_(?:op_count|ttl_node)_.*/gm) ?? [];
     // The number of pings depends on time.
     answers.set(
       'op_count',
@@ -87,6 +89,10 @@ async function sendOtherRequests(client: ZooKeeper): Promise<void> {
       client.sync(path),
       client.multi().create(`${path}/more`).commit(),
       client.delete(`${path}/more`),
+      ...['kept', 'gone'].map((name) =>
+        client.create(`${path}/${name}`, '', { mode: 'persistentWithTTL', ttlMs: 600_000 }),
+      ),
+      client.delete(`${path}/gone`),
       client.getEphemerals(),
       client.whoAmI(),
     ];

@@ -37,6 +37,7 @@ export class ServiceViews {
       readLatency: statistics.reads.summary(),
       updateLatency: statistics.updates.summary(),
       opCounts: statistics.ops.view(),
+      ttlCounts: { ...tree.ttlCounts },
       received: statistics.received,
       sent: statistics.sent,
       connections: this.connections.size,

@@ -33,6 +33,7 @@ export interface MemberView {
   readonly resumeRequestCount?: number;
   /** Answered requests by operation, such as `get_data`. As in Apache, failed writes count only as a part of a multi. */
   readonly opCounts?: Readonly<Record<string, number>>;
+  readonly ttlCounts?: { readonly created: number; readonly deleted: number };
   readonly ensembleLogins?: EnsembleLogins;
   /** Last, minimum and maximum reply size in bytes; -1 until the first reply. */
   readonly responseBytes: { readonly last: number; readonly min: number; readonly max: number };

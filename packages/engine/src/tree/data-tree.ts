@@ -21,6 +21,8 @@ const READ_ONLY_ACL: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone'
  */
 export class DataTree extends NodeStore {
   lastProcessedZxid: Zxid = ZERO_ZXID;
+  /** TTL nodes that transactions have created and deleted since this tree was loaded. */
+  readonly ttlCounts = { created: 0, deleted: 0 };
   /** Reusable buffer that collects the encoded Stat results of a multi while that multi is applied. */
   readonly multiStats = new ByteWriter(STAT_BYTES);
   private quotas = new QuotaIndex();
@@ -170,6 +172,7 @@ export class DataTree extends NodeStore {
     if (ephemeralOwner !== 0n) {
       table.setOwner(node, ephemeralOwner);
       this.ownerIndex.add(node, ephemeralOwner);
+      if (this.ownerIndex.ttls.has(node)) this.ttlCounts.created++;
     }
     this.putData(node, data);
     for (const hook of this.hooks) hook.created(node);
@@ -373,6 +376,7 @@ export class DataTree extends NodeStore {
   /** Removes a childless node from its parent and the indexes, but does not free its slot. */
   private take(node: NodeId, path: string): void {
     this.beforeChange(node);
+    if (this.ownerIndex.ttls.has(node)) this.ttlCounts.deleted++;
     this.ownerIndex.remove(node, this.table.owner(node));
     this.unlink(node, path);
   }

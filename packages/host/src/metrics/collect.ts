@@ -61,6 +61,7 @@ export function collectMetrics(view: MemberView, host: HostCounts): Metric[] {
     counter('unsuccessful_handshake', connections.unsuccessfulHandshakes),
     counter('tls_handshake_exceeded', connections.handshakesExceeded),
     ...Object.entries(view.opCounts ?? {}).map(([name, count]) => counter(`op_count_${name}`, count)),
+    ...Object.entries(view.ttlCounts ?? {}).map(([name, count]) => counter(`ttl_node_${name}_count`, count)),
     counter('digest_mismatches_count', 0),
     counter('unrecoverable_error_count', 0),
     // Apache has no `disk_full` metric. It is left out of `mntr`, which lists no metrics while the member is not
