@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { childSelection, selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView } from './node.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, znodePath } from './scalars.ts';
 
 const planId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });

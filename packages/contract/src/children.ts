@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
 import { CLEANUP_RATE_MAX, SELECTED_NAMES_MAX, UNCHANGED_DAYS_MAX } from './limits.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, isMasked, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
 
 const id = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });

@@ -160,6 +160,7 @@ export {
   restorePlanQuery,
 } from './past.ts';
 export type * from './plan.ts';
+export type * from './plan-ticks.ts';
 export type * from './recipes.ts';
 export { followedRecipe, foundQuery, foundRecipes, recipeQuery, recipeView } from './recipes.ts';
 export type * from './session-page.ts';

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { counterPlan, writeGuard } from './guard.ts';
 import { localText } from './local-text.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
 const ZXID = '0x[0-9a-f]{1,16}';

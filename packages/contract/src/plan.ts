@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
-import { SELECTED_NAMES_MAX } from './limits.ts';
 import { aclView } from './node.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, hex64, orNull, version, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
@@ -126,23 +126,6 @@ export const planRows = Type.Object(
   closed,
 );
 export type PlanRows = Static<typeof planRows>;
-
-const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean() }, closed), {
-  maxItems: SELECTED_NAMES_MAX,
-});
-
-/**
- * Chooses the rows of a preview that its job carries out. A row follows the nearest mark in `subtrees` at or above its
- * path, and is ticked if there is none. A mark in `znodes` overrides that for one `change` or `counter`.
- *
- * The parents of a ticked znode are created, and those of an unticked one are not deleted. Both rows of a moved znode
- * follow the path of its copy.
- */
-export const planTicks = Type.Object(
-  { subtrees: Type.Optional(marks), znodes: Type.Optional(marks) },
-  closed,
-);
-export type PlanTicks = Static<typeof planTicks>;
 
 /** Returns a finished preview with the `counts` of its ticked rows. The other rows count as `unticked`. */
 export const tickedPlanBody = Type.Object({ id: planRowsQuery.properties.id, ticks: planTicks }, closed);

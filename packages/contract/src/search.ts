@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { moment } from './past.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, znodePath } from './scalars.ts';
 
 /**

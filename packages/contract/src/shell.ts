@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { undoOffer, writeGuard } from './guard.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { closed, orNull, znodePath } from './scalars.ts';
 
 /** Id of a shell session, chosen by the server. The session belongs to the browser that opened it. */

@@ -1,4 +1,5 @@
-import type { PlanRow, PlanTicks } from './plan.ts';
+import type { PlanRow } from './plan.ts';
+import type { PlanTicks } from './plan-ticks.ts';
 
 export type TickableRow = Pick<PlanRow, 'op' | 'path' | 'movedTo'>;
 

@@ -3,7 +3,7 @@ import { childSelection, selectedPaths } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { moment } from './past.ts';
-import { planTicks } from './plan.ts';
+import { planTicks } from './plan-ticks.ts';
 import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
