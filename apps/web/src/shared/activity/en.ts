@@ -57,7 +57,6 @@ export const en = {
   'kind.elections': 'Elections',
   'kind.applications': 'Applications',
   application: 'Application',
-  'application.from': 'application',
   'application.all': 'All changes of this application',
   'application.clear': 'Remove this filter',
   'application.change': ({ name, text }) => `${name}: ${text}`,

@@ -186,7 +186,7 @@ function applicationLine(entry: ApplicationEntry, { at, language }: Speech): Ent
   const doer = visible(name[language]);
   const change = at('application.change', { name: doer, text: visible(text[language]) });
   const detail = mentionsZooKeeper(entry) ? zookeeper.text[language] : '';
-  return plainLine(change, detail, doer, at('application.from'));
+  return plainLine(change, detail, doer);
 }
 
 function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {

@@ -55,7 +55,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'kind.elections': '选举',
   'kind.applications': '应用',
   application: '应用',
-  'application.from': '应用',
   'application.all': '此应用的所有变化',
   'application.clear': '取消此筛选',
   'application.change': ({ name, text }) => `${name}：${text}`,
