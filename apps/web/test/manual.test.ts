@@ -17,8 +17,8 @@ const RELEASED = {
     README.zh applications.zh backups.zh connecting.zh first-steps.zh health.zh tree.zh troubleshooting.zh
     fixes.zh pages.zh values.zh
     failovers glossary modes findings limits watching
-    backup-reference library-reference server-reference team-reference
-    alerts.zh dashboard.zh failovers.zh glossary.zh install.zh modes.zh`),
+    backup-reference job-reference library-reference server-reference team-reference
+    alerts.zh bulk-writes.zh dashboard.zh failovers.zh glossary.zh install.zh modes.zh`),
   topics: words(`
     alerts audit backups connecting connectionLoss ensembles errors failover health jobs lists metrics
     recipes start dataLoss replace restart restore`),
