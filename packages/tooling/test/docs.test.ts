@@ -60,6 +60,13 @@ describe('the manual', () => {
     },
   );
 
+  it('has a guide of at most 30,000 words', () => {
+    const words = pages
+      .filter((page) => page.startsWith('docs/guide/'))
+      .flatMap((page) => text(page).match(/\S+/g) ?? []);
+    expect(words.length).toBeLessThanOrEqual(30_000);
+  });
+
   it('names only source files that exist', () => {
     const broken = pages.flatMap((page) =>
       [...text(page).matchAll(/`((?:apps|packages|e2e)\/[\w./-]+)`/g)]
