@@ -49,8 +49,8 @@ test('an unticked folder stays with its content and its parent @ci', async ({ pa
   await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
   await dialog.getByLabel('delete /ticks/kept', { exact: true }).uncheck();
   await expect(dialog.locator('[data-kept=false]').getByRole('link')).toHaveText([
-    '/ticks/old/a',
     '/ticks/old',
+    '/ticks/old/a',
   ]);
   await expect(dialog.getByRole('button', { name: 'Delete 2 znodes' })).toBeEnabled();
   await page.keyboard.press('Control+Enter');

@@ -1,7 +1,8 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
-import type { JobView, PlanRowsQuery } from '@vivarium/contract';
+import type { JobView, PlanRow, PlanRowsQuery } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { planRowsQuery } from '../api/jobs.ts';
+import { compareNames } from '../path.ts';
 import { Button } from '../ui/button.tsx';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
@@ -29,10 +30,14 @@ export function PlanList({ job, preview, ticking, only, overwrite }: PlanListPro
   const { data, error, hasNextPage, isFetching, fetchNextPage, refetch } = useInfiniteQuery(
     planRowsQuery(job.id, only),
   );
-  const rows = useMemo(() => data?.pages.flatMap((page) => page.rows), [data]);
+  const isPaged = hasNextPage || (data?.pages.length ?? 0) > 1;
+  const rows = useMemo(() => {
+    const all = data?.pages.flatMap((page) => page.rows);
+    // A long plan keeps the job's order, so that its rows do not move when more arrive.
+    return isPaged ? all : all?.sort(inTreeOrder);
+  }, [data, isPaged]);
   if (error !== null && faultOf(error).code === 'PLAN_NOT_READY') return <StoredItems preview={preview} />;
   if (rows?.length === 0 && only === null) return null;
-  const isPaged = hasNextPage || (data?.pages.length ?? 0) > 1;
   const fetchMore = (): void => {
     if (hasNextPage && !isFetching && error === null) void fetchNextPage();
   };
@@ -53,6 +58,14 @@ export function PlanList({ job, preview, ticking, only, overwrite }: PlanListPro
       )}
     </>
   );
+}
+
+/** Puts each znode before its descendants, and the deletes of a move after its copies. */
+function inTreeOrder(a: PlanRow, b: PlanRow): number {
+  const [ours, theirs] = [a.path.split('/'), b.path.split('/')];
+  const at = ours.findIndex((name, depth) => depth < theirs.length && name !== theirs[depth]);
+  const byPath = at < 0 ? ours.length - theirs.length : compareNames(ours[at] ?? '', theirs[at] ?? '');
+  return Number(a.op === 'delete') - Number(b.op === 'delete') || byPath;
 }
 
 function StoredItems({ preview }: { readonly preview: JobView | undefined }) {

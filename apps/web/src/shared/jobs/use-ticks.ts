@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { Fault, JobView, PlanTicks } from '@vivarium/contract';
+import { isWithin, movedPath } from '@vivarium/jute';
 import { useState } from 'react';
 import { tickedPlanQuery } from '../api/jobs.ts';
 import { faultOf } from '../wire/fault.ts';
@@ -21,13 +22,14 @@ export interface TickedPreview extends Preview {
   readonly countFault: Fault | null;
 }
 
-/** Holds the ticks of a preview. They outlast another preview for the same target, so that no row returns unnoticed. */
+/** Holds the ticks of a preview. They outlast a change of the form, so that no row returns unnoticed. */
 export function useTicks(preview: Preview): TickedPreview {
   const { plan: whole } = preview;
   const [held, setHeld] = useState<{ readonly target: string | null; readonly ticks: PlanTicks } | null>(
     null,
   );
-  const ticks = held !== null && held.target === whole?.target ? held.ticks : null;
+  const ticks =
+    held === null || whole === undefined ? null : retargeted(held.ticks, held.target, whole.target);
   const { data, error, isPlaceholderData } = useQuery({
     ...tickedPlanQuery(whole?.id ?? '', ticks ?? {}),
     enabled: ticks !== null,
@@ -49,4 +51,14 @@ export function useTicks(preview: Preview): TickedPreview {
       : null,
     countFault: error === null ? null : faultOf(error),
   };
+}
+
+/** Moves the ticks of a copy or an import along with its target. */
+function retargeted(ticks: PlanTicks, from: string | null, to: string | null): PlanTicks {
+  if (from === null || to === null || from === to || ticks.subtrees === undefined) return ticks;
+  const moved = (marks: NonNullable<PlanTicks['znodes']>) =>
+    marks.map((mark) =>
+      isWithin(mark.path, from) ? { ...mark, path: movedPath(mark.path, from, to) } : mark,
+    );
+  return { subtrees: moved(ticks.subtrees), znodes: moved(ticks.znodes ?? []) };
 }

@@ -27,7 +27,7 @@ export const en = {
   'import.unreadable':
     'The browser cannot read all of the files. Check their permissions, and choose them again.',
   'import.holdsFiles': ({ n }) => `${many(n, 'file', 'files')} to import.`,
-  'target.askFiles': 'Where should the files go?',
+  'target.askFiles': 'Where should the files go? Add a name to the target path, or choose:',
   'target.ask': 'The file comes from another place. Where should its znodes go?',
   'target.into': ({ path }) => `Into ${path}`,
   'target.below': ({ path }) => `Into the child ${path}`,

@@ -24,7 +24,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.noEmptyFolders': '浏览器会略过空的子文件夹。如需保留，请把文件夹拖放到此处。',
   'import.unreadable': '浏览器无法读取部分文件。请检查文件权限，然后重新选择。',
   'import.holdsFiles': ({ n }) => `共 ${n} 个文件待导入。`,
-  'target.askFiles': '要把这些文件导入到哪里？',
+  'target.askFiles': '要把这些文件导入到哪里？请在目标路径后补上名称，或直接选择：',
   'target.ask': '此文件来自其他路径。要把其中的节点导入到哪里？',
   'target.into': ({ path }) => `导入到 ${path}`,
   'target.below': ({ path }) => `导入到子节点 ${path}`,

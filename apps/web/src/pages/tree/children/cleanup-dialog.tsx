@@ -28,7 +28,14 @@ export function CleanupDialog({ path, onEnd, onClose }: CleanupDialogProps) {
       title={jt('kind.cleanup', { path: titlePath(path) })}
       scope={{ path }}
       rule={rule}
-      form={<RuleForm path={path} rule={rule} onPreview={setRule} onEdit={() => setRule(null)} />}
+      form={(again) => (
+        <RuleForm
+          path={path}
+          rule={rule}
+          onPreview={(next) => (rule === null ? setRule(next) : again())}
+          onEdit={() => setRule(null)}
+        />
+      )}
       onClose={onClose}
       onDone={() => {
         onEnd();

@@ -15,7 +15,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
-import { nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
+import { firstEdit, nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
 
 const RENAMED_CHARS = 60;
 
@@ -74,7 +74,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const early = useEarlyEnter(preview, send);
   const type = (text: string): void => {
     early.forget();
-    setEdited(text);
+    setEdited(edited === undefined && way !== 'rename' ? firstEdit(typed, text) : text);
   };
   const isTaken = preview.fault?.code === 'NODEEXISTS';
   const mayMeanParent =
@@ -112,6 +112,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   return (
     <PlanDialog
       title={title}
+      isWide={way !== 'rename'}
       of={copying}
       form={form}
       onEnter={early.enter}

@@ -31,7 +31,7 @@ interface DeletePlanProps {
   readonly scope: Scope;
   /** For a clean-up: its rule, which is null until the user asks for a preview, and the form that sets it. */
   readonly rule?: CleanupRule | null;
-  readonly form?: ReactNode;
+  readonly form?: (previewAgain: () => void) => ReactNode;
   readonly onClose: () => void;
   readonly onDone: () => void;
 }
@@ -67,9 +67,10 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
     <PlanDialog
       title={title}
       danger
+      isWide={rule !== undefined}
       of={deleting}
       form={
-        form ?? (
+        form?.(preview.again) ?? (
           <>
             <MeaningNote check={meaning} />
             {isSubtree ? <RawName path={path} /> : null}

@@ -53,3 +53,9 @@ export function targetOf(source: string, typed: string): string {
   const path = resolvedPath(parentOf(source), typed);
   return withUrlEncoded(typed).endsWith('/') && source !== '/' ? joinPath(path, nameOf(source)) : path;
 }
+
+/** Returns the first edit of a suggested path. A whole path that is typed over its last name replaces all of it. */
+export function firstEdit(suggested: string, edited: string): string {
+  const folder = suggested.slice(0, suggested.lastIndexOf('/') + 1);
+  return edited.startsWith(`${folder}/`) ? edited.slice(folder.length) : edited;
+}

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { nameBelow, targetOf, typedNameOf } from '../../../../src/pages/tree/node/typed-paths.ts';
+import { firstEdit, nameBelow, targetOf, typedNameOf } from '../../../../src/pages/tree/node/typed-paths.ts';
 
 it.each([
   ['/', '/app/x/y', 'app/x/y'],
@@ -36,4 +36,12 @@ it('offers a name as its URL only if that gives the same name again', () => {
   expect(typedNameOf('dubbo%3A%2F%2Fh%2Fa')).toBe('dubbo://h/a');
   for (const name of ['dubbo%3a%2f%2fh', 'dubbo%3A%2F%2Fh+i', 'a%2Fb', 'plain'])
     expect(typedNameOf(name)).toBe(name);
+});
+
+it('replaces a suggested path if a whole one is typed over its last name', () => {
+  expect(['/a//', '/a//c/d', '/a/c'].map((text) => firstEdit('/a/b-copy', text))).toEqual([
+    '/',
+    '/c/d',
+    '/a/c',
+  ]);
 });
