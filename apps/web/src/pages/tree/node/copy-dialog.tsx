@@ -5,7 +5,7 @@ import { countOf } from '../../../shared/jobs/job-words.ts';
 import planCss from '../../../shared/jobs/plan.module.css';
 import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
-import { isSelection, type Scope, useScopeMeaning } from '../../../shared/jobs/scope.ts';
+import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { type Preview, TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
@@ -16,6 +16,7 @@ import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
 import { firstEdit, nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
+import { useScopeMeaning } from './use-scope-meaning.ts';
 
 const RENAMED_CHARS = 60;
 

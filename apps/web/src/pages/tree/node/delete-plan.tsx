@@ -9,7 +9,7 @@ import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { countOf } from '../../../shared/jobs/job-words.ts';
 import { deletesOf, hasWrites } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
-import { isSelection, type Scope, useScopeMeaning } from '../../../shared/jobs/scope.ts';
+import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
@@ -25,6 +25,7 @@ import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
 import { useExport } from '../transfer/use-export.ts';
 import { RawName } from './raw-name.tsx';
+import { useScopeMeaning } from './use-scope-meaning.ts';
 
 interface DeletePlanProps {
   readonly title: string;
