@@ -1,3 +1,5 @@
+// @module-tag ci
+// @module-tag fuzz
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import {
@@ -13,12 +15,13 @@ import {
 import { isWithin, OpCode } from '@vivarium/jute';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PREVIEWS, type Preview, shape, treeAt } from './job-kinds.ts';
 import { OPEN, plant, readTree, type Tree } from './trees.ts';
 
-const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? 2);
+const RUNS = Number(process.env.VIVARIUM_PLAN_RUNS ?? runs(2));
 const SEED = Number(process.env.VIVARIUM_PLAN_SEED ?? 1);
 const NONE: PlanTicks = { subtrees: [{ path: '/', isTicked: false }] };
 
@@ -26,7 +29,7 @@ let dashboard: TestDashboard;
 let asker: Asker;
 let zk: ZooKeeper;
 let onRequest = async (_request: Buffer): Promise<void> => undefined;
-let runs = 0;
+let trees = 0;
 
 beforeAll(async () => {
   dashboard = await startTestDashboard({ onRequest: (request) => onRequest(request) });
@@ -96,7 +99,7 @@ it.each(Object.entries(KINDS))(
       fc.constantFrom({}, NONE),
       clicks,
       async (nodes, other, first, picks) => {
-        const root = `/run${++runs}`;
+        const root = `/run${++trees}`;
         const [here, there] = [`${root}/here`, `${root}/there`];
         await plant(zk, { [root]: { data: 'outside', acl: OPEN }, ...treeAt(here, nodes) });
         if (kind === 'apply') await plant(zk, treeAt(there, other));
@@ -140,7 +143,7 @@ it.each(Object.entries(KINDS))(
 
 /** Creates two folders with the same names in them, and returns their parent. */
 async function twoFolders(): Promise<string> {
-  const root = `/run${++runs}`;
+  const root = `/run${++trees}`;
   const names = ['', '/a', '/a/db', '/a/db/host', '/a/mq', '/b', '/b/db', '/b/mq'];
   await plant(zk, Object.fromEntries(names.map((name) => [root + name, { data: 'db1', acl: OPEN }])));
   return root;
