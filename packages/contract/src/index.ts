@@ -136,6 +136,7 @@ export {
 } from './job.ts';
 export type * from './load.ts';
 export type * from './local-text.ts';
+export type * from './matches.ts';
 export type * from './notice.ts';
 export { noticeView } from './notice.ts';
 export type * from './opened-copy.ts';

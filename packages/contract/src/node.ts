@@ -135,11 +135,30 @@ export type ReadDataResult = Static<typeof readDataResult>;
 /** Query to search znodes by a part of their stored or decoded name. */
 export const findNodesQuery = Type.Object({ name: Type.String({ minLength: 1, maxLength: 1_000 }) }, closed);
 
-/** Largest number of znodes that a search by name returns. */
+/** With `limit`, the answer has up to that many znodes, and their `total`. */
+export const findNodesBody = Type.Object(
+  {
+    ...findNodesQuery.properties,
+    under: Type.Optional(znodePath),
+    limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 5_000 })),
+  },
+  closed,
+);
+export type FindNodesBody = Static<typeof findNodesBody>;
+
+/** Largest number of znodes that a search by name returns without a `limit`. */
 export const FOUND_NODES_MAX = 20;
 
 /** Znodes whose names contain the text, best first. `isComplete` is false if there may be more. */
-export const foundNodes = Type.Object({ paths: Type.Array(znodePath), isComplete: Type.Boolean() }, closed);
+export const foundNodes = Type.Object(
+  {
+    paths: Type.Array(znodePath),
+    isComplete: Type.Boolean(),
+    /** Number of all matches; null if only a part of the tree was searched. */
+    total: Type.Optional(orNull(Type.Integer())),
+  },
+  closed,
+);
 export type FoundNodes = Static<typeof foundNodes>;
 
 /**

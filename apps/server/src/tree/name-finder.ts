@@ -1,5 +1,13 @@
-import { FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
-import { decodedName, joinPath, nameMatcher, nameOf, pathMatcher, pathWordsOf } from '@vivarium/jute';
+import { type FindNodesBody, FOUND_NODES_MAX, type FoundNodes } from '@vivarium/contract';
+import {
+  decodedName,
+  isWithin,
+  joinPath,
+  nameMatcher,
+  nameOf,
+  pathMatcher,
+  pathWordsOf,
+} from '@vivarium/jute';
 import { IndexFullError } from './index/entry-store.ts';
 import { failureOf, isRead } from './index/known.ts';
 import type { TreeIndex } from './index/tree-index.ts';
@@ -8,8 +16,8 @@ import type { Replica, ReplicaSource } from './replica.ts';
 import { namesOf, orNull, type TreeReader } from './tree-reader.ts';
 import { collect } from './walk.ts';
 
-/** Maximum number of matches to collect from the replica before ranking them. */
-const HITS_MAX = 5_000;
+/** Maximum number of matches to collect from the replica. */
+const HITS_MAX = 100_000;
 /** Maximum number of child lists to read in the breadth-first search that is used without a replica. */
 const READS_MAX = 50_000;
 const READS_IN_FLIGHT = 256;
@@ -35,37 +43,39 @@ export class NameFinder {
   }
 
   /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */
-  async find(text: string): Promise<FoundNodes> {
+  async find({ name: text, under = '/', limit }: FindNodesBody): Promise<FoundNodes> {
     const replica = this.#replica();
     // The replica searches each name alone.
     const isOfName = replica !== null && pathWordsOf(text).length === 0;
-    const found = isOfName ? await inReplica(replica, text) : await this.#inListing(text);
+    const found = isOfName ? await inReplica(replica, text, under) : await this.#inListing(text, under);
     const ranked = found.paths
       .map((path) => ({ path, fit: fitOf(nameOf(path), text.trim().toLowerCase()) }))
       .sort((a, b) => a.fit - b.fit || a.path.length - b.path.length || (a.path < b.path ? -1 : 1));
+    const paths = ranked.slice(0, limit ?? FOUND_NODES_MAX).map(({ path }) => path);
     return {
-      paths: ranked.slice(0, FOUND_NODES_MAX).map(({ path }) => path),
-      isComplete: found.isComplete && ranked.length <= FOUND_NODES_MAX,
+      paths,
+      isComplete: found.isComplete && paths.length === ranked.length,
+      ...(limit !== undefined && { total: found.isComplete ? ranked.length : null }),
     };
   }
 
-  async #inListing(text: string): Promise<Listing> {
+  async #inListing(text: string, under: string): Promise<Listing> {
     const known = await this.#listing.read(DEMAND);
     if ('error' in known && known.error instanceof IndexFullError) return { paths: [], isComplete: false };
     if (!isRead(known)) throw failureOf(known);
     const { paths, isComplete } = known.value;
-    return { paths: paths.filter(pathMatcher(text)), isComplete };
+    return { paths: paths.filter((path) => isWithin(path, under)).filter(pathMatcher(text)), isComplete };
   }
 }
 
-async function inReplica(replica: Replica, text: string): Promise<Listing> {
+async function inReplica(replica: Replica, text: string, under: string): Promise<Listing> {
   const paths: string[] = [];
   const names = nameMatcher(text);
   const wanted = {
     text,
     names,
     where: 'names',
-    under: '/',
+    under,
     isCaseSensitive: false,
     limit: HITS_MAX,
   } as const;

@@ -1,5 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
+import type { Match, MatchesBody } from '@vivarium/contract';
 import {
   type AccessView,
   type ChildRow,
@@ -19,6 +20,7 @@ import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
 import type { AgedReplica, ChildrenAsked, LastKnownSource, Replica, ReplicaSource } from './replica.ts';
 import { preferReplica, replicaTree } from './replica-tree.ts';
+import { type MatchMasks, matchesAmong } from './search-matcher.ts';
 import { statViewOf } from './stat-view.ts';
 import { type DataRead, orNull, orThrow, type TreeReader, unlessMissing } from './tree-reader.ts';
 
@@ -110,6 +112,11 @@ export class ZnodeReader {
       return Buffer.from(read.data ?? []).toString('base64');
     });
     return masked.length === 0 ? { data } : { data, masked };
+  }
+
+  /** Repeats a search for single znodes. It does not use the replica, which may lack the change that was just reported. */
+  matches(body: MatchesBody, masks: MatchMasks): Promise<Match[]> {
+    return matchesAmong(this.#deps.tree, body, masks);
   }
 
   /**

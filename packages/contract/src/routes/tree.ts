@@ -1,10 +1,12 @@
 import { aclBody, aclResult } from '../acl.ts';
+import { matchesBody, matchesResult } from '../matches.ts';
 import {
   accessView,
   childLists,
   childListsBody,
   childrenPage,
   childrenQuery,
+  findNodesBody,
   findNodesQuery,
   foundNodes,
   largestNodes,
@@ -30,7 +32,13 @@ export const treeRoutes = {
   'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
   'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
   // The same search, for a text that may contain a session id and must stay out of URLs.
-  'POST /api/tree/find': { right: 'view', body: findNodesQuery, response: foundNodes },
+  'POST /api/tree/find': { right: 'view', body: findNodesBody, response: foundNodes },
+  'POST /api/tree/matches': {
+    right: 'view',
+    body: matchesBody,
+    response: matchesResult,
+    bodyLimit: BODY_BYTES,
+  },
   'POST /api/tree/data': { right: 'view', body: readDataBody, response: readDataResult },
   'GET /api/tree/largest': { right: 'view', response: largestNodes },
   'GET /api/tree/access': { right: 'view', query: nodeQuery, response: accessView },

@@ -1,5 +1,5 @@
 import { withShownAcl } from '../../auth/access/acl-hashes.ts';
-import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
+import { hiddenFrom, type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
@@ -36,8 +36,15 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { reader, unmasked } = await readersAt(deps, at);
       return withShownAcl(deps.may, request.principal, await (isRevealed ? unmasked : reader).node(path));
     },
-    'GET /api/tree/find': ({ query }) => deps.names.find(query.name),
-    'POST /api/tree/find': ({ body }) => deps.names.find(body.name),
+    'GET /api/tree/find': ({ query }) => deps.names.find(query),
+    'POST /api/tree/find': ({ body }) => deps.names.find(body),
+    'POST /api/tree/matches': async ({ principal, body }) => {
+      const { at } = body.search;
+      const { unmasked } = await readersAt(deps, at);
+      const now = at === undefined ? deps : forPast(deps);
+      const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().hides };
+      return { matches: await unmasked.matches(body, masks) };
+    },
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
     'GET /api/tree/largest': () => deps.largest.list(),
     'GET /api/tree/access': async ({ principal, query }) =>

@@ -1,0 +1,109 @@
+import { setImmediate as pause } from 'node:timers/promises';
+import { inParallel } from '@vivarium/base';
+import type { Match, MatchesBody, SearchBody } from '@vivarium/contract';
+import { isWithin, type Matcher, matcherOf, nameMatcher, nameOf, pathMatcher } from '@vivarium/jute';
+import { type Bytes, contentOf, decode, isEncoded, isJson, utf8 } from '@vivarium/values';
+import type { Hides } from './masked-tree.ts';
+import { statViewOf } from './stat-view.ts';
+import type { TreeReader } from './tree-reader.ts';
+
+const AROUND = 40;
+const READS_IN_FLIGHT = 16;
+/** A znode that was found by its name shows the beginning of a value of up to this size. */
+const PREVIEW_BYTES_MAX = 2_048;
+const PREVIEW_CHARS = 120;
+/** Only this many bytes at the beginning of a node's data are searched. */
+const TEXT_BYTES_MAX = 1_048_576;
+/** A query with this text may have been copied from JSON that the page has laid out. */
+export const LAID_OUT = '": ';
+/** A whole string of valid JSON, and the colon after it if it is a key. */
+const JSON_STRING = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:\s*)?/g;
+
+interface SearchMatcher {
+  readonly isNamed: (path: string) => boolean;
+  /** Returns the text around the first match; null if there is none. */
+  readonly excerptOf: (data: Uint8Array) => string | null;
+}
+
+export function searchMatcher(body: SearchBody): SearchMatcher {
+  const match = matcherOf(body);
+  const { matches } = nameMatcher(body.query, body);
+  const fits = body.byWords ? pathMatcher(body.query, body) : (path: string) => matches(nameOf(path));
+  return {
+    isNamed: (path) => body.in.includes('name') && fits(path),
+    excerptOf(data) {
+      const found = isEncoded(data)
+        ? decodedHit(match, data)
+        : textHit(match, data.subarray(0, TEXT_BYTES_MAX));
+      return found ?? (body.query.includes(LAID_OUT) ? laidOutHit(match, data) : null);
+    },
+  };
+}
+
+export interface MatchMasks {
+  /** The values that this person may not search. */
+  readonly unsearched: Hides;
+  /** The values that nobody sees without asking for them. */
+  readonly unshown: Hides;
+}
+
+/** Returns those of the given znodes that a search would find. */
+export async function matchesAmong(
+  tree: TreeReader,
+  { search, paths }: MatchesBody,
+  masks: MatchMasks,
+): Promise<Match[]> {
+  const { isNamed, excerptOf } = searchMatcher(search);
+  const matchAt = async (path: string): Promise<Match | null> => {
+    const read = await tree.data(path);
+    if (read === 'NONODE') return null;
+    if (read === 'NOAUTH') return isNamed(path) ? { path, what: 'name', detail: null, stat: null } : null;
+    const { data } = read;
+    const stat = statViewOf(read.stat);
+    if (data !== null && search.in.includes('data') && !masks.unsearched(path)) {
+      // Unpacking can take long, so let other work in between two values.
+      if (isEncoded(data)) await pause();
+      const detail = excerptOf(data);
+      if (detail !== null) return { path, what: 'data', detail, stat };
+    }
+    if (!isNamed(path)) return null;
+    return { path, what: 'name', detail: masks.unshown(path) ? null : previewOf(data), stat };
+  };
+  const within = paths.filter((path) => isWithin(path, search.under));
+  return (await inParallel(within, READS_IN_FLIGHT, matchAt)).filter((match) => match !== null);
+}
+
+function previewOf(data: Uint8Array | null): string | null {
+  const text = data !== null && data.length <= PREVIEW_BYTES_MAX ? utf8.decode(data) : null;
+  if (!text || /[^\P{Cc}\s]/u.test(text)) return null;
+  const chars = [...text];
+  return chars.length > PREVIEW_CHARS ? `${chars.slice(0, PREVIEW_CHARS).join('')}…` : text;
+}
+
+/** Returns the text around the first match; null if there is none. Invalid UTF-8 is replaced by �. */
+function textHit(match: Matcher, data: Uint8Array): string | null {
+  const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');
+  const at = match(text);
+  if (at === null) return null;
+  // Copy the excerpt: a slice would keep the whole text in memory.
+  return Buffer.from(text.slice(Math.max(0, at - AROUND), at + 2 * AROUND)).toString();
+}
+
+/** Searches what the Tree page shows of an encoded value, and then its stored form. */
+export function decodedHit(match: Matcher, data: Uint8Array): string | null {
+  const { steps, unsure, content, refusal } = decode(data as Bytes);
+  const found = textHit(match, refusal?.start ?? content);
+  // The second byte of a GBK character can be that of an ASCII letter, which is not in the text.
+  const isGbk = steps[0] === 'gbk' && unsure === null;
+  return found ?? (isGbk ? null : textHit(match, data.subarray(0, TEXT_BYTES_MAX)));
+}
+
+/** Searches JSON as the page lays it out, with a blank after each colon. */
+function laidOutHit(match: Matcher, data: Uint8Array): string | null {
+  const text = utf8.decode(contentOf(data) ?? data) ?? '';
+  if (text.length > TEXT_BYTES_MAX || !/^\s*[[{]/.test(text) || !isJson(text)) return null;
+  const laidOut = text.replace(JSON_STRING, (_, string: string, colon?: string) =>
+    colon ? `${string}: ` : string,
+  );
+  return textHit(match, Buffer.from(laidOut));
+}

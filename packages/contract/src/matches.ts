@@ -1,0 +1,28 @@
+import Type, { type Static } from 'typebox';
+import { DATA_PATHS_MAX, statView } from './node.ts';
+import { closed, orNull, znodePath } from './scalars.ts';
+import { searchBody } from './search.ts';
+
+/** Repeats a search for single znodes, which keeps its results current without reading the tree again. */
+export const matchesBody = Type.Object(
+  { search: searchBody, paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }) },
+  closed,
+);
+export type MatchesBody = Static<typeof matchesBody>;
+
+const match = Type.Object(
+  {
+    path: znodePath,
+    /** `data` if both the name and the data match. */
+    what: Type.Union([Type.Literal('name'), Type.Literal('data')]),
+    /** The text around a match in the data, or else the beginning of a value that is text and is not masked. */
+    detail: orNull(Type.String()),
+    /** Null if the znode may not be read. */
+    stat: orNull(statView),
+  },
+  closed,
+);
+export type Match = Static<typeof match>;
+
+/** Those of the znodes that exist and match. */
+export const matchesResult = Type.Object({ matches: Type.Array(match) }, closed);
