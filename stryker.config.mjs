@@ -13,7 +13,7 @@ const AREAS = {
   search: {
     mutate: [
       'apps/server/src/writes/jobs/works/{search-tree,replace-plan}.ts',
-      'apps/web/src/pages/search/{search-form,search-page,search-results,use-follow-changes}.{ts,tsx}',
+      'apps/web/src/pages/tree/search/{search-form,search-page,search-results,use-hits,use-matches}.{ts,tsx}',
       'packages/values/src/replace.ts',
     ],
     testFiles: [

@@ -22,7 +22,7 @@ test('children are sorted as people count, across pages and with live inserts', 
   await grid.press('End');
   await expect(grid.locator('[data-child="2398"]')).toBeInViewport({ ratio: 0.9 });
   await page.keyboard.press('Shift+ArrowUp');
-  await expect(page.getByTestId('children-selection')).toContainText('2 selected');
+  await expect(page.getByTestId('selection')).toContainText('2 selected');
   await grid.getByRole('button', { name: 'Name' }).click();
   await expect(grid.getByRole('row').nth(1)).toHaveAttribute('data-child', '2398');
 });
@@ -45,8 +45,8 @@ test('children are found by wildcard and decoded name, and deleted from their me
   await expect(names).toHaveText(['order-19', 'order-190']);
 
   await page.getByRole('grid').press('Shift+F10');
-  await page.getByRole('menuitem', { name: 'Delete this znode…' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Delete 1 znode' }).click();
+  await page.getByRole('menuitem', { name: 'Delete…' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await expect.poll(() => other.exists('/found/order-19')).toBeNull();
   expect(await other.exists('/found/order-190')).not.toBeNull();
 
@@ -70,10 +70,12 @@ test('with the tap, the tree’s filter and Search find a decoded name in a clos
   await other.create(`/closed/${encodeURIComponent(PROVIDER)}`);
   await vivarium.open(page, treeUrl('/'));
   await recording(vivarium);
-  await page.getByLabel('Find znodes by name').fill('10.0.0.7:20880');
-  await expect(page.getByTestId('further-matches')).toContainText(PROVIDER);
+  await page.getByLabel('Search names, values or a path').fill('10.0.0.7:20880');
+  await expect(page.getByRole('tree')).toContainText(PROVIDER);
   await expectClean(page);
-  await page.getByLabel('Find znodes by name').press('Enter');
+  await page.getByLabel('Search names, values or a path').press('Enter');
+  await expect(page.getByTestId('matches')).toHaveText('1 match in names and values');
+  await page.getByRole('link', { name: 'Advanced search' }).click();
   await expect(page.getByTestId('job-items')).toContainText(PROVIDER);
 });
 

@@ -92,3 +92,16 @@ test('the code editor does not replace the plain field while the user is typing'
   await expect(editor(page).locator('.cm-line')).toHaveText(['before One', 'two']);
   await page.getByRole('button', { name: 'Discard' }).click();
 });
+
+test('in YAML, the line after a comment at the end of a block keeps its indentation', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/app.yaml', 'name: shop\nhttp:\n  timeout: 2000 # ms');
+  await vivarium.open(page, treeUrl('/app.yaml'));
+  await editor(page).locator('.cm-line span').first().click();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.type('\nretries: 3');
+  await expect.poll(() => editor(page).locator('.cm-line').last().textContent()).toBe('  retries: 3');
+});

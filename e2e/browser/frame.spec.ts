@@ -31,7 +31,7 @@ test('a tab marks its menu entry, and keeps its selection while another tab is o
   await vivarium.open(page, treeUrl('/zookeeper/quota'));
   const tabs = page.getByRole('navigation', { name: 'Tabs of Tree' });
   const current = page.getByRole('navigation').locator('[aria-current=page]');
-  for (const name of ['Search', 'Largest', 'Search', 'Browse']) {
+  for (const name of ['Largest', 'Compare', 'Largest', 'Browse']) {
     await tabs.getByRole('link', { name }).click();
     await expect(current).toHaveText(['Tree', name]);
   }

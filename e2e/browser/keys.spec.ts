@@ -20,7 +20,6 @@ const CHECKED_IN: Readonly<Record<string, string>> = {
   'pages/failover': 'failover.spec.ts',
   'pages/metrics': 'metrics.spec.ts',
   'pages/overview': 'case.spec.ts',
-  'pages/search': 'search.spec.ts',
   'pages/sessions': 'sessions.spec.ts',
   'pages/shell': 'shell.spec.ts',
   'shared/ensembles': 'ensembles.spec.ts',
@@ -124,12 +123,14 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   await check('ArrowRight', expands('true'));
   await expect(row(page, '/keys/host')).toBeVisible();
   await check('ArrowDown', selects('/keys/host'));
+  await check('Space', () => expect(page.getByTestId('selection')).toContainText('1 selected'));
+  await check('Escape', () => expect(page.getByTestId('selection')).toHaveCount(0));
   await check('z', selects('/zookeeper'));
   await check('F6', () =>
     expect(page.getByRole('region', { name: 'Node' }).locator(':focus')).toHaveCount(1),
   );
   await check('F6', () => expect(page.getByRole('button', { name: 'Events' })).toBeFocused());
-  await check('F6', () => expect(page.getByRole('button', { name: 'Go to path' })).toBeFocused());
+  await check('F6', () => expect(page.getByTestId('node-path').getByRole('button').first()).toBeFocused());
   await check('F6', () => expect(tree).toBeFocused());
   await row(page, '/keys').click();
   await page.keyboard.press('Insert');
@@ -139,14 +140,14 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   );
   await page.keyboard.press('Escape');
   await expect(tree).toBeFocused();
-  await check('/', () => expect(page.getByLabel('Find znodes by name')).toBeFocused());
+  await check('/', () => expect(page.getByLabel('Search names, values or a path')).toBeFocused());
   await check('Control+Shift+F', () => expect(page).toHaveURL(/\/search/));
   await page.goBack();
 }
 
 /** Checks the path bar and the transaction timeline. */
 async function checkBars(page: Page, check: Check): Promise<void> {
-  await page.getByRole('button', { name: 'Go to path' }).click();
+  await page.getByTestId('node-path').locator('b').click();
   await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/keys');
   await check('Enter', () => expect(page).toHaveURL(/path=\/keys(&|$)/));
   const slider = page.getByRole('slider', { name: /^Transaction history/ });

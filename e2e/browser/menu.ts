@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 
 /** The menu entry of each page that is a tab with another name. */
 const ENTRY_OF: Readonly<Record<string, string>> = {
-  Search: 'Tree',
   Largest: 'Tree',
   Sessions: 'Clients',
   Watches: 'Clients',

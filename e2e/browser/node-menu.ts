@@ -10,8 +10,14 @@ export async function chooseDelete(page: Page): Promise<void> {
   await (await deleteItem(page)).click();
 }
 
+/** Chooses an item of the submenu of a znode's menu, which must be open. */
+export async function chooseMore(page: Page, name: string): Promise<void> {
+  await page.getByRole('menuitem', { name: 'More', exact: true }).click();
+  await page.getByRole('menuitem', { name }).click();
+}
+
 /** Opens the tab Watches of the selected znode through its menu. */
 export async function showWatches(page: Page): Promise<void> {
   await page.locator('#node-acts').click();
-  await page.getByRole('menuitem', { name: 'Watches' }).click();
+  await chooseMore(page, 'Watches');
 }

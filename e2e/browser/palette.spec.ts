@@ -1,3 +1,4 @@
+import { chooseMore } from './node-menu.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
 
 test('the palette opens pages, completes paths, and explains what a command will do', async ({
@@ -75,7 +76,7 @@ test('the palette offers bookmarked znodes on other pages', async ({ page, vivar
   await other.create('/favourite');
   await vivarium.open(page, '/c/local/tree');
   await row(page, '/favourite').click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Bookmark this znode' }).click();
+  await chooseMore(page, 'Bookmark this znode');
   await page.getByRole('link', { name: 'Metrics' }).click();
   await page.keyboard.press('Control+k');
   await page.getByRole('option', { name: '/favourite bookmark' }).click();

@@ -1,4 +1,4 @@
-import { editor, expect, row, test, treeUrl } from './vivarium.ts';
+import { editor, expect, row, searchField, test, treeUrl } from './vivarium.ts';
 
 const NAMES = [
   'dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.example.Orders%3Fversion%3D1.0',
@@ -52,8 +52,7 @@ test('a pasted path opens its node, also if the name ends with a blank', async (
     ['/pasted/deep ', '/pasted/deep '],
     ['[zk: localhost:2181(CONNECTED) 0] ls /pasted ', '/pasted'],
   ] as const) {
-    await page.getByRole('button', { name: 'Go to path' }).click();
-    await page.getByRole('textbox', { name: 'Path of the znode' }).fill(text);
+    await searchField(page).fill(text);
     await page.keyboard.press('Enter');
     await expect(row(page, path)).toHaveAttribute('aria-selected', 'true');
     await expect(page.getByRole('tree')).toBeFocused();

@@ -1,5 +1,5 @@
 import { mayRepeat } from './may-repeat.ts';
-import { expect, row, test } from './vivarium.ts';
+import { expect, press, row, searchField, test, treeUrl } from './vivarium.ts';
 
 mayRepeat('waits for jobs');
 
@@ -62,4 +62,42 @@ test('the largest nodes and subtrees are listed, largest first', async ({ page, 
   await expect(page.locator('[data-list=node] a').first()).toHaveText('/sizes/large');
   await expect(page.locator('[data-list=subtree] a').first()).toHaveText('/sizes');
   await expect(page.locator('[data-list=children] a').first()).toHaveText('/sizes');
+});
+
+test('the field shows all matches in one live tree, Ctrl K counts the same, and Enter adds values', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const names = Array.from({ length: 12 }, (_, at) => `pay-${at}`);
+  for (const folder of ['/prod', '/test'])
+    for (const name of ['', ...names.map((each) => `/${each}`), '/pay-0/below', '/url'])
+      await other.create(folder + name, name === '/url' ? 'http://pay-host' : '');
+  await vivarium.open(page, treeUrl('/test'));
+  const count = page.getByTestId('matches');
+  await searchField(page).fill('pay-');
+  await expect(count).toHaveText('24 names match');
+  await expect(page.locator('[data-hit=true]')).toHaveCount(24);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('pay-');
+  await expect(page.getByRole('dialog').getByRole('status')).toContainText('24 znodes');
+  await expect(page.getByRole('option', { name: /^\/\w+\/pay-/ })).toHaveCount(24);
+  await page.keyboard.press('Escape');
+  await other.create('/prod/pay-new', 'fresh');
+  await expect(row(page, '/prod/pay-new')).toContainText('fresh');
+  await row(page, '/prod/pay-0').locator('[data-open]').click();
+  await expect(row(page, '/prod/pay-0/below')).toBeVisible();
+  await other.delete('/prod/pay-new');
+  await expect(count).toHaveText('24 names match');
+  await page.getByLabel('Only in /test').click();
+  await expect(count).toHaveText('12 names match');
+  await searchField(page).press('Enter');
+  await expect(count).toHaveText('13 matches in names and values');
+  await other.create('/test/later', 'pay-host');
+  await row(page, '/test/later').click();
+  await press(page, 'Replace…');
+  await page.getByLabel('Replace with').fill('bill-');
+  await press(page, 'Replace in 2 values');
+  await expect(count).toHaveText('12 matches in names and values');
+  expect((await other.exists('/prod/url'))?.version).toBe(0);
 });

@@ -95,6 +95,7 @@ test('actions that a role lacks are disabled and say why @ci', async ({ page }) 
   await page.keyboard.press('Delete');
   await expect(page.getByTestId('toast')).toContainText('needs the role editor');
   await page.locator('#node-acts').click();
+  await page.getByRole('menuitem', { name: 'More' }).click();
   for (const name of [/^Rename/, /^Copy to/, /^Move/, /^Export/, /^Import/])
     await expectBlocked(page.getByRole('menuitem', { name }), /role editor/);
   await expectClean(page);

@@ -53,8 +53,8 @@ test('all actions for a node can be reached with the keyboard', async ({ page, v
   await expect(page.getByTestId('node-version')).toBeVisible();
   await page.getByRole('tree').focus();
   await page.keyboard.press('Shift+F10');
-  await expect(page.getByRole('menuitem', { name: /Copy path/ })).toBeFocused();
-  for (let n = 0; n < 4; n += 1) await page.keyboard.press('ArrowDown');
+  await expect(page.getByRole('menuitem', { name: /Create child/ })).toBeFocused();
+  for (let n = 0; n < 2; n += 1) await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog').getByLabel('New name')).toBeFocused();
   await page.keyboard.press('Escape');

@@ -119,7 +119,6 @@ test('a value is loaded from a file and saved as one, byte for byte', async ({ p
   await page.locator('[data-change=created]').getByRole('button').click();
   expect(await download(page, 'button')).toEqual(['config.xml', first]);
   await button(page, 'Restore this version…').click();
-  await button(page, 'Review changes').click();
   await save(page, 3);
   expect(await stored(other, '/config.xml')).toEqual(first);
   await button(page, 'Create child').click();

@@ -131,6 +131,11 @@ export function row(page: Page, path: string) {
   return page.locator(`[role=treeitem][data-path=${JSON.stringify(path)}]`);
 }
 
+/** The field above the tree, which takes a name or a path. */
+export function searchField(page: Page): Locator {
+  return page.getByLabel('Search names, values or a path');
+}
+
 /** Clicks the button with exactly this name. */
 export function press(within: Page | Locator, name: string | RegExp): Promise<void> {
   return within.getByRole('button', { name, exact: true }).click();

@@ -2,6 +2,7 @@ import type { Locator } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { startServer } from '../harness/index.ts';
 import { openPage } from './menu.ts';
+import { chooseMore } from './node-menu.ts';
 import { PHONE } from './page-checks.ts';
 import { editor, expect, keepMessages, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
@@ -141,7 +142,7 @@ test('a bookmark survives a reload, opens its znode, and says when that is gone'
   for (const path of ['/apps/pay', '/brief']) {
     await vivarium.open(page, treeUrl(path));
     await row(page, path).click({ button: 'right' });
-    await item('Bookmark this znode').click();
+    await chooseMore(page, 'Bookmark this znode');
     await expect(row(page, path)).toContainText('bookmarked');
   }
   await other.delete('/brief');
@@ -163,7 +164,7 @@ test('the row of a pasted path comes into view from beyond the loaded children',
   await Promise.all(Array.from({ length: 1_200 }, (_, n) => other.create(`/many/n${1_000 + n}`)));
   await other.create('/many/n2150/leaf');
   await vivarium.open(page, treeUrl('/', '&q=zoo'));
-  await page.getByRole('button', { name: 'Go to path' }).click();
+  await page.getByTestId('node-path').locator('b').click();
   await page.keyboard.insertText('/many/n2150/leaf');
   await page.keyboard.press('Enter');
   await expect(row(page, '/many/n2150/leaf')).toBeInViewport();

@@ -284,7 +284,6 @@ test('no data and empty data are shown apart, and a restored version keeps the d
   await page.locator('[data-change=created]').first().getByRole('button').click();
   await expect(page.getByTestId('history')).toContainText('This version has no data (null).');
   await page.getByRole('button', { name: 'Restore this version…' }).click();
-  await page.getByRole('button', { name: 'Review changes' }).click();
   await expect(page.getByTestId('review')).toContainText(/· 0 .*Your change · no data \(null\)/);
   await page.getByRole('button', { name: 'Save' }).click();
   await expect(page.getByTestId('guess')).toHaveText('no data (null)');

@@ -122,7 +122,7 @@ async function roundTrips(
         Promise.all([page.locator(rowOf(`/folder${n}`)).dispatchEvent('click'), shown('[data-child=key0]')]),
       );
       const deep = `/tree${n}/${DEEP.at(-1)}`;
-      await page.getByRole('button', { name: 'Go to path' }).click();
+      await page.getByTestId('node-path').locator('b').click();
       await page.keyboard.insertText(deep);
       await timed('deep', () => Promise.all([page.keyboard.press('Enter'), shown(rowOf(deep))]));
     }

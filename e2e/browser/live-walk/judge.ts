@@ -36,11 +36,13 @@ export class Judge {
       const value = (await this.#read(path))?.value;
       this.#same('search', path, value && text.includes(value) ? value : text, value);
     }
+    for (const { path, value } of this.#own(screen.matches))
+      this.#same('match', path, value, (await this.#read(path))?.value);
     return this.#found;
   }
 
-  async #tree({ tree }: Screen): Promise<void> {
-    this.#same('tree', 'has rows', tree.length > 0, true);
+  async #tree({ tree, matches }: Screen): Promise<void> {
+    this.#same('tree', 'has rows', tree.length + matches.length > 0, true);
     for (const { path, ...shown } of this.#own(tree)) {
       const [stored, parent] = await Promise.all([this.#read(path), this.#read(parentOf(path))]);
       const expected = stored &&
@@ -79,7 +81,7 @@ export class Judge {
     for (const { name, isStruck, value, children } of table.rows) {
       const child = await this.#read(joinPath(path, name));
       const expected = child && [child.value || 'empty', children && String(child.names.length)];
-      this.#same('table', joinPath(path, name), isStruck ? null : [value, children], expected);
+      this.#same('table', joinPath(path, name), isStruck ? null : [value ?? 'empty', children], expected);
     }
     if (table.isAged) return;
     const isByValue = has !== '' || by === 'changed';

@@ -20,7 +20,7 @@ function inPage() {
     search: Object.fromEntries(new URLSearchParams(location.search)),
     isTreePage: location.pathname.endsWith('/tree'),
     isLive: all('[data-link=live]').length > 0,
-    tree: all('#tree [role=treeitem]').map((row) => {
+    tree: all('#tree [role=treeitem]:not([data-hit])').map((row) => {
       const [, children, size] = all(':scope > .mono', row);
       return {
         path: row.dataset.path ?? '',
@@ -60,11 +60,13 @@ function inPage() {
         folded:
           branch.ariaExpanded === 'false' ? count(text('span:has(> .lucide-chevron-right)', branch)) : null,
       })),
-    hits: main.includes('have changed since the search')
-      ? []
-      : all('[data-testid=job-items] [data-what=data]').map((row) => ({
-          path: row.dataset.path ?? '',
-          text: row.textContent ?? '',
-        })),
+    hits: all('[data-testid=job-items] [data-what=data]').map((row) => ({
+      path: row.dataset.path ?? '',
+      text: row.textContent ?? '',
+    })),
+    matches: all('#tree [data-hit=true]:not([data-mark=deleted])').map((row) => ({
+      path: row.dataset.path ?? '',
+      value: all('[data-excerpt]', row)[0]?.title ?? '',
+    })),
   };
 }

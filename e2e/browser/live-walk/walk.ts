@@ -95,7 +95,7 @@ export class Walk {
     'change the tab': [3, () => this.#click('[role=tab]', 'Data|Children|Stat|ACL|History')],
     sort: [2, () => this.#click('[data-testid=children] th button', '^(Name|Changed)')],
     'filter the table': [2, () => this.#type('Find children', this.#pick(['', '1', 'v2', 'k3']))],
-    'filter the tree': [1, () => this.#type('Find znodes by name', this.#pick(['', 'k1', 'f2']))],
+    'filter the tree': [1, () => this.#type('Search names, values or a path', this.#pick(['', 'k1', 'f2']))],
     scroll: [3, () => this.#scroll()],
     point: [3, () => this.#page.mouse.move(this.#pick([1, 1_000, 1_000]), 420)],
     'edit and undo': [1, () => this.#edit()],
@@ -149,7 +149,7 @@ export class Walk {
     const views = [
       [open],
       (screen.table?.rows ?? []).map((row) => joinPath(open, row.name)),
-      ...[screen.tree, screen.drawn, screen.hits].map((rows) => rows.map(({ path }) => path)),
+      ...[screen.tree, screen.drawn, screen.hits, screen.matches].map((rows) => rows.map(({ path }) => path)),
     ]
       .map((paths) => paths.filter((path) => isWithin(parentOf(path), this.#root)))
       .filter(({ length }) => length > 0);

@@ -78,9 +78,9 @@ async function useTable(page: Page, address: string, client: ZooKeeper): Promise
   await expect(page).toHaveURL(/has=needle.*by=value.*desc=1/);
   await expect(grid).toHaveAttribute('aria-busy', 'false');
   await grid.press('Shift+ArrowDown');
-  await expect(page.getByTestId('children-selection')).toContainText('2 selected');
+  await expect(page.getByTestId('selection')).toContainText('2 selected');
   await grid.press('Control+a');
-  await expect(page.getByTestId('children-selection')).toContainText('3 selected');
+  await expect(page.getByTestId('selection')).toContainText('3 selected');
   await client.setData(parentAt(7), 'changed after the table was read');
   await grid.press('Delete');
   const dialog = page.getByRole('dialog');

@@ -26,12 +26,13 @@ test.beforeAll('connect with one address, and name it', async ({ reusedPage }) =
   const user = new User(page, other);
   await fillTree(user);
   await vivarium.open(page, '/add');
+  await expect(page.getByLabel(/^Connection string/)).toBeFocused();
   await page.getByLabel(/^Connection string/).fill(ensemble.members[0]!.server.address);
   await page.getByLabel('Display name (optional)').fill('Mall');
   // An unrelated server may listen at the AdminServer's default port.
   await page.getByText('Tap, probe, logs and AdminServer').click();
   await page.getByLabel('AdminServer port').fill('0');
-  await user.press('Test and add');
+  await page.getByLabel(/^Connection string/).press('Enter');
   await expect(page).toHaveURL(/\/c\/mall$/);
   await expect(page.locator('body')).toContainText('3 of 3');
 });

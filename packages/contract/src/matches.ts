@@ -5,7 +5,7 @@ import { searchBody } from './search.ts';
 
 /** Repeats a search for single znodes, which keeps its results current without reading the tree again. */
 export const matchesBody = Type.Object(
-  { search: searchBody, paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }) },
+  { ...searchBody.properties, paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }) },
   closed,
 );
 export type MatchesBody = Static<typeof matchesBody>;

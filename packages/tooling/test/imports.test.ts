@@ -117,7 +117,6 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'pages/metrics',
       'pages/overview',
       'pages/recipes',
-      'pages/search',
       'pages/sessions',
       'pages/shell',
       'pages/tree',

@@ -50,7 +50,7 @@ export interface MatchMasks {
 /** Returns those of the given znodes that a search would find. */
 export async function matchesAmong(
   tree: TreeReader,
-  { search, paths }: MatchesBody,
+  { paths, ...search }: MatchesBody,
   masks: MatchMasks,
 ): Promise<Match[]> {
   const { isNamed, excerptOf } = searchMatcher(search);

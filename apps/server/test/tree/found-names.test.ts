@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { ZooKeeper } from '@vivarium/client';
-import type { FoundNodes, ListingRows, ListingView } from '@vivarium/contract';
+import type { FoundNodes, ListingRows, ListingView, Match } from '@vivarium/contract';
 import { decodedName, nameMatcher, nameOf, parentOf } from '@vivarium/jute';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { RecordedTree } from '../../../../packages/applications/test/recorded-tree.ts';
@@ -85,4 +85,27 @@ it('finds a znode as soon as it is created, and stops offering it when it is del
   // The answer to this read follows the event of the delete.
   await asker.get('/api/tree/node?path=/');
   expect((await find('just-made')).paths).toEqual([]);
+});
+
+it('counts all matching names below a path, however few it lists', async () => {
+  const under = '/kafka.json';
+  const all = recorded.filter((path) => `${path}/`.startsWith(`${under}/`) && /e/i.test(nameOf(path)));
+  const found = (await asker.post('/api/tree/find', { name: 'e', under, limit: 3 })).json<FoundNodes>();
+  expect([found.paths.length, found.total, found.isComplete]).toEqual([3, all.length, false]);
+});
+
+it('finds among single znodes exactly what the search job finds', async () => {
+  const word = (): string => ['db1', 'DB1', 'db10', '配置', 'x db1'][draw(5)] ?? '';
+  const paths = Array.from({ length: 20 }, (_, at) => `/same/${at}-${word()}`);
+  await Promise.all([other.create('/same'), ...paths.map((path) => other.create(path, word()))]);
+  for (const as of ['text', 'exact', 'glob'])
+    for (const where of [['name'], ['data'], ['name', 'data']]) {
+      const query = as === 'glob' ? `*${word()}` : word();
+      const search = { under: '/same', query, in: where, as, matchCase: draw(2) === 0 };
+      const items = await asker.items((await asker.run('/api/bulk/search', search)).id);
+      const sent = await asker.post('/api/tree/matches', { ...search, paths: [...paths, '/same/db1'] });
+      const byPath = (hits: readonly { path: string; what: string }[]) =>
+        new Map(hits.map(({ path, what }) => [path, what]));
+      expect(byPath(sent.json<{ matches: Match[] }>().matches)).toEqual(byPath(items));
+    }
 });

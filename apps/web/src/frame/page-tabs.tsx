@@ -65,7 +65,9 @@ function Tabs({ entry, current, search }: TabsProps) {
             className={`${buttonCss.group} ${css.tabs}`}
           >
             {entry.pages
-              .filter(({ hasNoTab }) => !hasNoTab)
+              .filter(
+                (page) => !page.hasNoTab && (!page.isAside || page === current || search.at !== undefined),
+              )
               .map((page) => (
                 <Link
                   key={page.name}

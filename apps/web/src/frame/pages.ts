@@ -48,6 +48,8 @@ export interface Page extends Counted {
   readonly tab?: Key;
   /** Marks a page that is not among the tabs of its entry. Shortcuts and the palette still open it. */
   readonly hasNoTab?: true;
+  /** Marks a page that has a tab only while it is open, and at a past moment, where nothing else leads to it. */
+  readonly isAside?: true;
   /** Second key of its shortcut, which begins with G. */
   readonly letter?: string;
   /** The capability without which a source has no such page. */
@@ -93,7 +95,7 @@ const ALL_ENTRIES: readonly MenuEntry[] = [
     isOnPhone: true,
     pages: [
       { to: '/c/$conn/tree', name: 'nav.tree', tab: 'nav.browse', letter: 'T' },
-      { to: '/c/$conn/search', name: 'nav.search' },
+      { to: '/c/$conn/search', name: 'nav.search', isAside: true },
       { to: '/c/$conn/search', view: 'sizes', name: 'nav.largest' },
       { to: '/c/$conn/compare', name: 'nav.compare', needs: 'writes' },
     ],

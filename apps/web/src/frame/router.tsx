@@ -123,7 +123,7 @@ const ROUTES = [
   page('/c/$conn/files', lazy(() => import('../pages/files/files-page.tsx'), 'FilesPage'), validateFilesSearch),
   page('/c/$conn/audit', ChangesPage, validateAuditSearch),
   page('/c/$conn/connections', lazy(() => import('../pages/connections/connections-page.tsx'), 'ConnectionsPage'), noSearch),
-  page('/c/$conn/search', lazy(() => import('../pages/search/search-page.tsx'), 'SearchPage'), validateSearchSearch, KEEPS_MOMENT),
+  page('/c/$conn/search', lazy(() => import('../pages/tree/search/search-page.tsx'), 'SearchPage'), validateSearchSearch, KEEPS_MOMENT),
   page('/c/$conn/compare', lazy(() => import('../pages/tree/compare/compare-page.tsx'), 'ComparePage'), validateCompareSearch),
   page('/c/$conn/jobs', ChangesPage, validateAuditSearch),
   page('/c/$conn/jobs/$id', ChangesPage, validateAuditSearch),

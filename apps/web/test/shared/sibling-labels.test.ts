@@ -1,10 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compareNames, lineageOf, nameOf, parentOf, readable } from '../../src/shared/path.ts';
+import { lineageOf, nameOf, parentOf, pathMatcher, readable } from '../../src/shared/path.ts';
 import { cellsOf, siblingLabels } from '../../src/shared/sibling-labels.ts';
-import { TreeModel } from '../../src/shared/stores/tree-model.ts';
-import { nodeOf } from '../pages/tree/node/nodes.ts';
 
 const RECORDED = new URL('../../../../packages/applications/test/', import.meta.url);
 
@@ -32,12 +30,10 @@ function recordedFamilies(): string[][] {
 }
 
 function filtered(names: readonly string[], text: string): string[] {
-  const { stat } = nodeOf('');
-  const rows = names.toSorted(compareNames).map((name) => ({ name, stat }));
-  const model = new TreeModel();
-  model.page({ path: '/', stat, total: rows.length, rows, more: false, readAtMs: 0 }, undefined, 0);
-  model.setFilter(text);
-  return model.rows().map(({ path }) => nameOf(path));
+  return names
+    .map((name) => `/${name}`)
+    .filter(pathMatcher(text))
+    .map(nameOf);
 }
 
 function expectDistinct(names: readonly string[], cells: number): string[] {
@@ -106,6 +102,6 @@ it('shows the end of a service, the address of a provider, and what differs at t
 });
 
 it('finds a name by the escapes with which it is shown, and ignores blanks around a pasted text', () => {
-  expect(filtered(['db ', 'db'], readable('db '))).toEqual(['/', 'db ']);
-  expect(filtered(['db', 'other'], ' db ')).toEqual(['/', 'db']);
+  expect(filtered(['db ', 'db'], readable('db '))).toEqual(['db ']);
+  expect(filtered(['db', 'other'], ' db ')).toEqual(['db']);
 });

@@ -14,7 +14,7 @@ export const SLIPS: Tasks = {
   },
   async 'continue after a typo in the middle of a path'(user) {
     await user.given({ '/typo/brokers/ids/1': '' });
-    await user.press('Go to path');
+    await user.page.getByLabel('Search names, values or a path').click();
     await user.page.keyboard.insertText('/typo/brokres/ids/1');
     await user.page.keyboard.press('Enter');
     await user.press('Open /typo');
@@ -41,18 +41,16 @@ export const SLIPS: Tasks = {
     await user.given({ '/levels/a/x': '', '/levels/a/y': '', '/levels/b': '' });
     await user.open('/levels/a/x');
     await user.row('/levels/a/y').click({ modifiers: ['ControlOrMeta'] });
-    await user.isAt('/levels/a');
     await user.row('/levels/b').click({ modifiers: ['ControlOrMeta'] });
-    await user.isAt('/levels');
-    await expect(user.page.locator('[data-ticked]')).toHaveAttribute('data-path', '/levels/b');
+    await expect(user.page.locator('[data-ticked]')).toHaveText([/^x/, /^y/, /^b/]);
   },
   async 'see a match disappear when its znode is deleted'(user) {
     await user.given({ '/short-lived': '' });
     await user.open('/short-lived');
-    await user.page.getByLabel('Find znodes by name').fill('short-lived');
-    const matches = user.page.getByTestId('further-matches');
-    await expect(matches).toContainText('No other readable znode');
+    await user.page.getByLabel('Search names, values or a path').fill('short-lived');
+    const matches = user.page.getByTestId('matches');
+    await expect(matches).toContainText('1 name matches');
     await user.other.delete('/short-lived');
-    await expect(matches).toContainText('No readable znode');
+    await expect(matches).toContainText('No name matches');
   },
 };

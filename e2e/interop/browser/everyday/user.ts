@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
-import { press, row } from '../../../browser/vivarium.ts';
+import { press, row, searchField } from '../../../browser/vivarium.ts';
 import { expect } from '../../../harness/page.ts';
 
 /** Tasks by their name. Each starts on the page Tree, and does not depend on another. */
@@ -33,9 +33,9 @@ export class User {
   }
 
   async open(path: string, tab = 'Data'): Promise<void> {
-    await this.press('Go to path');
-    await this.page.keyboard.insertText(path);
+    await searchField(this.page).fill(path);
     await this.page.keyboard.press('Enter');
+    await expect(searchField(this.page)).toHaveValue('');
     await this.isAt(path.trim());
     await this.page.getByRole('tab', { name: tab }).click();
   }

@@ -36,7 +36,7 @@ export const WRITING: Tasks = {
     await expect(changes).toHaveCount(2);
     await changes.last().getByRole('button').click();
     await expect(user.page.getByTestId('history')).toContainText('db1');
-    for (const name of ['Restore the value before…', 'Review changes', 'Save']) await user.press(name);
+    for (const name of ['Restore the value before…', 'Save']) await user.press(name);
     await user.stored('/database', 'db1');
   },
   async 'edit Chinese properties'(user) {

@@ -21,7 +21,7 @@ const SEARCHED_MAX = 500;
 export interface TreeReaders {
   readonly reader: Pick<ZnodeReader, 'node' | 'children' | 'dataOf' | 'access'>;
   /** Ignores the masks. Use it only after `permitReveal`. */
-  readonly unmasked: Pick<ZnodeReader, 'node'>;
+  readonly unmasked: Pick<ZnodeReader, 'node' | 'matches'>;
   readonly recipes: Pick<RecipeRegistry, 'view' | 'found'>;
   readonly applications: Pick<ApplicationRegistry, 'list' | 'state' | 'located' | 'meanings' | 'forget'>;
 }

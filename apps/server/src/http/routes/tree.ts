@@ -39,7 +39,7 @@ const treeReading = (deps: TreeReadingDeps) =>
     'GET /api/tree/find': ({ query }) => deps.names.find(query),
     'POST /api/tree/find': ({ body }) => deps.names.find(body),
     'POST /api/tree/matches': async ({ principal, body }) => {
-      const { at } = body.search;
+      const { at } = body;
       const { unmasked } = await readersAt(deps, at);
       const now = at === undefined ? deps : forPast(deps);
       const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().hides };

@@ -265,6 +265,12 @@ it('masked values are hidden, and each reveal is recorded', async () => {
   expect(JSON.stringify(printed.lines)).toContain('a secret');
 
   const query = { under: '/', query: 'secret', in: ['data'], as: 'text', matchCase: true };
+  const details = async (who: Asker, more: object) => {
+    const sent = await who.post('/api/c/hidden/tree/matches', { ...query, paths: ['/secrets/key'], ...more });
+    return sent.json<{ matches: { detail: string | null }[] }>().matches.map(({ detail }) => detail);
+  };
+  expect([await details(olga, {}), await details(ada, {})]).toEqual([[], ['a secret']]);
+  expect(await details(ada, { query: 'key', in: ['name'] })).toEqual([null]);
   const found = async (who: Asker) => {
     const { job } = (await who.post('/api/c/hidden/bulk/search', query)).json<{ job: JobView }>();
     const ended = await until('the search ends', async () => {

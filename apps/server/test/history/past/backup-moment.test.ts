@@ -136,6 +136,15 @@ describe('a backup as a moment, without a tap', () => {
       editor.get(`/api/past/changes?path=/&at=0x1&with=${at}`),
       editor.get(`/api/jobs/items?id=${job.id}`),
       editor.post('/api/tree/data', { paths: ['/app'], at }),
+      editor.post('/api/tree/matches', {
+        under: '/',
+        query: 'a',
+        in: ['data'],
+        as: 'text',
+        matchCase: false,
+        paths: ['/app'],
+        at,
+      }),
       editor.post('/api/transfer/export', { path: '/app', at }),
       editor.post('/api/past/restore', { path: '/app', at, below: true, digest: '0'.repeat(64) }),
     ]);

@@ -31,6 +31,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
       [
         ['← → ↑ ↓', pt('keys.walk')],
         ['Enter', pt('keys.edit')],
+        ['Space', pt('keys.select')],
         ['Insert', pt('keys.create')],
         ['Del', pt('keys.delete')],
         ['F2', pt('keys.rename')],

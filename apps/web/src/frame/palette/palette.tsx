@@ -39,7 +39,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     run: () => void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } }),
   }));
   const paths = usePathRows(isHome ? '' : typed);
-  const found = useFoundRows(typed);
+  const { found, count } = useFoundRows(typed);
   const isPath = !isHome && typed.startsWith('/');
   const rows = isPath
     ? paths
@@ -90,7 +90,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
         ))}
       </div>
       <p className={`label ${css.foot}`} role="status">
-        {rows.length === 0 ? pt('none') : `${pt('rows', { n: rows.length })} · ${pt('does')}`}
+        {rows.length === 0 ? pt('none') : `${count ?? pt('rows', { n: rows.length })} · ${pt('does')}`}
       </p>
     </Dialog>
   );

@@ -30,12 +30,15 @@ export function samePage(name: string, { pathname, search }: { pathname: string;
   return pageAddress(`/c/${encodeURIComponent(name)}${page}${searchText(Object.fromEntries(kept))}`);
 }
 
-/** Navigates to a URL of another ensemble. Drops the `path` parameter if that znode does not exist there. */
+/** Navigates to a URL of another ensemble. If the znode does not exist there, Tree opens where it was left. */
 export async function openThere(name: string, address: string): Promise<void> {
   const [pathname = '', query = ''] = address.split('?');
   const { path, ...rest } = parseSearchText(query);
   const isGone = path !== undefined && path !== '/' && (await isMissing(name, path));
-  location.assign(isGone ? pathname + searchText(rest) : address);
+  const resumes = pathname.endsWith('/tree') && (isGone || (path ?? '/') === '/');
+  location.assign(
+    isGone || resumes ? pathname + searchText({ ...rest, ...(resumes && { resume: '1' }) }) : address,
+  );
 }
 
 async function isMissing(name: string, path: string): Promise<boolean> {

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AddEnsembleResult, ReadConnectionResult, SavedConnection } from '@vivarium/contract';
+import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
 import { readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
@@ -50,7 +51,13 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   return (
     <Pane title={at('how')} className={css.pane}>
       <Form className={css.form} onSubmit={() => save([])}>
-        <Lines form={form} field="servers" placeholder="zk1.example.com:2181" />
+        <Lines
+          form={form}
+          field="servers"
+          placeholder="zk1.example.com:2181"
+          autoFocus
+          onKeyDown={submitOnEnter}
+        />
         <div aria-live="polite">
           {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}
         </div>
@@ -155,4 +162,13 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
       ))}
     </div>
   );
+}
+
+/** Enter after one line connects. With Shift, or in a text of several lines such as a zoo.cfg, it adds a line. */
+function submitOnEnter(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const { form, value } = event.currentTarget;
+  if (event.key !== 'Enter' || event.shiftKey || event.nativeEvent.isComposing || value.trim().includes('\n'))
+    return;
+  event.preventDefault();
+  form?.querySelector<HTMLButtonElement>('button[type=submit]')?.click();
 }

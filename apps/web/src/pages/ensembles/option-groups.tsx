@@ -1,4 +1,4 @@
-import type { InputHTMLAttributes, ReactNode } from 'react';
+import type { ComponentProps, InputHTMLAttributes, ReactNode } from 'react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
 import { Choice } from '../../shared/ui/button.tsx';
 import { Checkbox, Field } from '../../shared/ui/field.tsx';
@@ -134,7 +134,11 @@ export function Line({
   );
 }
 
-export function Lines({ form, field, placeholder }: InputProps<string> & { readonly placeholder: string }) {
+export function Lines({
+  form,
+  field,
+  ...area
+}: InputProps<string> & Omit<ComponentProps<'textarea'>, 'form'>) {
   const at = useAddTexts();
   return (
     <label>
@@ -143,7 +147,7 @@ export function Lines({ form, field, placeholder }: InputProps<string> & { reado
         className="mono"
         rows={3}
         spellCheck={false}
-        placeholder={placeholder}
+        {...area}
         value={form.fields[field]}
         onChange={(event) => form.change({ [field]: event.target.value })}
       />

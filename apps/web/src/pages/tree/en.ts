@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { count, many } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -30,8 +30,6 @@ export const en = {
   'read.copyHint':
     'No member answered. This is the last value that Vivarium received as a ZooKeeper observer.',
   'tree.label': 'znodes',
-  'tree.filter': 'Find znodes by name',
-  'tree.filterHint': 'Find by name',
   'tree.refresh': 'Refresh',
   'tree.loading': 'Reading…',
   'tree.more': ({ n }) => `Show ${many(n, 'more child', 'more children')}`,
@@ -48,15 +46,18 @@ export const en = {
   'tree.unsorted': 'Large folders stay sorted by name. Their tab Children can sort them by time.',
   'tree.above': ({ n }) => `${many(n, 'new node', 'new nodes')} further up`,
   'tree.keys':
-    'Arrow keys: select. Enter: edit. Insert: create. F2: rename. Del: delete. Ctrl Z: undo. Shift F10: menu. Slash (/): filter.',
+    'Arrow keys: move. Space: select. Enter: edit. Insert: create. F2: rename. Del: delete. Ctrl Z: undo. Shift F10: menu. Slash (/): search.',
   'tree.noUndo': 'Nothing to undo here. Earlier writes can be undone under Activity.',
-  'found.searching': 'Looking in the whole tree…',
-  'found.path': 'Press Enter to open this path.',
-  'found.partly': 'More znodes may match.',
-  'found.further': ({ n }) => `${many(n, 'match', 'matches')} elsewhere in the tree:`,
-  'found.all': 'No other readable znode has such a name.',
-  'found.none': 'No readable znode has such a name.',
-  'found.search': 'Search all names and values',
+  'tree.search': 'Search names, values or a path',
+  'tree.searchIn': ({ path }) => `Search in ${path}`,
+  'tree.searchHint':
+    'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
+  'selection.count': ({ n }) => `${count(n)} selected`,
+  'selection.menu': 'Actions on the selection',
+  'selection.clear': 'Clear the selection',
+  'selection.tooMany': ({ n }) =>
+    `At most ${count(n)} znodes can be picked one by one. Filter their table, and select all.`,
+  'tree.tick': 'Select',
   'tree.ticked': 'selected',
   'tree.ephemeral': 'ephemeral',
   'tree.closed': 'no permission to read',
@@ -294,6 +295,10 @@ export const en = {
   'rename.submit': 'Rename',
   'more.label': 'All actions',
   'more.copyPath': 'Copy path',
+  'more.copyPaths': 'Copy paths',
+  'more.pathsCopied': ({ n }) => `Copied ${many(n, 'path', 'paths')}`,
+  'more.more': 'More',
+  'more.cleanup': 'Clean up leftovers…',
   'more.copyName': 'Copy name',
   'more.copyDecoded': 'Copy decoded name',
   'more.nameCopied': 'Name copied',

@@ -3,27 +3,23 @@ import { parentOf, readable } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/known.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
 
-/**
- * Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. `tick` is a click
- * with Ctrl, and `tickRange` one with Shift.
- */
-export type TreeCommand =
-  | 'pick'
-  | 'tick'
-  | 'tickRange'
-  | 'open'
-  | 'close'
-  | 'edit'
-  | 'create'
-  | 'delete'
-  | 'copy'
-  | 'rename'
-  | 'undo'
-  | 'more';
+/** Actions that have the same shortcut in the tree and in tables. */
+export type KeyAction = 'create' | 'delete' | 'copy' | 'rename' | 'undo';
+
+/** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. */
+type TreeCommand = KeyAction | 'pick' | 'open' | 'close' | 'edit' | 'more' | 'untick';
+
+/** Selects a row by its check box or with Ctrl, a range with Shift, or all rows like it. */
+export interface TickAct {
+  readonly act: 'tick';
+  readonly by: 'box' | 'ctrl' | 'range' | 'all';
+  readonly path: string;
+}
 
 /** Result of a key press, which the component carries out. */
 export type TreeAct =
-  | { readonly act: 'go'; readonly path: string }
+  | { readonly act: 'go'; readonly path: string; readonly isRange?: true }
+  | TickAct
   | { readonly act: TreeCommand; readonly path: string }
   | { readonly act: 'actions'; readonly path: string; readonly at?: PopupPlace }
   | { readonly act: 'openSiblings'; readonly paths: readonly string[] }
@@ -35,34 +31,59 @@ export interface KeyPress {
   readonly shift?: boolean;
   /** Type-ahead text for finding a znode by name: the letters typed at most 1 s apart, including this key. */
   readonly typed: string;
-  /** Whether children of the cursor's znode are selected. Del then deletes those. */
+  /** Whether znodes are selected. Del then deletes those. */
   readonly hasTicks?: boolean;
   readonly pageRows: number;
 }
 
 const SIBLINGS_MAX = 50;
-const WITH_CTRL = new Map<string, TreeCommand>([
-  ['c', 'copy'],
-  ['z', 'undo'],
+const ACTIONS = new Map<string, KeyAction>([
+  ['ctrl c', 'copy'],
+  ['ctrl z', 'undo'],
+  ['insert', 'create'],
+  ['f2', 'rename'],
+  ['delete', 'delete'],
 ]);
+
+export function actionOfKey({
+  key,
+  ctrl,
+  shift,
+}: Pick<KeyPress, 'key' | 'ctrl' | 'shift'>): KeyAction | undefined {
+  return ctrl && shift ? undefined : ACTIONS.get(`${ctrl ? 'ctrl ' : ''}${key.toLowerCase()}`);
+}
 
 /** Handles the keyboard like a file tree. Returns null for keys that it does not use. */
 export function treeAct(rows: readonly Row[], cursor: string, press: KeyPress): TreeAct | null {
   const nodes = rows.filter((row) => row.kind === 'node');
   const at = nodes.findIndex((row) => row.path === cursor);
   const row = nodes[at];
-  if (row === undefined) return nodes[0] ? { act: 'go', path: nodes[0].path } : null;
-  if (press.ctrl) {
-    const act = WITH_CTRL.get(press.key.toLowerCase());
-    return act === undefined || press.shift ? null : { act, path: cursor };
+  const act = actionOfKey(press);
+  // These keys need no row: the open znode may be hidden by a search, or in a closed folder.
+  if (act === 'undo' || (press.hasTicks && (act === 'delete' || act === 'copy')))
+    return { act, path: cursor };
+  if (press.hasTicks && press.key === 'Escape') return { act: 'untick', path: cursor };
+  if (press.ctrl && press.key.toLowerCase() === 'a') return { act: 'tick', by: 'all', path: cursor };
+  if (press.key === '/' && !press.ctrl) return { act: 'filter' };
+  if (row === undefined) {
+    const first = nodes.find(({ hit }) => hit !== null);
+    return first && /^(Arrow|Page|Home|End)/.test(press.key) ? { act: 'go', path: first.path } : null;
   }
+  if (act !== undefined) return appliesTo(act, row) ? { act, path: cursor } : null;
+  if (press.ctrl) return null;
+  if (press.typed === ' ') return { act: 'tick', by: 'box', path: cursor };
   return moveAct(nodes, at, row, press) ?? commandAct(nodes, row, press) ?? jumpAct(nodes, at, press);
+}
+
+function appliesTo(action: KeyAction, { path, stat }: NodeRow): boolean {
+  if (action === 'create') return stat === null || ownerKind(stat.ephemeralOwner) !== 'session';
+  return action === 'copy' || path !== '/';
 }
 
 function moveAct(nodes: readonly NodeRow[], at: number, row: NodeRow, press: KeyPress): TreeAct | null {
   const to = (index: number): TreeAct | null => {
     const target = nodes[Math.min(nodes.length - 1, Math.max(0, index))];
-    return target ? { act: 'go', path: target.path } : null;
+    return target ? { act: 'go', path: target.path, ...(press.shift && { isRange: true }) } : null;
   };
   switch (press.key) {
     case 'ArrowDown':
@@ -91,19 +112,10 @@ function commandAct(nodes: readonly NodeRow[], row: NodeRow, press: KeyPress): T
   switch (press.key) {
     case 'Enter':
       return { act: 'edit', path: row.path };
-    case 'Insert':
-      if (row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session') return null;
-      return { act: 'create', path: row.path };
-    case 'F2':
-      return row.path === '/' ? null : { act: 'rename', path: row.path };
     case 'ContextMenu':
       return { act: 'actions', path: row.path };
     case 'F10':
       return press.shift ? { act: 'actions', path: row.path } : null;
-    case 'Delete':
-      return row.path === '/' && !press.hasTicks ? null : { act: 'delete', path: row.path };
-    case '/':
-      return { act: 'filter' };
     case '*': {
       const parent = parentOf(row.path);
       const siblings = nodes.filter((node) => parentOf(node.path) === parent && node.path !== '/');

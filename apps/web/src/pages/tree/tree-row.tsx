@@ -3,14 +3,19 @@ import { createContext, type MouseEvent, memo, useContext } from 'react';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ownerKind } from '../../shared/owner-kind.ts';
-import { parentOf } from '../../shared/path.ts';
+import { parentOf, readable, visible } from '../../shared/path.ts';
+import { cellsOf } from '../../shared/sibling-labels.ts';
+import { useStore } from '../../shared/store.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
 import { useHasDraft } from '../../shared/stores/drafts.ts';
 import type { NodeRow, NoteRow, Row } from '../../shared/stores/known.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Marked } from '../../shared/ui/marked.tsx';
 import { SiblingName } from '../../shared/ui/sibling-name.tsx';
-import { useIsTicked } from './children/selecting.ts';
 import { useNodeTexts } from './en.ts';
+import { selected } from './selection/selected.ts';
+import { hasPath } from './selection/selection.ts';
+import { isTickable } from './selection/use-ticks.ts';
 import type { TreeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 
@@ -34,9 +39,9 @@ export const TreeRow = memo(function TreeRow({ row, isCursor, onAct }: TreeRowPr
 
 function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct: (act: TreeAct) => void }) {
   const nt = useNodeTexts();
-  const children = row.stat?.numChildren ?? 0;
+  const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
-  const isTicked = useIsTicked(row.path);
+  const isTicked = useStore(selected, (now) => hasPath(now, row.path));
   const isPast = row.since !== undefined;
   const hasDraft = useHasDraft(row.path) && !isPast;
   const isBookmarked = useIsBookmarked(row.path);
@@ -55,15 +60,18 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       aria-setsize={row.setSize}
       aria-posinset={row.position || undefined}
       aria-selected={isCursor}
-      aria-expanded={children > 0 || row.open ? row.open : undefined}
+      aria-expanded={isParent || row.open ? row.open : undefined}
       className={css.row}
       data-mark={row.mark ?? undefined}
       data-since={row.since?.what}
+      data-hit={row.hit === undefined ? undefined : row.hit !== null}
       data-path={row.path}
       style={{ paddingLeft: 10 + row.depth * 14 }}
       data-ticked={isTicked || undefined}
       onClick={({ ctrlKey, metaKey, shiftKey }) =>
-        onAct({ act: shiftKey ? 'tickRange' : ctrlKey || metaKey ? 'tick' : 'pick', path: row.path })
+        shiftKey || ctrlKey || metaKey
+          ? onAct({ act: 'tick', by: shiftKey ? 'range' : 'ctrl', path: row.path })
+          : onAct({ act: 'pick', path: row.path })
       }
       onContextMenu={isPast ? undefined : openMenu}
       onDoubleClick={() => onAct({ act: row.open ? 'close' : 'open', path: row.path })}
@@ -77,22 +85,39 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
           onAct({ act: row.open ? 'close' : 'open', path: row.path });
         }}
       >
-        {children > 0 ? <ChevronRight size={14} /> : null}
+        {isParent ? <ChevronRight size={14} /> : null}
       </span>
+      {isPast || !isTickable(row) ? null : (
+        <span
+          className={css.box}
+          aria-hidden="true"
+          title={nt('tree.tick')}
+          data-box
+          onDoubleClick={(event) => event.stopPropagation()}
+          onClick={(event) => {
+            event.stopPropagation();
+            onAct({ act: 'tick', by: event.shiftKey ? 'range' : 'box', path: row.path });
+          }}
+        >
+          <span>{isTicked ? <Check size={11} strokeWidth={3} /> : null}</span>
+        </span>
+      )}
       {row.since === undefined || row.since.what === 'same' ? (
-        <Bud isEphemeral={isEphemeral} isParent={children > 0} />
+        <Bud isEphemeral={isEphemeral} isParent={isParent} />
       ) : (
         <span className={css.sign} aria-hidden="true">
           {SIGNS[row.since.what]}
         </span>
       )}
       <RowName row={row} />
-      {isTicked ? <Mark icon={Check} text={nt('tree.ticked')} /> : null}
+      {isTicked ? <span className="unseen">{nt('tree.ticked')}</span> : null}
       {isEphemeral ? <span className="unseen">{nt('tree.ephemeral')}</span> : null}
       {hasDraft ? <Mark icon={PencilLine} text={nt('tree.draft')} className={css.draft} /> : null}
       {isBookmarked ? <Mark icon={Star} text={nt('tree.bookmarked')} /> : null}
       {isClosed(row) ? <Mark icon={Lock} text={nt('tree.closed')} /> : null}
-      {row.since === undefined ? (
+      {row.hit ? (
+        row.hit.detail && <Excerpt text={row.hit.detail} mark={row.hit.text} />
+      ) : row.since === undefined ? (
         <Sizes row={row} />
       ) : (
         <SinceCells since={row.since} bytes={row.stat?.dataLength ?? null} />
@@ -107,12 +132,32 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
 }
 
 /** A component of its own, so that scrolling renders only the names again. */
-function RowName({ row: { path, name } }: { readonly row: NodeRow }) {
+function RowName({ row: { path, name, hit } }: { readonly row: NodeRow }) {
   const siblings = useContext(RenderedNames).get(parentOf(path)) ?? [];
   return (
     // The empty title keeps the list's tooltip from covering the whole name.
-    <span className={`mono ${css.name}`} title="" data-name>
-      <SiblingName name={name} siblings={siblings} />
+    <span
+      className={`mono ${css.name}`}
+      title=""
+      data-name
+      style={hit?.detail ? { flex: `0 1 ${cellsOf(readable(name)) + 1}ch` } : undefined}
+    >
+      <SiblingName name={name} siblings={siblings} mark={hit?.text ?? ''} />
+    </span>
+  );
+}
+
+/** Number of characters that an excerpt keeps before its match, so that the match fits into the row. */
+const LEAD_CHARS = 3;
+
+function Excerpt({ text, mark }: { readonly text: string; readonly mark: string }) {
+  const line = visible(text.replace(/\s+/g, ' '));
+  const at = Math.max(0, line.toLowerCase().indexOf(mark.toLowerCase()));
+  const lead = [...line.slice(0, at)];
+  const shown = lead.length > LEAD_CHARS + 1 ? `…${lead.slice(-LEAD_CHARS).join('')}${line.slice(at)}` : line;
+  return (
+    <span className={`mono cut ${css.excerpt}`} title={line} data-excerpt>
+      <Marked text={shown} mark={mark} />
     </span>
   );
 }

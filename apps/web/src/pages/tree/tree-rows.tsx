@@ -8,15 +8,18 @@ import {
   useState,
 } from 'react';
 import { isWithin, parentOf } from '../../shared/path.ts';
+import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/known.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import { selecting } from './children/selecting.ts';
 import { useNodeTexts } from './en.ts';
+import { selected } from './selection/selected.ts';
+import { isInCharge, NOTHING } from './selection/selection.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { RenderedNames, rowId, TreeRow } from './tree-row.tsx';
+import { useKeptTop } from './use-kept-top.ts';
 import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
@@ -28,19 +31,29 @@ export interface TreeRowsProps {
   readonly onAct: (act: TreeAct) => void;
   /** Receives the paths of the rendered rows. */
   readonly onShow?: (paths: readonly string[]) => void;
+  /** Whether the scroll position survives a reload. */
+  readonly keepsTop?: boolean;
 }
 
 /** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
-export function TreeRows({ rows, cursor, onAct: act, onShow }: TreeRowsProps) {
+export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }: TreeRowsProps) {
   const nt = useNodeTexts();
   const onAct = useSteady(act);
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
   const typed = useRef({ text: '', atMs: 0 });
   const rowPx = useRowPx(list);
-  const { from, to, top, beforePx, afterPx, reveal } = useRowWindow({ box: list, count: rows.length, rowPx });
+  const { from, to, top, beforePx, afterPx, reveal, startAt } = useRowWindow({
+    box: list,
+    count: rows.length,
+    rowPx,
+  });
   const pageRows = Math.max(1, Math.floor(viewPx / rowPx) - 1);
   const unseen = useUnseen(rows, top);
   useStillTop(list, rows, rowPx, top);
+  const onMore = (path: string): void => onAct({ act: 'more', path });
+  const { awaited, isRestored } = useKeptTop({ isOn: keepsTop, list, rows, cursor, top, startAt, onMore });
+  const hasTicks = useStore(selected, (now) => now !== NOTHING);
+  const isCursorIdle = useStore(selected, (now) => isInCharge(now, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.
   const cursorAt = useMemo(
     () => rows.findIndex((row) => row.kind === 'node' && row.path === cursor),
@@ -49,7 +62,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow }: TreeRowsProps) {
   const isListed = cursorAt >= 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: rows and sizes must not trigger it.
   useEffect(() => {
-    if (cursorAt < 0) return;
+    if (cursorAt < 0 || isRestored) return;
     // After a jump, show the rows on both sides.
     const beyond =
       Math.abs(cursorAt - top) > 2 * pageRows + 2 ? Math.sign(cursorAt - top) * (pageRows >> 1) : 0;
@@ -66,16 +79,25 @@ export function TreeRows({ rows, cursor, onAct: act, onShow }: TreeRowsProps) {
       ctrl,
       shift: event.shiftKey,
       typed: text,
-      hasTicks: selecting.get() !== null,
+      hasTicks,
       pageRows,
     });
     if (act === null) return;
-    if (event.key.length === 1 && !ctrl) typed.current = { text, atMs: nowMs };
+    typed.current = { text: act.act === 'go' ? text : '', atMs: nowMs };
     event.preventDefault();
     onAct(act);
   };
   useMoreInSight(rows.slice(from, to + 1), cursor, onAct);
-  useEffect(() => onShow?.(rows.slice(from, to).map(({ path }) => path)), [onShow, rows, from, to]);
+  useEffect(
+    () =>
+      onShow?.(
+        rows
+          .slice(from, to)
+          .map(({ path }) => path)
+          .concat(awaited ?? []),
+      ),
+    [onShow, rows, from, to, awaited],
+  );
   const names = useMemo(() => namesByParent(rows.slice(from, to)), [rows, from, to]);
   const toTop = () => list.current?.scrollTo({ top: 0 });
   return (
@@ -94,6 +116,8 @@ export function TreeRows({ rows, cursor, onAct: act, onShow }: TreeRowsProps) {
         aria-activedescendant={isListed ? rowId(cursor) : undefined}
         title={nt('tree.keys')}
         className={css.list}
+        data-selecting={hasTicks}
+        data-cursor-idle={isCursorIdle}
         onKeyDown={onKeyDown}
       >
         {/* React sets this style by script, which the Content-Security-Policy allows. */}

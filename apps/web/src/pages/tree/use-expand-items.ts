@@ -1,14 +1,20 @@
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { say } from '../../shared/ui/toast.ts';
+import { NO_SEARCH } from '../../shared/url/tree-search.ts';
+import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
 
 /** Returns the menu item that expands everything below a znode; none for a znode without children. */
 export function useExpandItems(path: string): MenuItem[] {
   const nt = useNodeTexts();
   const tree = useTree();
+  const { go } = usePlace();
   if (tree.model.node(path)?.stat?.numChildren === 0) return [];
   const run = async (): Promise<void> => {
+    // A search hides the branches, and a row of the table may have none yet.
+    await go({ ...NO_SEARCH, path }, true);
+    await tree.reveal(path);
     if (!(await tree.openAll(path))) say(nt('tree.expandedPartly'));
   };
   return [{ id: 'expand', text: nt('tree.expandAll'), run: () => void run() }];

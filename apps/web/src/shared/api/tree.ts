@@ -3,6 +3,7 @@ import {
   type AclBody,
   CHILD_LISTS_MAX,
   type ChildrenPage,
+  type MatchesBody,
   type NodeView,
   type SetBody,
 } from '@vivarium/contract';
@@ -53,9 +54,9 @@ export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<re
 export const fetchData = (paths: string[], at: string | null) =>
   post('/api/tree/data', at === null ? { paths } : { paths, at });
 
-/** The values of the znodes that a job has listed. */
-export const valuesQuery = (job: string, paths: string[], at: string | null) =>
-  queryOptions({ queryKey: ['values', job, paths, at], queryFn: () => fetchData(paths, at), gcTime: 0 });
+/** Repeats a search for the given znodes. */
+export const fetchMatches = (body: MatchesBody, signal: AbortSignal) =>
+  post('/api/tree/matches', body, signal);
 
 /** A znode of the live tree. The WebSocket reports its changes only while it is shown, so it is not kept longer. */
 export const nodeQuery = (path: string) =>
@@ -84,10 +85,14 @@ export const nodeAccessQuery = (path: string) =>
     gcTime: 0,
   });
 
-export const nodesByNameQuery = (name: string) =>
+/** The page lists this many matching names, and counts the rest. */
+const NAMES_MAX = 2_000;
+
+export const nodesByNameQuery = (name: string, under: string) =>
   queryOptions({
-    queryKey: ['nodes by name', name],
-    queryFn: ({ signal }) => post('/api/tree/find', { name: name.slice(0, 1_000) }, signal),
+    queryKey: ['nodes by name', name, under],
+    queryFn: ({ signal }) =>
+      post('/api/tree/find', { name: name.slice(0, 1_000), under, limit: NAMES_MAX }, signal),
     enabled: name !== '',
     placeholderData: keepPreviousData,
     staleTime: 0,

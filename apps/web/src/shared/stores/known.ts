@@ -44,6 +44,8 @@ export interface NodeRow {
   readonly setSize: number;
   /** Position among the siblings, from 1; 0 if it is unknown. */
   readonly position: number;
+  /** Among the results of a search: the searched text and a part of the value, or null for a mere ancestor of a match. */
+  readonly hit?: { readonly text: string; readonly detail: string | null } | null;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
-import { compareNames, joinPath, nameOf, parentOf, pathMatcher } from '../path.ts';
+import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
 import { blank, type Known, type Mark, type NoteRow, type Row, rowOf } from './known.ts';
 
@@ -18,7 +18,6 @@ export class TreeModel {
   readonly #redrawn = new Set<Known>();
   readonly #marked = new Set<Known>();
   #isTelling = false;
-  #filter = '';
   #order: ChildrenOrder = 'name';
 
   constructor() {
@@ -89,11 +88,6 @@ export class TreeModel {
 
   listed(path: string): number {
     return this.#known.get(path)?.names?.length ?? 0;
-  }
-
-  setFilter(text: string): void {
-    this.#filter = text;
-    this.#changed();
   }
 
   open(path: string): void {
@@ -386,24 +380,14 @@ export class TreeModel {
 
   #flatten(): Row[] {
     const rows: Row[] = [];
-    const shown = this.#filter === '' ? null : this.#matching(this.#filter);
     const root = this.#known.get('/');
-    if (root !== undefined) this.#flattenInto(rows, root, 0, 1, 1, shown);
+    if (root !== undefined) this.#flattenInto(rows, root, 0, 1, 1);
     return rows;
   }
 
-  #flattenInto(
-    rows: Row[],
-    node: Known,
-    depth: number,
-    position: number,
-    setSize: number,
-    matching: ReadonlyMap<string, boolean> | null,
-  ): void {
+  #flattenInto(rows: Row[], node: Known, depth: number, position: number, setSize: number): void {
     node.at = rows.push(rowOf(node, depth, position, setSize)) - 1;
     if (!node.open) return;
-    // A match that holds no other match shows all its children, so that the user can open it.
-    const shown = matching?.get(node.path) === false ? null : matching;
     const note = (kind: NoteRow['kind'], left: number): void => {
       rows.push({ kind, path: node.path, depth: depth + 1, left, fault: node.fault });
     };
@@ -412,28 +396,14 @@ export class TreeModel {
     let at = 0;
     for (const child of this.#kidsOf(node)) {
       at += 1;
-      if (shown === null || shown.has(child.path))
-        this.#flattenInto(rows, child, depth + 1, at, node.total, shown);
+      this.#flattenInto(rows, child, depth + 1, at, node.total);
     }
     if (!node.more) return;
     const isPinned = node.pinned !== null && node.names?.includes(node.pinned) === false;
     const pinned = isPinned ? this.#known.get(joinPath(node.path, node.pinned ?? '')) : undefined;
     const left = node.total - at - (pinned === undefined ? 0 : 1);
-    if (shown === null && (left > 0 || pinned === undefined)) note('more', left);
-    if (pinned !== undefined && shown?.has(pinned.path) !== false)
-      this.#flattenInto(rows, pinned, depth + 1, 0, node.total, shown);
-  }
-
-  /** Returns the paths whose name matches and all their ancestors, each with whether a match lies below it. */
-  #matching(text: string): Map<string, boolean> {
-    const matches = pathMatcher(text);
-    const shown = new Map([['/', true]]);
-    for (const path of this.#known.keys()) {
-      if (shown.has(path) || !matches(path)) continue;
-      shown.set(path, false);
-      for (let at = parentOf(path); shown.get(at) !== true; at = parentOf(at)) shown.set(at, true);
-    }
-    return shown;
+    if (left > 0 || pinned === undefined) note('more', left);
+    if (pinned !== undefined) this.#flattenInto(rows, pinned, depth + 1, 0, node.total);
   }
 }
 

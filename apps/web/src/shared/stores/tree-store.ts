@@ -49,6 +49,8 @@ export class TreeStore {
   readonly unsorted = createStore(false);
   /** Time at which a list of children was last read, by the server's clock. */
   readonly readAtMs = createStore<number | null>(null);
+  /** Counts how often a znode was expanded or collapsed. */
+  readonly toggles = createStore(0);
   readonly #view = new ZnodeView(() => ({
     onChange: (change) => this.#change(change),
     onMissed: () => this.#missed(),
@@ -131,8 +133,10 @@ export class TreeStore {
   }
 
   async open(path: string): Promise<void> {
-    const isCurrent = this.model.isOpen(path) && this.#current.has(path);
+    const wasOpen = this.model.isOpen(path);
+    const isCurrent = wasOpen && this.#current.has(path);
     this.model.open(path);
+    if (!wasOpen) this.toggles.set(this.toggles.get() + 1);
     this.#current = new Set([path, ...this.#current]);
     this.#look();
     if (!isCurrent || this.model.needsPage(path)) await this.reload(path);
@@ -169,6 +173,7 @@ export class TreeStore {
 
   close(...paths: readonly string[]): void {
     for (const path of paths) this.model.close(path);
+    this.toggles.set(this.toggles.get() + 1);
     this.#look();
   }
 

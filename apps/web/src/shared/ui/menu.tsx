@@ -1,4 +1,5 @@
-import type { KeyboardEvent, MouseEvent, ReactNode } from 'react';
+import { ChevronRight } from 'lucide-react';
+import { Fragment, type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from 'react';
 import { focusByArrow } from './arrow-keys.ts';
 import { Button } from './button.tsx';
 import css from './menu.module.css';
@@ -12,8 +13,17 @@ export interface MenuItem {
   readonly disabled?: boolean;
   /** Why the action is not possible. Disables the item; the menu shows the reason below its items. */
   readonly block?: string | null;
+  /** A line separates neighbours whose groups differ. */
+  readonly group?: string;
   readonly run: () => void;
 }
+
+export interface Submenu extends Omit<MenuItem, 'run'> {
+  readonly items: readonly MenuItem[];
+}
+
+/** How long the pointer rests on an item before a submenu opens or closes, so that it can cross other items, ms. */
+const REST_MS = 200;
 
 export interface MenuProps {
   readonly id?: string;
@@ -35,19 +45,32 @@ export function Menu({ id, label, face, items }: MenuProps) {
   );
 }
 
-export interface ContextMenuProps extends Pick<MenuProps, 'label' | 'items'> {
+export interface ContextMenuProps {
+  readonly label: string;
+  /** Says above the items what they act on. */
+  readonly heading?: string | undefined;
+  readonly items: readonly (MenuItem | Submenu)[];
   readonly at: PopupPlace;
   readonly onClose: () => void;
+  /** Set for a submenu: closes it, and leaves its parent open. */
+  readonly onBack?: () => void;
 }
 
 /** An open list of actions. Arrow keys move, Enter runs, Esc and Tab close it and return the focus. */
-export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
+export function ContextMenu({ at, label, heading, items, onClose, onBack }: ContextMenuProps) {
   const blocks = [...new Set(items.flatMap(({ block }) => block ?? []))];
+  const [opener, setOpener] = useState<HTMLButtonElement | null>(null);
+  const resting = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const submenu = items.filter((item) => 'items' in item).find(({ id }) => id === opener?.value);
   const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target } = event;
     // The menu may be rendered inside a tree or a table, which must not act on its keys and clicks.
     if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
+    clearTimeout(resting.current);
     focusByArrow(event, 'ArrowUp', 'ArrowDown');
-    if (event.key !== 'Tab') return;
+    if (key === 'ArrowLeft') onBack?.();
+    if (key === 'ArrowRight' && target instanceof HTMLButtonElement) setOpener(target);
+    if (key !== 'Tab') return;
     event.preventDefault();
     onClose();
   };
@@ -59,27 +82,43 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
     <Popup
       role="menu"
       className={css.list}
-      {...{ at, label, onClose, onKeyDown }}
+      {...{ at, label, onKeyDown }}
+      onClose={onBack ?? onClose}
       onClick={swallow}
       onContextMenu={swallow}
     >
-      {items.map((item) => (
-        <button
-          key={item.id}
-          type="button"
-          role="menuitem"
-          tabIndex={-1}
-          disabled={item.disabled === true || typeof item.block === 'string'}
-          title={item.block ?? undefined}
-          className={css.item}
-          onClick={() => {
-            onClose();
-            item.run();
-          }}
-        >
-          <span>{item.text}</span>
-          {item.keys === undefined ? null : <kbd className={css.keys}>{item.keys}</kbd>}
-        </button>
+      {heading === undefined ? null : (
+        <p className={`label ${css.heading}`} aria-hidden="true">
+          {heading}
+        </p>
+      )}
+      {items.map((item, nth) => (
+        <Fragment key={item.id}>
+          {nth > 0 && item.group !== items[nth - 1]?.group ? <hr className={css.line} /> : null}
+          <button
+            type="button"
+            role="menuitem"
+            tabIndex={-1}
+            value={item.id}
+            disabled={item.disabled === true || typeof item.block === 'string'}
+            title={item.block ?? undefined}
+            className={css.item}
+            {...('items' in item && { 'aria-haspopup': 'menu', 'aria-expanded': item === submenu })}
+            onPointerEnter={({ currentTarget }) => {
+              resting.current = setTimeout(() => setOpener(currentTarget), REST_MS);
+            }}
+            onPointerLeave={() => clearTimeout(resting.current)}
+            onClick={({ currentTarget }) => {
+              if ('items' in item) return setOpener(currentTarget);
+              onClose();
+              item.run();
+            }}
+          >
+            <span>{item.text}</span>
+            {item.keys === undefined ? null : <kbd className={css.keys}>{item.keys}</kbd>}
+            {'items' in item ? <ChevronRight size={14} aria-hidden /> : null}
+          </button>
+        </Fragment>
       ))}
       {blocks.map((block) => (
         // Screen readers get the reason from the title of each item.
@@ -87,6 +126,15 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
           {block}
         </p>
       ))}
+      {opener && submenu && (
+        <ContextMenu
+          at={opener}
+          label={submenu.text}
+          items={submenu.items}
+          onClose={onClose}
+          onBack={() => setOpener(null)}
+        />
+      )}
     </Popup>
   );
 }

@@ -50,7 +50,12 @@ export function Popup({ at, label, onClose, className, ...rest }: PopupProps) {
       if (target instanceof Node && !ref.current?.contains(target) && !button?.contains(target)) close();
     };
     const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || event.isComposing || ref.current?.querySelector('dialog[open]')) return;
+      if (
+        event.key !== 'Escape' ||
+        event.isComposing ||
+        ref.current?.querySelector('dialog[open], [popover]')
+      )
+        return;
       // Keep a dialog around the popup open.
       event.preventDefault();
       event.stopPropagation();

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { decodedName, readable } from '../path.ts';
 import { cellsOf, siblingLabels } from '../sibling-labels.ts';
+import { Marked } from './marked.tsx';
 import css from './name.module.css';
 
 /** Width of the mark of a decoded name. */
@@ -15,10 +16,12 @@ interface SiblingNameProps {
   readonly name: string;
   /** The rendered names of the same parent, including `name`. */
   readonly siblings: readonly string[];
+  /** A search text to highlight, if the whole name fits. */
+  readonly mark?: string;
 }
 
 /** Shows a name in a monospace box of limited width, shortened so that it still differs from its siblings. */
-export function SiblingName({ name, siblings }: SiblingNameProps) {
+export function SiblingName({ name, siblings, mark = '' }: SiblingNameProps) {
   const whole = readable(name);
   const isDecoded = decodedName(name) !== null;
   const ruler = useRef<HTMLSpanElement>(null);
@@ -44,7 +47,9 @@ export function SiblingName({ name, siblings }: SiblingNameProps) {
       data-label={isCut ? label : undefined}
     >
       <span ref={ruler} className={css.ruler} />
-      <span className={isCut ? 'unseen' : undefined}>{whole}</span>
+      <span className={isCut ? 'unseen' : undefined}>
+        <Marked text={whole} mark={mark} />
+      </span>
     </span>
   );
 }

@@ -28,6 +28,8 @@ export interface RowWindow {
   readonly afterPx: number;
   /** Scrolls a row into view. */
   readonly reveal: (at: number) => void;
+  /** Scrolls a row to the top. */
+  readonly startAt: (at: number) => void;
   /** Ref for rows whose heights differ. Each needs its index as `data-index`. */
   readonly measure: ((row: Element | null) => void) | undefined;
 }
@@ -69,6 +71,7 @@ export function useRowWindow({ box, count, rowPx, headPx = 0 }: RowWindowOptions
       else if (at <= top) virtual.scrollToIndex(at, { align: 'start' });
       else if (at >= top + fit - 1) virtual.scrollToIndex(Math.min(at, at - fit + 2), { align: 'start' });
     },
+    startAt: (at) => virtual.scrollToIndex(at, { align: 'start' }),
     measure: isSqueezed ? undefined : virtual.measureElement,
   };
 }

@@ -1,5 +1,5 @@
 import { moment } from './moment-search.ts';
-import { flag, matching, oneOf, type Parser, parameters, path, text } from './parameters.ts';
+import { flag, matching, oneOf, type Parser, parameters, path, pathBelowRoot, text } from './parameters.ts';
 
 export const TABS = ['data', 'children', 'stat', 'acl', 'history', 'watches', 'quota'] as const;
 export type Tab = (typeof TABS)[number];
@@ -42,8 +42,12 @@ export const validateTreeSearch = parameters({
   as: view,
   /** Shows JSON unformatted, or the stored bytes. */
   show: oneOf('raw', 'hex'),
-  /** Filter for the listed nodes. */
+  /** The search: its text, whether it extends to values, and the subtree to which it is limited. */
   q: text,
+  values: flag,
+  within: pathBelowRoot,
+  /** Opens the znode at which the user left this ensemble. */
+  resume: flag,
   sort: oneOf<Sort>(...SORTS.filter((each) => each !== 'name')),
   /** When viewing a past tree: a later point in time to compare it with. Defaults to the present. */
   with: moment,
@@ -70,6 +74,8 @@ export const validateTreeSearch = parameters({
   at: moment,
 });
 export type TreeSearch = ReturnType<typeof validateTreeSearch>;
+
+export const NO_SEARCH: TreeSearch = { q: undefined, values: undefined, within: undefined };
 
 export const NO_FILTER: TreeSearch = {
   has: undefined,

@@ -4,7 +4,8 @@ import { NO_FILTER, type TreeSearch } from './tree-search.ts';
 /** Returns the state of the Tree page from the URL, and a function that changes it. */
 export function usePlace() {
   // Do not throw if the route does not match: it may change before this component is unmounted.
-  const search = useSearch({ from: '/c/$conn/tree', shouldThrow: false }) ?? {};
+  const own = useSearch({ from: '/c/$conn/tree', shouldThrow: false });
+  const search = own ?? {};
   const navigate = useNavigate({ from: '/c/$conn/tree' });
   /**
    * Updates the URL and adds a browser history entry. Pass `replace` to add no entry, as when only the tree's cursor
@@ -12,7 +13,10 @@ export function usePlace() {
    */
   const go = (next: TreeSearch, replace = false) =>
     navigate({
-      search: (now: TreeSearch) => {
+      to: '/c/$conn/tree',
+      search: (address: TreeSearch) => {
+        // The parameters of another page mean something else.
+        const now = own === undefined ? {} : address;
         // The decoding steps and the filter of the children belong to one znode.
         const stays = next.path === undefined || next.path === (now.path ?? '/');
         // So does the choice of Data, or a folder without data would open on an empty editor.

@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
-import { fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, screen } from '@testing-library/react';
 import type { EventView, JobView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { SearchPage } from '../../../src/pages/search/search-page.tsx';
-import { live } from '../../../src/shared/stores/live.ts';
+import { SearchPage } from '../../../src/pages/tree/search/search-page.tsx';
+import { changes } from '../../../src/shared/stores/changes.ts';
 import { searchOfFilter } from '../../../src/shared/url/search-search.ts';
 import { button, fill, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';
@@ -52,6 +52,7 @@ async function open(address: string, facts: Parameters<typeof report>[0] = {}): 
   return bench;
 }
 
+const jobsOf = ({ posts }: PageBench) => posts.filter(([route]) => route.startsWith('/bulk/'));
 const click = (label: string) => fireEvent.click(screen.getByLabelText(label));
 
 it('lists a znode once, and shows the value of one that was found by its name', async () => {
@@ -60,12 +61,14 @@ it('lists a znode once, and shows the value of one that was found by its name', 
   const items = [named, HIT, { ...named, path: '/app/old' }];
   bench.answers['/bulk/search'] = () => ({ job: finished('both', { items: 3, itemsFound: 3 }) });
   bench.answers['/jobs/items'] = () => ({ from: 0, items, more: false });
-  bench.answers['/tree/data'] = () => ({ data: [btoa('port=1')] });
+  bench.answers['/tree/matches'] = () => ({
+    matches: [HIT, { ...named, path: '/app/old', detail: 'port=1' }],
+  });
   fill('Text to find', 'old');
   await press('Search');
   await expect.poll(() => textOf('job-items')).toContain('port=1');
   expect(textOf('job-items')?.match(/\/app\/\w\w/g)).toEqual(['/app/db', '/app/ol']);
-  expect(bench.posts.at(-1)).toEqual(['/tree/data', { paths: ['/app/old'] }]);
+  expect(bench.posts.at(-1)).toEqual(['/tree/matches', { ...PLAIN, paths: ['/app/db', '/app/old'] }]);
 });
 
 describe('the form', () => {
@@ -83,7 +86,7 @@ describe('the form', () => {
     fill('Text to find', 'old');
     choose();
     await press('Search');
-    expect(bench.posts).toEqual([['/bulk/search', { ...PLAIN, ...asked }]]);
+    expect(jobsOf(bench)).toEqual([['/bulk/search', { ...PLAIN, ...asked }]]);
     await settle();
     expect(textOf('job-items')).toContain('host=old');
   });
@@ -95,7 +98,7 @@ describe('the form', () => {
   ])('runs the link with %s once, and repeats it unchanged', async (query, asked) => {
     const bench = await open(`?q=old&${query}`);
     await press('Search');
-    expect(bench.posts).toEqual(Array(2).fill(['/bulk/search', { ...PLAIN, ...asked }]));
+    expect(jobsOf(bench)).toEqual(Array(2).fill(['/bulk/search', { ...PLAIN, ...asked }]));
   });
 
   it('accepts a text of up to 1,000 characters, and needs a place to search', async () => {
@@ -115,7 +118,7 @@ describe('the form', () => {
     const bench = await open('?view=sizes&under=/app');
     expect(screen.getAllByRole('heading', { level: 2 }).map((each) => each.textContent)).toEqual(['Largest']);
     await press('Measure sizes');
-    expect(bench.posts).toEqual([['/bulk/sizes', { under: '/app' }]]);
+    expect(jobsOf(bench)).toEqual([['/bulk/sizes', { under: '/app' }]]);
   });
 
   it.each([
@@ -128,41 +131,58 @@ describe('the form', () => {
 
   it('also finds a wildcard as text, as the filter does', async () => {
     const bench = await open('?q=version%3D*&as=glob');
-    expect(bench.posts).toEqual([
+    expect(jobsOf(bench)).toEqual([
       ['/bulk/search', { ...PLAIN, query: 'version=*', as: 'glob', orText: true }],
     ]);
   });
 });
 
 describe('the results', () => {
-  it.each<[string, Partial<JobView>, EventView, number]>([
-    ['are renewed on return after any change', {}, change('/other', 2_000), 1],
-    ['stay on return if the change was before the search', {}, change(HIT.path, 999), 0],
-    ['of a slow search stay if no row has changed', { endedAtMs: 9_000 }, change('/other', 9_500), 0],
-    ['of a slow search are renewed if a row has changed', { endedAtMs: 9_000 }, change(HIT.path, 9_500), 1],
-    ['of a stopped search stay', { state: 'cancelled' }, change(HIT.path, 2_000), 0],
-  ])('%s', async (_, job, event, searches) => {
-    const bench = await open('?q=old&job=first', { jobs: [finished('first', job)], events: [event] });
-    expect(bench.posts).toEqual(Array(searches).fill(['/bulk/search', PLAIN]));
+  async function search(): Promise<PageBench> {
+    const bench = await open('');
+    bench.answers['/tree/matches'] = () => ({ matches: [HIT] });
+    fill('Text to find', 'old');
+    await press('Search');
+    await settle();
+    return bench;
+  }
+
+  async function tell(...news: Parameters<typeof changes.tell>[0][]): Promise<void> {
+    act(() => news.forEach(changes.tell));
+    await settle();
+  }
+
+  it('follow a changed, a new and a deleted match without another search, whatever the clocks say', async () => {
+    const bench = await search();
+    const added = { ...HIT, path: '/app/new', detail: 'also old' };
+    bench.answers['/tree/matches'] = () => ({ matches: [{ ...HIT, detail: 'still old' }, added] });
+    await tell(
+      { kind: 'event', event: change(HIT.path, 1) },
+      { kind: 'event', event: change(added.path, 2) },
+    );
+    expect(textOf('job-items')).toMatch(/still old.*also old/);
+    bench.answers['/tree/matches'] = () => ({ matches: [] });
+    await tell({ kind: 'znode', change: 'stat', path: HIT.path, stat: null });
+    expect(textOf('job-items')?.match(/\/app\/\w\w/g)).toEqual(['/app/ne']);
+    expect([jobsOf(bench).length, screen.queryByText('Search again')]).toEqual([1, null]);
+    // A plan covers only what a job has found.
+    await press('Replace…');
+    expect(jobsOf(bench)).toEqual(Array(2).fill(['/bulk/search', PLAIN]));
   });
 
-  it('stay while they are shown, and say that a row has changed', async () => {
+  it('say that matches may be missing after a gap in the stream, and are renewed after a job that writes', async () => {
+    const bench = await search();
+    await tell({ kind: 'reread' }, { kind: 'job', job: finished('other') });
+    screen.getByText(/may be missing/);
+    expect(jobsOf(bench)).toHaveLength(1);
+    await tell({ kind: 'job', job: finished('undo', { kind: 'undo' }) });
+    expect([jobsOf(bench).length, screen.queryByText('Search again')]).toEqual([2, null]);
+  });
+
+  it('offer another search if the page was left meanwhile', async () => {
     const bench = await open('?q=old&job=first', { jobs: [finished('first')] });
-    report({ events: [change('/other', Date.now() + 1)] });
-    expect(screen.queryByText('Search again')).toBeNull();
-    report({ events: [change(HIT.path, Date.now() + 1)] });
-    await settle();
-    expect(bench.posts).toEqual([]);
     await press('Search again');
-    expect(bench.posts).toEqual([['/bulk/search', PLAIN]]);
-  });
-
-  it('are renewed after a job that writes', async () => {
-    const bench = await open('?q=old&job=first', { jobs: [finished('first'), finished('other')] });
-    expect(bench.posts).toEqual([]);
-    report({ jobs: [...live.get().jobs, finished('undo', { kind: 'undo', endedAtMs: 2_000 })] });
-    await settle();
-    expect(bench.posts).toEqual([['/bulk/search', PLAIN]]);
+    expect(jobsOf(bench)).toEqual([['/bulk/search', PLAIN]]);
   });
 });
 
@@ -170,25 +190,36 @@ describe('Replace', () => {
   it('writes only the plan of the text that is in the field', async () => {
     const bench = await open('?q=old&job=first', { jobs: [finished('first')] });
     const plan = finished('plan', { kind: 'replacePlan', counts: [['change', 1]] });
-    const replacements = { text: 'new', count: 3, places: [{ lead: 'host=', old: 'old', tail: ':1' }] };
-    const row = { op: 'change', path: HIT.path, warnings: [], replacements };
+    const whole = { before: btoa('host=old'), after: btoa('host=new') };
+    const row = { op: 'change', path: HIT.path, warnings: [], whole };
     bench.answers['/bulk/replace-plan'] = () => ({ job: plan });
     bench.answers['/jobs/plan'] = () => ({ from: 0, rows: [row], more: false });
     await press('Replace…');
-    expect([button('Replace').disabled, bench.posts]).toEqual([true, []]);
+    expect([button('Replace').disabled, jobsOf(bench)]).toEqual([true, []]);
     fill('Replace with', 'ne');
     await settle();
     fill('Replace with', 'new');
     expect(button('Replace').disabled).toBe(true);
     await settle();
     await settle();
-    expect(screen.getByTestId('replacement').innerHTML).toBe('host=<del>old</del><ins>new</ins>:1');
-    screen.getByText('and 2 more replacements in this value');
+    expect(textOf('changed-lines')).toMatch(/host=old.*host=new/s);
     await press('Replace in 1 value');
-    expect(bench.posts.slice(1)).toMatchObject([
+    expect(jobsOf(bench).slice(1)).toMatchObject([
       ['/bulk/replace-plan', { search: 'first', replacement: 'new' }],
       ['/bulk/replace', { plan: 'plan' }],
     ]);
+  });
+
+  it.each<[string, () => unknown]>([
+    ['path', () => fill('Under path', '/config/test')],
+    ['text', () => fill('Text to find', 'older')],
+    ['case', () => click('Match case')],
+    ['place', () => click('Node data')],
+  ])('is withdrawn when the %s in the form is not that of the results', async (_, edit) => {
+    await open('?q=old&job=first', { jobs: [finished('first')] });
+    button('Replace…');
+    edit();
+    expect(screen.queryByText('Replace…')).toBeNull();
   });
 
   it('is not offered for wildcards', async () => {

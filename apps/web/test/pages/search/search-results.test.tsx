@@ -2,7 +2,7 @@
 import { fireEvent, screen } from '@testing-library/react';
 import type { JobView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
-import { SearchPage } from '../../../src/pages/search/search-page.tsx';
+import { SearchPage } from '../../../src/pages/tree/search/search-page.tsx';
 import { toast } from '../../../src/shared/ui/toast.ts';
 import { PastContext, type PastMoment } from '../../../src/shared/url/past-moment.ts';
 import { button, fill, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
@@ -12,6 +12,8 @@ const { plan: _plan, ...someJob } = heldJob;
 const FOUND: JobView = { ...someJob, kind: 'search', query: 'old', state: 'done', fault: null, endedAtMs: 1 };
 const item = (what: string, path: string) => ({ what, path, detail: null, bytes: 0, nodes: 1 });
 const HITS = [item('name', '/old'), item('data', '/old'), item('data', '/app/db')];
+
+const searchesOf = ({ posts }: PageBench) => posts.filter(([route]) => route === '/bulk/search');
 
 interface Scene {
   readonly items?: readonly object[];
@@ -67,7 +69,7 @@ it.each<[string, string, Scene]>([
 it('searches the past moment that the page shows', async () => {
   const bench = await open('q=old', { past: PAST });
   await press('Search');
-  expect(bench.posts).toMatchObject([['/bulk/search', { query: 'old', at: '0x5' }]]);
+  expect(searchesOf(bench)).toMatchObject([['/bulk/search', { query: 'old', at: '0x5' }]]);
 });
 
 it('takes several words for a path only if names are searched', async () => {
@@ -76,7 +78,10 @@ it('takes several words for a path only if names are searched', async () => {
   await press('Search');
   fireEvent.click(screen.getByLabelText('Node names'));
   await press('Search');
-  expect(bench.posts.map(([, body]) => Object.hasOwn(body as object, 'byWords'))).toEqual([true, false]);
+  expect(searchesOf(bench).map(([, body]) => Object.hasOwn(body as object, 'byWords'))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 it('keeps the case of a link in the form, and does not warn of other cases before a replacement', async () => {

@@ -116,15 +116,6 @@ describe('tree model', () => {
     expect(drawn()).not.toContain('  constructor');
   });
 
-  it('filters by name and keeps the parents of matches', () => {
-    tree.open('/a');
-    tree.page(pageOf('/a', ['needle', 'hay']), undefined, 0);
-    tree.setFilter('NEED');
-    expect(drawn()).toEqual(['/', '  a', '    needle']);
-    tree.setFilter('');
-    expect(drawn().length).toBe(6);
-  });
-
   it('reports the position of each row among its siblings', () => {
     const rows = tree.rows().filter((row) => row.kind === 'node');
     expect(rows.map((row) => [row.name, row.position, row.setSize])).toEqual([
@@ -220,7 +211,8 @@ describe('incrementally updated rows', () => {
           nowMs = take(model, next, nowMs);
           if (next.kind !== 'look') continue;
           const patched = model.rows();
-          model.setFilter('');
+          // Opening a znode that has no row rebuilds all rows, and changes none.
+          model.open('/unlisted');
           expect(patched).toEqual(model.rows());
         }
       }),

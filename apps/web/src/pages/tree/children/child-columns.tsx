@@ -1,4 +1,5 @@
 import type { ListingRow, ListingRows } from '@vivarium/contract';
+import type { MouseEvent } from 'react';
 import { formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { joinPath, readable, visible } from '../../../shared/path.ts';
@@ -6,7 +7,9 @@ import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
+import { Unknown } from '../../../shared/ui/table/table-line.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { type CellEditing, CellInput, SHORT_BYTES_MAX } from './cell-editing.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 import type { LiveRow } from './use-live-rows.ts';
@@ -32,17 +35,33 @@ function widthOf(texts: readonly string[]): { width?: number } {
   return cells > SHORT_CELLS ? {} : { width: Math.ceil(cells * CELL_PX) + PADDING_PX };
 }
 
-/**
- * Returns the columns of the table of children. Their ids are those by which the server sorts.
- * @param all the first page of the unfiltered children
- * @param names the names of the loaded rows
- */
-export function useChildColumns(
-  path: string,
-  all: ListingRows | undefined,
-  names: readonly string[],
-  onOpen: (row: ListingRow) => void,
-): Column<LiveRow>[] {
+interface ChildColumnsOptions {
+  readonly path: string;
+  /** The first page of the unfiltered children. */
+  readonly all: ListingRows | undefined;
+  /** Whether any of those has a value, or may have one. */
+  readonly hasValues: boolean;
+  /** The names of the loaded rows. */
+  readonly names: readonly string[];
+  readonly cells: CellEditing;
+  readonly onOpen: (row: ListingRow) => void;
+}
+
+/** Returns the props of a button that fills a cell. With Ctrl or Shift, the table selects the row instead. */
+function cellButton(run: () => void) {
+  const onClick = ({ ctrlKey, metaKey, shiftKey }: MouseEvent) => ctrlKey || metaKey || shiftKey || run();
+  return { tabIndex: -1, className: css.name, 'data-selects': true, onClick };
+}
+
+/** Returns the columns of the table of children. Their ids are those by which the server sorts. */
+export function useChildColumns({
+  path,
+  all,
+  hasValues,
+  names,
+  cells,
+  onOpen,
+}: ChildColumnsOptions): (Column<LiveRow> | false)[] {
   const t = useChildrenTexts();
   const tt = useTranslate();
   const rows = all !== undefined && all.rows.length === all.matches ? all.rows : undefined;
@@ -51,6 +70,11 @@ export function useChildColumns(
     const why = facts === null ? 'denied' : isMasked ? 'masked' : facts.bytes === 0 ? 'empty' : 'binary';
     return text ? lineOf(text) : t(`value.${why}`);
   };
+  const showsValues =
+    hasValues ||
+    rows === undefined ||
+    cells.edit !== null ||
+    rows.every(({ facts }) => !facts?.children && !facts?.owner);
   const isPhone = useIsPhone();
   const valueWidth = rows && widthOf(rows.map(shownValue));
   const shortNames = widthOf(all?.rows.map(({ name }) => name) ?? []);
@@ -60,6 +84,9 @@ export function useChildColumns(
   const hasShortValues = rows?.every(
     ({ text, facts }) => text !== null && (facts?.bytes ?? 0) <= SHORT_CELLS,
   );
+  const areValuesWhole = rows?.every(
+    ({ text, facts }) => text !== null && (facts?.bytes ?? 0) <= SHORT_BYTES_MAX,
+  );
   // Beside long values or the owners, there is room for only one time.
   const areEphemeral = all !== undefined && all.ephemeral > 0 && all.ephemeral === all.matches;
   const showsCreated = !isPhone && hasShortValues === true && (areEphemeral || !all?.ephemeral);
@@ -68,38 +95,49 @@ export function useChildColumns(
       id: 'name',
       head: t('column.name'),
       look: 'mono',
-      ...nameWidth,
+      ...(showsValues && nameWidth),
       title: ({ name }) => readable(name),
       cell: (row) => (
-        <button type="button" tabIndex={-1} className={css.name} onClick={() => onOpen(row)}>
+        <button type="button" {...cellButton(() => onOpen(row))}>
           <SiblingName name={row.name} siblings={names} />
         </button>
       ),
     },
-    {
+    showsValues && {
       id: 'value',
       head: t('column.value'),
       className: 'soft',
       title: ({ text }) => (text ? lineOf(text) : undefined),
       ...(nameWidth.width === undefined && valueWidth),
       ...(rows && valueWidth?.width === undefined && { fit: 'wrap' }),
-      cell: (row) => (
-        <button type="button" tabIndex={-1} className={css.name} onClick={() => onOpen(row)} data-value>
-          {row.flash === undefined ? null : <span key={row.flash} className={css.flash} />}
-          {row.text ? (
-            <span className={`mono ${css.value}`}>{shownValue(row)}</span>
-          ) : (
-            <em>{shownValue(row)}</em>
-          )}
-        </button>
-      ),
+      cell: (row) =>
+        cells.edit?.path === joinPath(path, row.name) ? (
+          <CellInput edit={cells.edit} onChange={cells.set} />
+        ) : (
+          <button
+            type="button"
+            {...cellButton(() => (cells.mayEdit(row) ? cells.begin(row) : onOpen(row)))}
+            data-value
+            data-editable={cells.mayEdit(row)}
+          >
+            {row.flash === undefined ? null : <span key={row.flash} className={css.flash} />}
+            {row.text ? (
+              <span className={`mono ${css.value}`}>{shownValue(row)}</span>
+            ) : (
+              // A folder without a value is nothing to point out.
+              <em className={row.facts?.bytes === 0 && row.facts.children > 0 ? 'unseen' : undefined}>
+                {shownValue(row)}
+              </em>
+            )}
+          </button>
+        ),
     },
-    {
+    showsValues && {
       id: 'size',
       head: t('column.size'),
       look: 'number',
       width: 92,
-      hideBelow: hasShortValues ? WIDE_PX : 0,
+      hideBelow: areValuesWhole || all?.ephemeral ? WIDE_PX : 0,
       cell: ({ facts }) => facts && formatBytes(facts.bytes, tt),
     },
     {
@@ -150,8 +188,8 @@ function shortStamp(ms: number): string {
 }
 
 function Stamp({ ms }: { readonly ms: number }) {
-  const t = useChildrenTexts();
-  if (ms <= 0) return <span className="soft">{t('unknown')}</span>;
+  // ZooKeeper's own znodes have no times.
+  if (ms <= 0) return <Unknown />;
   return (
     <span className="mono" title={formatStamp(ms)}>
       {shortStamp(ms)}

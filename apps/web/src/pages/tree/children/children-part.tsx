@@ -1,7 +1,5 @@
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import {
-  type ChildFilter,
-  type ChildSelection,
   LISTING_MAX,
   LISTING_PAGE,
   type ListingRows,
@@ -9,11 +7,12 @@ import {
   type ListingView,
   type NodeView,
 } from '@vivarium/contract';
-import { Eraser, RefreshCw } from 'lucide-react';
+import { RefreshCw } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { parentOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useOfNow } from '../../../shared/stores/clock.ts';
@@ -25,52 +24,42 @@ import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
+import { finishedWrites, rowMenu } from '../actions/asked.ts';
+import { selected, setSelection, useSelection } from '../selection/selected.ts';
+import { byPaths, type Selection } from '../selection/selection.ts';
 import css from './children.module.css';
-import { ChildrenTable, type CopyWay } from './children-table.tsx';
+import { ChildrenTable } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
 import { FilterBar, filterOf } from './filter-bar.tsx';
-import { selecting } from './selecting.ts';
-import { bodyOf, NOTHING, type Selection, sizeOf } from './selection.ts';
-import { SelectionBar } from './selection-bar.tsx';
 import { useHeldOrder } from './use-held-order.ts';
 import { type ListingState, useListing } from './use-listing.ts';
 
 const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')).CleanupDialog);
-const DeleteDialog = lazyPart(async () => (await import('../node/delete-dialog.tsx')).DeleteDialog);
-const CopyDialog = lazyPart(async () => (await import('../node/copy-dialog.tsx')).CopyDialog);
-const ExportDialog = lazyPart(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
 
-type Asked = { readonly what: 'delete' | 'export'; readonly selection: ChildSelection };
+/** Fewer children can be seen at a glance, so their table offers further filters only beside a focused field. */
+const FEW_CHILDREN = 15;
+
+const hasChildOf = ({ all, picked }: Selection, path: string): boolean =>
+  all?.path === path || [...picked.keys()].some((each) => parentOf(each) === path);
 
 /** The children of a znode as a table that the server filters and sorts. */
 export function ChildrenPart({ node }: { readonly node: NodeView }) {
   const { search, go } = usePlace();
   const { path } = node;
-  const [asked, setAsked] = useState<Asked | null>(null);
-  const [copied, setCopied] = useState<{ readonly way: CopyWay; readonly path: string } | null>(null);
-  const [isPointed, setPointed] = useState(false);
-  const isHeld = useStore(selecting, (now) => now !== null) || isPointed || asked !== null;
-  const state = useListing(node, isHeld);
-  const { error, catchUp } = state;
-  const ended = (): void => {
-    selecting.set(null);
-    catchUp();
-  };
-  const close = () => (asked === null ? void go({ cleanup: undefined }, true) : setAsked(null));
+  const [isInUse, setInUse] = useState(false);
+  const hasSelection = useStore(selected, (now) => hasChildOf(now, path));
+  const hasMenu = useStore(rowMenu, (now) => now !== null);
+  const state = useListing(node, hasSelection || isInUse || hasMenu);
+  const { error } = state;
+  const catchUp = useEffectEvent(state.catchUp);
+  useEffect(() => finishedWrites.subscribe(() => catchUp()), []);
   // The first children by name answer no other sort, and no filter.
   const isAsked = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
   const listing = state.listing?.isPartial && isAsked ? undefined : state.listing;
   return (
     <div className={css.part} data-testid="children">
       {error === null && listing?.state === 'ready' ? (
-        <Listed
-          path={path}
-          listing={listing}
-          state={state}
-          onAsk={setAsked}
-          onCopy={(way, child) => setCopied({ way, path: child })}
-          onPoint={setPointed}
-        />
+        <Listed path={path} listing={listing} state={state} onUse={setInUse} />
       ) : (
         <>
           <Tools state={state} isAged={false} />
@@ -78,30 +67,12 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
         </>
       )}
       <Part fallback={null}>
-        {copied && (
-          <CopyDialog
-            {...copied}
-            onClose={() => setCopied(null)}
-            onDone={() => {
-              setCopied(null);
-              catchUp();
-            }}
-          />
-        )}
-        {asked?.what === 'export' ? (
-          <ExportDialog path={path} selection={asked.selection} onClose={close} />
-        ) : asked !== null ? (
-          <DeleteDialog
+        {search.cleanup !== undefined && sourceHas('writes') ? (
+          <CleanupDialog
             path={path}
-            selection={asked.selection}
-            onClose={close}
-            onGone={() => {
-              ended();
-              close();
-            }}
+            onEnd={state.catchUp}
+            onClose={() => void go({ cleanup: undefined }, true)}
           />
-        ) : search.cleanup !== undefined && sourceHas('writes') ? (
-          <CleanupDialog path={path} onEnd={ended} onClose={close} />
         ) : null}
       </Part>
     </div>
@@ -112,12 +83,10 @@ interface ListedProps {
   readonly path: string;
   readonly listing: ListingView;
   readonly state: ListingState;
-  readonly onAsk: (asked: Asked) => void;
-  readonly onCopy: (way: CopyWay, path: string) => void;
-  readonly onPoint: (isPointed: boolean) => void;
+  readonly onUse: (isInUse: boolean) => void;
 }
 
-function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
+function Listed({ path, listing, state, onUse }: ListedProps) {
   const t = useChildrenTexts();
   const { search, go } = usePlace();
   const filter = filterOf(search);
@@ -125,52 +94,36 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
   const first = useFirstPage(query, state);
   const all = first.data;
   const isSettled = !first.isPlaceholderData && !listing.isPartial;
-  const [selection, select] = useSelection(path, listing, filter);
-  const size = all === undefined ? { n: 0, bytes: 0 } : sizeOf(selection, all);
-  const hasSelection = size.n > 0;
-  const newer = useHeldOrder(state, query, all, hasSelection);
+  const selection = useSelection();
+  const question = JSON.stringify([listing.id, filter]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: "all matches" belong to one listing and one filter.
+  useEffect(() => () => setSelection(byPaths(selected.get())), [question]);
+  const newer = useHeldOrder(state, query, all, selection.all !== undefined);
   const { total, behind } = state.latest ?? listing;
   // Only a sort or a filter depends on the values out of view. Few children can all be followed one by one.
   const lacksValues =
     behind === 'values' && (Object.keys(filter).length > 0 || (search.by ?? 'name') !== 'name');
   const followsAll = lacksValues && listing.total <= LISTING_PAGE;
-  const ask = (what: Asked['what'], chosen = selection): void => {
-    if (all === undefined || sizeOf(chosen, all).n === 0 || (what === 'delete' && !sourceHas('writes')))
-      return;
-    onAsk({ what, selection: bodyOf(chosen, listing.id, filter) });
-  };
-  useEffect(() => {
-    const held = selecting.get();
-    if (held?.asksToDelete !== true || !hasSelection) return;
-    selecting.set({ ...held, asksToDelete: false });
-    ask('delete');
-  });
   return (
     <>
-      <FilterBar>
+      <FilterBar isShort={total < FEW_CHILDREN}>
         {all === undefined ? null : (
-          <span role="status" data-testid="children-count">
+          // The heading has the number of all children already.
+          <span
+            role="status"
+            className={Object.keys(filter).length === 0 ? 'unseen' : undefined}
+            data-testid="children-count"
+          >
             {Object.keys(filter).length === 0
               ? t('total', { n: total })
               : t('matches', { n: (newer ?? all).matches, total })}
           </span>
         )}
       </FilterBar>
-      {hasSelection && all !== undefined ? (
-        <SelectionBar
-          path={path}
-          {...size}
-          leftOut={selection.isAll ? all.ephemeral - selection.picked.size : 0}
-          onClear={() => select(NOTHING)}
-          onAsk={ask}
-        />
-      ) : (
-        <Tools state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
-      )}
       <ChildrenTable
         held={{ waiting: newer?.added ?? 0, release: state.release }}
         followsAll={followsAll}
-        onCopy={onCopy}
+        filter={filter}
         path={path}
         query={query}
         first={all}
@@ -186,12 +139,12 @@ function Listed({ path, listing, state, onAsk, onCopy, onPoint }: ListedProps) {
           )
         }
         isSettled={isSettled}
-        selection={selection}
-        onSelect={select}
-        onAsk={ask}
-        onPoint={onPoint}
+        onUse={onUse}
       />
-      {all === undefined ? null : <Gaps all={all} />}
+      <Tools state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
+      {all === undefined ? null : (
+        <Gaps all={all} leftOut={selection.all ? all.ephemeral - selection.picked.size : 0} />
+      )}
     </>
   );
 }
@@ -209,26 +162,7 @@ function useFirstPage(query: ListingRowsQuery, state: ListingState): UseQueryRes
   return first;
 }
 
-/** A selection belongs to one listing and one filter, and is empty for any other. */
-function useSelection(
-  parent: string,
-  { id, isPartial }: ListingView,
-  filter: ChildFilter,
-): [Selection, (next: Selection) => void] {
-  const of = JSON.stringify([id, filter]);
-  const held = useStore(selecting, (now) => (now?.parent === parent ? now : null));
-  const isFiltered = Object.keys(filter).length > 0;
-  useEffect(() => {
-    if (held === null || held.of === of || isPartial) return;
-    if (held.of !== null) selecting.set(null);
-    else if (!isFiltered) selecting.set({ ...held, of });
-  }, [held, of, isFiltered, isPartial]);
-  const select = (selection: Selection): void =>
-    selecting.set(selection.isAll || selection.picked.size > 0 ? { parent, selection, of } : null);
-  return [held !== null && !isPartial && (held.of ?? of) === of ? held.selection : NOTHING, select];
-}
-
-/** The actions that need no selection, and the age of a listing that cannot follow the changes. */
+/** The age of a listing that cannot follow the changes, and the button that reads it again. */
 function Tools({
   state: { latest, error, readAll },
   isAged,
@@ -238,9 +172,8 @@ function Tools({
 }) {
   const t = useChildrenTexts();
   const tt = useTranslate();
-  const { go } = usePlace();
   const age = useOfNow((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tt));
-  if (!sourceHas('changes')) return null;
+  if (!sourceHas('changes') || (!isAged && error === null)) return null;
   return (
     <div className={css.tools}>
       {age ? (
@@ -248,18 +181,10 @@ function Tools({
           {t(`behind.${latest?.behind ?? 'names'}`, { age })}
         </span>
       ) : null}
-      <span className={css.acts}>
-        {isAged || error !== null ? (
-          <Button look="quiet" onClick={readAll}>
-            <RefreshCw size={14} />
-            {t('refresh')}
-          </Button>
-        ) : null}
-        <Button onClick={() => void go({ tab: 'children', cleanup: '1' }, true)}>
-          <Eraser size={14} />
-          {t('cleanup')}
-        </Button>
-      </span>
+      <Button look="quiet" onClick={readAll}>
+        <RefreshCw size={14} />
+        {t('refresh')}
+      </Button>
     </div>
   );
 }
@@ -288,13 +213,19 @@ function Unlisted({
   );
 }
 
-/** Says which children the filter could not judge. */
-function Gaps({ all: { undated, unsearched } }: { readonly all: ListingRows }) {
+/** Says which children the filter could not judge, and how many "Select all" has left out. */
+function Gaps({
+  all: { undated, unsearched },
+  leftOut,
+}: {
+  readonly all: ListingRows;
+  readonly leftOut: number;
+}) {
   const t = useChildrenTexts();
-  if (undated + unsearched === 0) return null;
+  if (undated + unsearched + leftOut === 0) return null;
   return (
     <p className={css.gaps}>
-      {undated > 0 ? t('undated', { n: undated }) : null}{' '}
+      {leftOut > 0 ? t('leftOut', { n: leftOut }) : null} {undated > 0 ? t('undated', { n: undated }) : null}{' '}
       {unsearched > 0 ? t('unsearched', { n: unsearched }) : null}
     </p>
   );

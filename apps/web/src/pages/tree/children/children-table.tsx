@@ -1,30 +1,37 @@
 import { keepPreviousData, useQueries, useQuery } from '@tanstack/react-query';
-import { LISTING_PAGE, type ListingRow, type ListingRows, type ListingRowsQuery } from '@vivarium/contract';
+import {
+  type ChildFilter,
+  LISTING_PAGE,
+  type ListingRow,
+  type ListingRows,
+  type ListingRowsQuery,
+} from '@vivarium/contract';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
-import { useTranslate } from '../../../shared/i18n/language.ts';
 import { joinPath, readable } from '../../../shared/path.ts';
-import { sourceHas } from '../../../shared/source.ts';
-import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
-import { copyText } from '../../../shared/ui/copy.ts';
-import type { MenuItem } from '../../../shared/ui/menu.tsx';
-import { LongTable, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
+import { treePlace } from '../../../shared/stores/tree-place.ts';
+import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { useNodeTexts } from '../en.ts';
+import { rowMenu } from '../actions/asked.ts';
+import { useRowKeys } from '../actions/use-action-keys.ts';
+import { leaveSelection, useSelect, useSelection } from '../selection/selected.ts';
+import { hasRow, NOTHING, withAll } from '../selection/selection.ts';
+import { useCellEditing } from './cell-editing.tsx';
+import { CellReview } from './cell-review.tsx';
 import { useChildColumns } from './child-columns.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
-import { ALL, isSelected, NOTHING, type Selection, withRows } from './selection.ts';
 import { type LiveRow, useLiveRows } from './use-live-rows.ts';
 import { usePicking } from './use-picking.ts';
 
-const COPY_WAYS = ['rename', 'copy', 'move'] as const;
-export type CopyWay = (typeof COPY_WAYS)[number];
+/** This many tables keep their scroll position. */
+const KEPT_TABLES_MAX = 30;
 
 export interface ChildrenTableProps {
   readonly path: string;
   readonly query: ListingRowsQuery;
+  readonly filter: ChildFilter;
   /** The first page of rows. Unless `isSettled`, it is that of an earlier query, and nothing can be selected. */
   readonly first: ListingRows | undefined;
   readonly error: Error | null;
@@ -33,16 +40,13 @@ export interface ChildrenTableProps {
   readonly followsAll: boolean;
   readonly empty: ReactNode;
   readonly isSettled: boolean;
-  readonly selection: Selection;
-  readonly onSelect: (next: Selection) => void;
-  readonly onAsk: (what: 'delete' | 'export', selection: Selection) => void;
-  readonly onCopy: (way: CopyWay, path: string) => void;
-  readonly onPoint: (isPointed: boolean) => void;
+  /** Reports whether the pointer is over the rows or a cell is being edited. The rows must keep their places then. */
+  readonly onUse: (isInUse: boolean) => void;
 }
 
 /** Fetches only the rows in view. */
 export function ChildrenTable(props: ChildrenTableProps) {
-  const { path, query, first, empty, isSettled, selection, onSelect, onAsk, onPoint } = props;
+  const { path, query, first, empty, isSettled, filter, onUse } = props;
   const t = useChildrenTexts();
   const { search, go } = usePlace();
   const { rows, names, inView, error } = useRows(query, first);
@@ -57,71 +61,93 @@ export function ChildrenTable(props: ChildrenTableProps) {
     const row = rows?.at(index);
     return row && current(row);
   };
-  const picking = usePicking(query, selection, onSelect);
-  useEffect(() => () => onPoint(false), [onPoint]);
-  const open = ({ name }: ListingRow) => void go({ path: joinPath(path, name), tab: undefined });
-  const { isAll, left, picked } = selection;
+  const selection = useSelection();
+  const select = useSelect();
+  const picking = usePicking(path, query, selection);
+  const onRowKey = useRowKeys();
+  const pathOf = ({ name }: ListingRow): string => joinPath(path, name);
+  const has = (row: ListingRow): boolean => hasRow(selection, path, row);
+  const open = (row: ListingRow): void => {
+    leaveSelection();
+    void go({ path: pathOf(row), tab: undefined });
+  };
+  const cells = useCellEditing(path);
+  const [isPointed, setPointed] = useState(false);
+  const isInUse = isPointed || cells.edit !== null;
+  useEffect(() => {
+    onUse(isInUse);
+    return () => onUse(false);
+  }, [onUse, isInUse]);
+  const question = JSON.stringify({ ...query, listing: null });
+  const hasValues = all.data?.rows.map(current).some(({ facts }) => facts?.bytes !== 0) ?? true;
+  const persistent = first?.rows.filter(({ facts }) => facts?.owner === null) ?? [];
+  const isAll = selection.all
+    ? selection.all.left.size === 0
+    : first?.rows.length === first?.matches && persistent.length > 0 && persistent.every(has);
   return (
-    <div className={css.table} onPointerEnter={() => onPoint(true)} onPointerLeave={() => onPoint(false)}>
-      <LongTable<LiveRow>
-        label={t('table')}
-        columns={useChildColumns(path, all.data, names, open)}
-        rows={rows && { ...rows, at, held: props.held }}
-        rowData={({ name, isDeleted }) => ({ 'data-child': name, 'data-deleted': isDeleted })}
-        question={JSON.stringify({ ...query, listing: null })}
-        loading={t('loading')}
-        empty={empty}
-        error={props.error ?? error}
-        isBusy={!isSettled}
-        sort={{ by: search.by ?? 'name', isDescending: search.desc !== undefined }}
-        onSort={({ by, isDescending }) =>
-          void go({ by: CHILD_COLUMNS.find((id) => id === by), desc: isDescending ? '1' : undefined }, true)
-        }
-        onOpen={open}
-        menu={useMenu(props, open)}
-        selection={{
-          all: isAll && left.size === 0 ? 'all' : isAll || picked.size > 0 ? 'some' : 'none',
-          allLabel: t('selectAll'),
-          label: ({ name }) => t('select', { name: readable(name) }),
-          has: (row) => isSelected(selection, row),
-          isLocked: ({ facts }) => facts === null,
-          onToggle: (at, row) => isSettled && picking.toggle(at, row),
-          onRange: (from, to) => isSettled && picking.extend(from, to),
-          onRangeEnd: picking.endRange,
-          onAll: (isOn) => onSelect(!isOn ? NOTHING : isSettled ? ALL : selection),
-          onDelete: () => onAsk('delete', selection),
-        }}
-      />
-    </div>
+    <>
+      <div
+        className={css.table}
+        onPointerEnter={() => setPointed(true)}
+        onPointerLeave={() => setPointed(false)}
+      >
+        <LongTable<LiveRow>
+          label={t('table')}
+          columns={useChildColumns({ path, all: all.data, names, hasValues, cells, onOpen: open })}
+          rows={rows && { ...rows, at, held: props.held }}
+          rowData={({ name, isDeleted }) => ({ 'data-child': name, 'data-deleted': isDeleted })}
+          question={question}
+          scroll={keptScroll(path + question)}
+          loading={t('loading')}
+          empty={empty}
+          error={props.error ?? error}
+          isBusy={!isSettled}
+          sort={{ by: search.by ?? 'name', isDescending: search.desc !== undefined }}
+          onSort={({ by, isDescending }) =>
+            void go({ by: CHILD_COLUMNS.find((id) => id === by), desc: isDescending ? '1' : undefined }, true)
+          }
+          onOpen={open}
+          onMenu={(row, place) => {
+            const facts = row.facts ? { ...row.facts, isEphemeral: row.facts.owner !== null } : undefined;
+            rowMenu.set({ at: place, path: pathOf(row), isOfSelection: has(row), facts });
+          }}
+          onKey={(event, row) => {
+            if (event.key !== 'ArrowRight' || !cells.mayEdit(row)) return onRowKey(event, pathOf(row));
+            event.preventDefault();
+            cells.begin(row);
+          }}
+          selection={{
+            all: isAll ? 'all' : selection !== NOTHING ? 'some' : 'none',
+            allLabel: t('selectAll'),
+            label: ({ name }) => t('select', { name: readable(name) }),
+            has,
+            isLocked: ({ facts }) => facts === null,
+            onToggle: (at, row) => isSettled && picking.toggle(at, row),
+            onRange: (from, to) => isSettled && picking.extend(from, to),
+            onRangeEnd: picking.endRange,
+            onAll(isOn) {
+              if (!isOn) select(NOTHING);
+              else if (isSettled && first)
+                select(withAll(selection, { path, listing: query.listing, filter, first }));
+            },
+          }}
+        />
+      </div>
+      {cells.edit && <CellReview key={cells.edit.path} edit={cells.edit} onChange={cells.set} />}
+    </>
   );
 }
 
-/** Returns the menu of a row. It acts on that row alone, whatever is selected. */
-function useMenu({ path, isSettled, onAsk, onCopy }: ChildrenTableProps, open: (row: ListingRow) => void) {
-  const t = useChildrenTexts();
-  const tt = useTranslate();
-  const nt = useNodeTexts();
-  const blocks = { export: useRightBlock('export'), delete: useWriteBlock('edit', path) };
-  const acts = sourceHas('writes') ? (['export', 'delete'] as const) : (['export'] as const);
-  const copy = ({ name }: ListingRow) => copyText(joinPath(path, name), tt('path.copied'));
-  return (row: ListingRow): MenuItem[] => [
-    { id: 'open', text: t('menu.open'), keys: 'Enter', run: () => open(row) },
-    { id: 'copy', text: t('menu.copyPath'), run: () => void copy(row) },
-    ...(sourceHas('writes') ? COPY_WAYS : []).map((way) => ({
-      id: `${way} znode`,
-      text: nt(`more.${way}`),
-      block: blocks.delete,
-      disabled: row.facts === null || row.isMasked === true,
-      run: () => onCopy(way, joinPath(path, row.name)),
-    })),
-    ...acts.map((what) => ({
-      id: what,
-      text: t(`menu.${what}`),
-      block: blocks[what],
-      disabled: !isSettled || row.facts === null,
-      run: () => onAsk(what, withRows(NOTHING, [row], true)),
-    })),
-  ];
+function keptScroll(table: string): NonNullable<LongTableProps<LiveRow>['scroll']> {
+  return {
+    get first() {
+      return new Map(treePlace.get('tables')).get(table) ?? 0;
+    },
+    onTop(at) {
+      const others = treePlace.get('tables')?.filter(([each]) => each !== table) ?? [];
+      treePlace.set('tables', [...others.slice(1 - KEPT_TABLES_MAX), [table, at]]);
+    },
+  };
 }
 
 function useRows(query: ListingRowsQuery, first: ListingRows | undefined) {

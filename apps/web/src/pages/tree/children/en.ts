@@ -17,7 +17,6 @@ export const en = {
   'behind.names': ({ age }) => `Children listed ${age}`,
   'behind.values': ({ age }) => `Order and matches as of ${age}`,
   refresh: 'Refresh',
-  cleanup: 'Clean up leftovers…',
   total: ({ n }) => many(n, 'child', 'children'),
   matches: ({ n, total }) => `${count(n)} of ${count(total)} match`,
   none: 'This znode has no children.',
@@ -28,7 +27,7 @@ export const en = {
   unsearched: ({ n }) =>
     `Not searched: ${many(n, 'value', 'values')} (masked, unreadable, or too large without the tap).`,
   'filter.label': 'Find children',
-  'filter.text': 'Name or value',
+  'filter.text': 'Filter this table',
   'filter.hint':
     'Part of a name or value, or a whole one with wildcards: * for any text, ? for one character',
   'filter.add': 'Add filter',
@@ -52,22 +51,13 @@ export const en = {
   'value.denied': 'no permission',
   'value.masked': 'masked',
   'value.empty': 'empty',
-  'value.binary': 'not shown as text',
+  'value.binary': 'not text',
+  'cell.label': ({ name }) => `Value of ${name}`,
+  'cell.title': ({ path }) => `Change ${path}`,
   select: ({ name }) => `Select ${name}`,
   selectAll: 'Select all matches except ephemerals',
-  'menu.open': 'Open',
-  'menu.copyPath': 'Copy path',
-  'menu.export': 'Export this znode…',
-  'menu.delete': 'Delete this znode…',
-  selected: ({ n }) => `${count(n)} selected`,
-  selectedBytes: ({ size }) => `, ${size} of data`,
   leftOut: ({ n }) =>
     `${many(n, 'match is', 'matches are')} not selected, because ephemeral nodes belong to live sessions.`,
-  tooManyNames: ({ n }) =>
-    `At most ${count(n)} children can be picked one by one. Filter them, and select all.`,
-  clear: 'Clear',
-  export: 'Export…',
-  delete: ({ n }) => `Delete ${many(n, 'znode', 'znodes')}…`,
   'rule.about': ({ path }) =>
     `Finds the leftovers of locks below ${path}. A leftover is empty, once had children, and is one of at least 100 znodes with similar names. Znodes of known applications are kept.`,
   'rule.aboutWide': ({ path }) =>

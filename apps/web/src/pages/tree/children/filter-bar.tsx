@@ -22,7 +22,13 @@ export function filterOf({ has, childless, days, kind }: TreeSearch): ChildFilte
 }
 
 /** The filters of the table, which are kept in the URL. `children` stand at the end of the bar. */
-export function FilterBar({ children }: { readonly children: ReactNode }) {
+export function FilterBar({
+  isShort,
+  children,
+}: {
+  readonly isShort: boolean;
+  readonly children: ReactNode;
+}) {
   const t = useChildrenTexts();
   const { search, go } = usePlace();
   const offers: { key: 'childless' | 'days' | 'kind'; value: string; text: string }[] = [
@@ -41,7 +47,7 @@ export function FilterBar({ children }: { readonly children: ReactNode }) {
     if (offer !== undefined) void go({ [offer.key]: offer.value }, true);
   };
   return (
-    <div className={css.filters}>
+    <div className={css.filters} data-short={isShort}>
       <TextFilter text={search.has ?? ''} onText={(has) => void go({ has }, true)} />
       {offers.filter(isSet).map(({ key, text }) => (
         <Button

@@ -5,8 +5,9 @@ import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
-import { useChildrenTexts } from './en.ts';
-import { isSelected, type Selection, withRows } from './selection.ts';
+import { useNodeTexts } from '../en.ts';
+import { useSelect } from '../selection/selected.ts';
+import { hasRow, type Selection, withRows } from '../selection/selection.ts';
 
 export interface Picking {
   /** Selects or deselects one row, where the next range then starts. */
@@ -17,31 +18,24 @@ export interface Picking {
 }
 
 /** Selects rows one by one, or as a range that may include rows that are not loaded. */
-export function usePicking(
-  query: ListingRowsQuery,
-  selection: Selection,
-  onSelect: (next: Selection) => void,
-): Picking {
-  const t = useChildrenTexts();
+export function usePicking(path: string, query: ListingRowsQuery, selection: Selection): Picking {
+  const nt = useNodeTexts();
+  const select = useSelect();
   const faultText = useFaultText();
   const queries = useQueryClient();
   const of = JSON.stringify(query);
   /** `base` is the selection without the range; `result` the one that this hook has set last. */
   const anchor = useRef<{ of: string; at: number; base: Selection; result: Selection } | null>(null);
   const turn = useRef(0);
-  const refuse = () => say(t('tooManyNames', { n: SELECTED_NAMES_MAX }));
   const apply = (at: number, base: Selection, result: Selection): void => {
-    if (Math.max(result.picked.size, result.left.size) > SELECTED_NAMES_MAX) refuse();
-    else {
-      anchor.current = { of, at, base, result };
-      onSelect(result);
-    }
+    anchor.current = { of, at, base, result };
+    select(result);
   };
   const extend = async (from: number, to: number, mine: number): Promise<void> => {
     const held = anchor.current;
     const { at, base } = held?.of === of && held.result === selection ? held : { at: from, base: selection };
     const [low, high] = [Math.min(at, to), Math.max(at, to)];
-    if (high - low >= SELECTED_NAMES_MAX) return refuse();
+    if (high - low >= SELECTED_NAMES_MAX) return say(nt('selection.tooMany', { n: SELECTED_NAMES_MAX }));
     anchor.current = { of, at, base, result: selection };
     const rows: ListingRow[] = [];
     for (let page = Math.floor(low / LISTING_PAGE); page * LISTING_PAGE <= high; page += 1) {
@@ -50,12 +44,12 @@ export function usePicking(
       if (turn.current !== mine) return;
       rows.push(...fetched.rows.slice(Math.max(0, low - start), high + 1 - start));
     }
-    apply(at, base, withRows(base, rows, true));
+    apply(at, base, withRows(base, path, rows, true));
   };
   return {
     toggle(at, row) {
       turn.current += 1;
-      const next = withRows(selection, [row], !isSelected(selection, row));
+      const next = withRows(selection, path, [row], !hasRow(selection, path, row));
       apply(at, next, next);
     },
     extend(from, to) {

@@ -12,7 +12,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
-import { isEdited, replacingDraft } from './draft.ts';
+import { completeDrafts, isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
 import css from './node.module.css';
 import { ChainBar } from './value/chain-bar.tsx';
@@ -103,10 +103,10 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
       {mayBeNumber ? <Integer bytes={isHex ? shown.content : stored} className={css.notice} /> : null}
       {isEditing ? (
         <Editable
-          key={[shown.steps, isHex, loaded.count].join()}
+          key={[shown.steps, isHex, loaded].join()}
           {...{ node, stored, text, formats, canWrite, onLeave }}
           opened={shown}
-          opensReview={draft === loaded.draft}
+          opensReview={draft !== undefined && completeDrafts.has(draft)}
           onDraft={redraw}
         />
       ) : text === null || isHex ? (
@@ -140,7 +140,7 @@ function useViews(node: NodeView, draft: Draft | undefined) {
 function useLoading(node: NodeView) {
   const vt = useValueTexts();
   const { go } = usePlace();
-  const [loaded, setLoaded] = useState<{ count: number; draft: Draft | null }>({ count: 0, draft: null });
+  const [loaded, setLoaded] = useState(0);
   const [refusal, onRefuse] = useState<string | null>(null);
   const onFile = async ({ name, bytes }: LoadedFile): Promise<void> => {
     const draft = replacingDraft(node, bytes, false);
@@ -148,7 +148,8 @@ function useLoading(node: NodeView) {
     if (!isEdited(draft)) return;
     await go({ as: undefined, show: undefined }, true);
     drafts.set(node.path, draft);
-    setLoaded({ count: loaded.count + 1, draft });
+    completeDrafts.add(draft);
+    setLoaded(loaded + 1);
   };
   return { loaded, refusal, onFile, onRefuse };
 }

@@ -43,3 +43,6 @@ export function replacingDraft(node: NodeView, bytes: Bytes, isNull: boolean): D
   const { view, baseText, text } = replacement(bytesOfBase64(node.data), bytes);
   return { ...draftOf(node, baseText, view), text, isNull };
 }
+
+/** The drafts that are complete without typing, such as a file or an earlier value. The editor opens on their review. */
+export const completeDrafts = new WeakSet<Draft>();

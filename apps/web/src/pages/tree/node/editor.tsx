@@ -37,6 +37,8 @@ export interface EditorProps extends DraftSource {
   readonly canWrite: boolean;
   /** Called on Esc, unless that closes the review or the search. */
   readonly onLeave: () => void;
+  /** Replaces the return from the review to the text, if that was typed elsewhere. */
+  readonly onBack?: () => void;
 }
 
 /** Returns the state of the editor, and what can be done in it. */
@@ -133,7 +135,7 @@ export function Editor(props: EditorProps) {
       if (step === 'edit') editing.review();
     } else if (event.key === 'Escape') {
       event.preventDefault();
-      if (step === 'review') editing.back();
+      if (step === 'review') (props.onBack ?? editing.back)();
       else {
         props.onLeave();
         tabOnBehind(event.currentTarget);
@@ -248,7 +250,7 @@ function Notes({
   );
 }
 
-function Actions({ editing, props: { opened, canWrite } }: PartProps) {
+function Actions({ editing, props: { opened, canWrite, onBack } }: PartProps) {
   const nt = useNodeTexts();
   const vt = useValueTexts();
   const { draft, state, step, type, discard, guard, isFormatted, mayReview, maySend } = editing;
@@ -305,7 +307,12 @@ function Actions({ editing, props: { opened, canWrite } }: PartProps) {
           )}
         </>
       ) : (
-        <Sending isBusy={step === 'saving'} maySend={maySend} onSave={editing.save} onBack={editing.back} />
+        <Sending
+          isBusy={step === 'saving'}
+          maySend={maySend}
+          onSave={editing.save}
+          onBack={onBack ?? editing.back}
+        />
       )}
     </div>
   );

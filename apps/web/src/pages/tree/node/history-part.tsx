@@ -29,7 +29,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   const t = useTranslate();
   const nt = useNodeTexts();
   const ht = useHistoryTexts();
-  const [open, setOpen] = useState<string | null>(null);
+  const [open, setOpen] = useState<string | null>();
   const { data: history, error } = useQuery(historyQuery(node));
   const own = useQuery({
     ...ownHistoryQuery(node),
@@ -43,6 +43,8 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   if (history === undefined || own.isLoading) return <p className={css.wait}>{nt('history.reading')}</p>;
   const { versions, keptFrom, more } = history;
   const rows = historyRows(versions, own.data);
+  const newest = rows.find((row) => !('others' in row));
+  if (open === undefined && newest !== undefined) setOpen(newest.key);
   return (
     <Sheet tab="history">
       <ErrorNote error={own.error} />

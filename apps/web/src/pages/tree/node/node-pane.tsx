@@ -14,9 +14,9 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
+import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
-import { type NodeAct, NodeActs } from './node-acts.tsx';
 import { NodeCaption, NodeHead } from './node-head.tsx';
 import { NodeTabs } from './node-tabs.tsx';
 import { Refused } from './refused.tsx';
@@ -25,10 +25,9 @@ import { type Template, templateOf } from './template.ts';
 export interface NodePaneProps {
   /** Opens the dialog for a new child, optionally with a name. */
   readonly onCreate: (parent: string, name?: string, like?: Template) => void;
-  readonly onAct: (act: NodeAct, path: string) => void;
 }
 
-export function NodePane({ onCreate, onAct }: NodePaneProps) {
+export function NodePane({ onCreate }: NodePaneProps) {
   const nt = useNodeTexts();
   const { path, go } = usePlace();
   const query = useQuery(nodeQuery(path));
@@ -58,7 +57,7 @@ export function NodePane({ onCreate, onAct }: NodePaneProps) {
           >
             <span className="unseen-on-phone">{nt('node.create')}</span>
           </WriteButton>
-          <NodeActs path={path} onAct={onAct} />
+          <MenuButton id="node-acts" label={nt('more.label')} path={path} />
         </NodeHead>
       }
     >

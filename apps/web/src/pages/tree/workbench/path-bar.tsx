@@ -9,7 +9,7 @@ import { copyText } from '../../../shared/ui/copy.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
-import type { Pane } from '../../../shared/url/tree-search.ts';
+import { NO_SEARCH, type Pane } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useNodeTexts } from '../en.ts';
 import { BookmarkMenu } from './bookmark-menu.tsx';
@@ -29,8 +29,8 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each path.
   useEffect(() => () => void asked.current++, [path]);
   const jump = (next: string): void => {
-    // A filter could hide the znode's row.
-    void go({ path: next, q: undefined, ...(isPhone && { pane: 'node' }) });
+    // A search could hide the znode's row.
+    void go({ path: next, ...NO_SEARCH, ...(isPhone && { pane: 'node' }) });
   };
   const open = async (text: string): Promise<void> => {
     const pasted = pastedPath(text);
@@ -53,16 +53,18 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
       ) : (
         <Crumbs path={path} onGo={(next) => void go({ path: next })} onEdit={() => setEditing(true)} />
       )}
-      <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
-        <Pencil size={14} />
-        <span className="unseen-on-phone">{nt('path.go')}</span>
-      </Button>
-      {/* A live znode has this action in its menu. */}
+      {/* The live tree has its search field and its menu for these. */}
       {at === null ? null : (
-        <Button look="quiet" onClick={copy}>
-          <Copy size={14} />
-          <span className="unseen-on-phone">{nt('more.copyPath')}</span>
-        </Button>
+        <>
+          <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
+            <Pencil size={14} />
+            <span className="unseen-on-phone">{nt('path.go')}</span>
+          </Button>
+          <Button look="quiet" onClick={copy}>
+            <Copy size={14} />
+            <span className="unseen-on-phone">{nt('more.copyPath')}</span>
+          </Button>
+        </>
       )}
       <BookmarkMenu path={path} onGo={jump} />
     </div>
@@ -91,7 +93,7 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
     box.current?.scrollTo({ left: box.current.scrollWidth });
   }, [box, path, width]);
   return (
-    // biome-ignore lint/a11y: a click on the free space does the same as the button beside it.
+    // biome-ignore lint/a11y: the keyboard opens a path through the search field, or the button beside it.
     <div
       ref={box}
       className={`mono ${css.crumbs}`}

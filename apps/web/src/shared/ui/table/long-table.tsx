@@ -25,6 +25,8 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly rows: readonly Row[] | PagedRows<Row> | undefined;
   /** Names the question that the rows answer. The table returns to its top when this changes. */
   readonly question?: string;
+  /** The index of the first row in view when the table appears, and the receiver of each later one. */
+  readonly scroll?: { readonly first: number; readonly onTop: (at: number) => void };
   /** Receives the rendered rows after scrolling, sorting and filtering, and when their number changes. */
   readonly onShow?: (rows: readonly Row[]) => void;
 }
@@ -75,11 +77,23 @@ function Window<Row>({ props, model, hold, lines, onRange }: WindowProps<Row>) {
   const isPhone = useIsPhone();
   // As `--line-px` in the style sheet.
   const rowPx = isPhone ? 44 : 26;
-  const { from, to, beforePx, afterPx, reveal, measure } = useRowWindow({ box, count, rowPx, headPx: rowPx });
+  const { top, from, to, beforePx, afterPx, reveal, startAt, measure } = useRowWindow({
+    box,
+    count,
+    rowPx,
+    headPx: rowPx,
+  });
   const cursor = useCursor(props, lines, reveal);
   const view: View<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to), [onRange, from, to]);
+  const keptTop = useRef<number | null>(null);
+  useEffect(() => {
+    if (keptTop.current === null) {
+      if (props.scroll?.first) startAt(Math.min(props.scroll.first, count - 1));
+    } else if (keptTop.current !== top) props.scroll?.onTop(top);
+    keptTop.current = top;
+  });
   const order = JSON.stringify([props.question, model.sort, model.filter]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the lines are new objects at each render.
   useEffect(() => {

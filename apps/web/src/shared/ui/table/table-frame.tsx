@@ -138,7 +138,7 @@ export function TableFrame<Row>({ view, box, hold, long, children }: FrameProps<
 
 function Head<Row>({ view, long }: { readonly view: View<Row>; readonly long: FrameProps<Row>['long'] }) {
   const t = useTableTexts();
-  const { selection, menu } = view.props;
+  const { selection, menu, onMenu } = view.props;
   const { columns, sort, sortBy } = view.model;
   return (
     <thead className={view.props.isHeadUnseen ? css.headless : undefined}>
@@ -181,7 +181,7 @@ function Head<Row>({ view, long }: { readonly view: View<Row>; readonly long: Fr
             </th>
           );
         })}
-        {menu === undefined ? null : (
+        {(menu ?? onMenu) === undefined ? null : (
           <th scope="col" className={css.more}>
             <span className="unseen">{t('actions')}</span>
           </th>

@@ -20,7 +20,7 @@ export function isGridOf<Row>({ onOpen, selection, menu }: CommonProps<Row>): bo
 }
 
 export function spanOf<Row>({ props, model }: View<Row>): number {
-  return model.columns.length + (props.selection ? 1 : 0) + (props.menu ? 1 : 0);
+  return model.columns.length + (props.selection ? 1 : 0) + ((props.menu ?? props.onMenu) ? 1 : 0);
 }
 
 export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = false): string {
@@ -47,8 +47,12 @@ export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure
   const Chevron = band?.isOpen ? ChevronDown : ChevronRight;
   const Cell = isGroupHead ? 'th' : 'td';
   const onContextMenu = (event: MouseEvent): void => {
-    // Leave links their own menu, which opens them in a new tab.
-    if (event.target instanceof Element && event.target.closest('a') !== null) return;
+    // Leave links and text fields the browser's menu, unless the link is all that names its row.
+    if (
+      event.target instanceof Element &&
+      event.target.closest('a:not([data-has-menu] *), [type=text]') !== null
+    )
+      return;
     if (cursor.openMenu(at, { x: event.clientX, y: event.clientY })) event.preventDefault();
   };
   return (
@@ -87,7 +91,7 @@ export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure
 
 function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row: Row; readonly at: number }) {
   const t = useTableTexts();
-  const { selection, menu } = view.props;
+  const { selection, menu, onMenu } = view.props;
   return (
     <>
       {selection === undefined ? null : (
@@ -116,7 +120,7 @@ function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row:
           </Cell>
         );
       })}
-      {menu === undefined ? null : (
+      {(menu ?? onMenu) === undefined ? null : (
         <td className={css.more}>
           <button
             type="button"

@@ -1,6 +1,7 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 import type { ManualTopic } from '../manual-link.tsx';
 import type { MenuItem } from '../menu.tsx';
+import type { PopupPlace } from '../popup.tsx';
 
 export type CellValue = string | number | null | undefined;
 
@@ -67,12 +68,11 @@ export interface RowSelection<Row> {
   readonly has: (row: Row) => boolean;
   readonly isLocked?: (row: Row) => boolean;
   readonly onToggle: (at: number, row: Row) => void;
-  /** Selects the range that ends at `to`; `from` is where the cursor was. */
-  readonly onRange: (from: number, to: number) => void;
+  /** Selects the range that ends at `to`; `from` is where the cursor was. `rows` returns its loaded rows. */
+  readonly onRange: (from: number, to: number, rows: () => Row[]) => void;
   /** Reports that the cursor has moved without Shift. */
   readonly onRangeEnd?: () => void;
   readonly onAll: (isOn: boolean) => void;
-  readonly onDelete?: () => void;
 }
 
 export interface CommonProps<Row> {
@@ -107,6 +107,8 @@ export interface CommonProps<Row> {
   /** Receives the keys that the table does not use, with the row of the cursor. */
   readonly onKey?: (event: KeyboardEvent, row: Row) => void;
   readonly menu?: (row: Row) => readonly MenuItem[];
+  /** In place of `menu`, for a page that shows the menu itself. */
+  readonly onMenu?: (row: Row, at: PopupPlace) => void;
   readonly selection?: RowSelection<Row>;
   /** Follows the last row, such as a button that loads more. */
   readonly end?: ReactNode;

@@ -16,7 +16,7 @@ export type Cursor<Row> = ReturnType<typeof useCursor<Row>>;
  * active row, because a row of a long table exists only while it is in view.
  */
 export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, reveal?: (at: number) => void) {
-  const { selection, onOpen, menu, current } = props;
+  const { selection, onOpen, menu, onMenu, current } = props;
   const id = useId();
   const grid = useRef<HTMLTableElement>(null);
   const [place, setPlace] = useState({ at: 0, key: String(current), current });
@@ -37,24 +37,32 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     if (row === undefined) band?.run?.();
     else onOpen?.(row);
   };
+  const extend = (to: number): void =>
+    selection?.onRange(cursor, to, () =>
+      Array.from(
+        { length: Math.abs(to - cursor) + 1 },
+        (_, nth) => lines.at(Math.min(cursor, to) + nth)?.row,
+      ).filter((row) => row !== undefined),
+    );
   const pick = (at: number, isRange: boolean): void => {
     const row = lines.at(at)?.row;
     if (selection === undefined || row === undefined) open(at);
-    else if (isRange) selection.onRange(cursor, at);
+    else if (isRange) extend(at);
     else selection.onToggle(at, row);
   };
   const show = reveal ?? ((at) => document.getElementById(idOf(at))?.scrollIntoView({ block: 'nearest' }));
   const move = (to: number, isRange: boolean): void => {
     put(to);
     show(to);
-    if (isRange) selection?.onRange(cursor, to);
+    if (isRange) extend(to);
     else selection?.onRangeEnd?.();
   };
   const openMenu = (at: number, where: OpenedMenu<Row>['at'] | null): boolean => {
     const row = lines.at(at)?.row;
-    if (menu === undefined || row === undefined || where === null) return false;
+    if ((menu ?? onMenu) === undefined || row === undefined || where === null) return false;
     focusAt(at);
-    setOpened({ row, at: where });
+    if (onMenu === undefined) setOpened({ row, at: where });
+    else onMenu(row, where);
     return true;
   };
   const act = ({ key, shiftKey, ctrlKey, metaKey }: KeyboardEvent): boolean => {
@@ -67,7 +75,6 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
     else if (key === 'Enter') open(cursor);
     else if (selection === undefined) return false;
     else if (key.toLowerCase() === 'a' && (ctrlKey || metaKey)) selection.onAll(true);
-    else if (key === 'Delete') selection.onDelete?.();
     else if (key === 'Escape' && selection.all !== 'none') selection.onAll(false);
     else return false;
     return true;
@@ -91,10 +98,12 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
         event.stopPropagation();
       } else if (row !== undefined) props.onKey?.(event, row);
     },
-    onClick(at: number, { target, currentTarget, shiftKey }: MouseEvent): void {
+    onClick(at: number, { target, currentTarget, shiftKey, ctrlKey, metaKey }: MouseEvent): void {
       // React also passes on the clicks in a dialog that a cell has opened.
       if (!(target instanceof Element) || !currentTarget.contains(target)) return;
-      if (currentTarget.contains(target.closest('a, button, summary, dialog'))) return;
+      const selects = (shiftKey || ctrlKey || metaKey) && target.closest('[data-selects]') !== null;
+      if (!selects && currentTarget.contains(target.closest('a, button, summary, dialog, [type=text]')))
+        return;
       // Ignore a click that selects text, so that ids and addresses can be copied.
       if (selection === undefined && getSelection()?.isCollapsed === false) return;
       focusAt(at);

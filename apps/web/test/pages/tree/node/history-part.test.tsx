@@ -56,14 +56,14 @@ afterEach(async () => {
 });
 
 async function open(version = 'v1'): Promise<void> {
-  await bench.show(<NodePane onCreate={ignore} onAct={ignore} />, 'tree?path=/a&tab=history');
+  await bench.show(<NodePane onCreate={ignore} />, 'tree?path=/a&tab=history');
   await settle();
-  fireEvent.click(screen.getByText(version));
+  // The newest change is open at once.
+  expect(screen.getByText(version).closest('button')?.getAttribute('aria-expanded')).toBe('true');
   await settle();
 }
 
 async function expectSaved(data: string | null): Promise<void> {
-  await press('Review changes');
   expect(bench.posts).toEqual([]);
   await press('Save');
   expect(bench.posts).toMatchObject([

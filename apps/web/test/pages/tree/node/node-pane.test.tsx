@@ -59,7 +59,7 @@ function type(insert: string): void {
 
 async function open(text: string, tab = 'data'): Promise<void> {
   bench.answers['/tree/node'] = (query) => ({ ...nodeOf(text), path: query.get('path') });
-  await bench.show(<NodePane onCreate={ignore} onAct={ignore} />, `tree?path=/a&tab=${tab}`);
+  await bench.show(<NodePane onCreate={ignore} />, `tree?path=/a&tab=${tab}`);
 }
 
 /** Reports another client's write. */
@@ -205,7 +205,7 @@ it('reads a znode again when it is reopened, because changes are followed only w
   leave();
   await settle();
   bench.answers['/tree/node'] = () => nodeOf('changed meanwhile', 4);
-  await bench.show(<NodePane onCreate={ignore} onAct={ignore} />, 'tree?path=/a');
+  await bench.show(<NodePane onCreate={ignore} />, 'tree?path=/a');
   await settle();
   expect(textOf('node-version')).toBe('version 4');
 });
@@ -213,7 +213,7 @@ it('reads a znode again when it is reopened, because changes are followed only w
 it('offers to create a deleted znode again, with its ACL and the unsaved text', async () => {
   const onCreate = vi.fn();
   bench.answers['/tree/node'] = () => nodeOf('old');
-  await bench.show(<NodePane onCreate={onCreate} onAct={ignore} />, 'tree?path=/a');
+  await bench.show(<NodePane onCreate={onCreate} />, 'tree?path=/a');
   type('mine');
   await settle();
   bench.answers['/tree/node'] = () => refusal('NONODE');

@@ -1,4 +1,4 @@
-import { highlightingFor, StreamLanguage } from '@codemirror/language';
+import { highlightingFor, indentService, StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { Decoration, MatchDecorator, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -10,13 +10,25 @@ export async function grammarOf(language: Language): Promise<Extension> {
     case 'json':
       return (await import('@codemirror/lang-json')).json();
     case 'yaml':
-      return (await import('@codemirror/lang-yaml')).yaml();
+      return [(await import('@codemirror/lang-yaml')).yaml(), afterYamlComment];
     case 'xml':
       return (await import('@codemirror/lang-xml')).xml();
     case 'properties':
       return StreamLanguage.define((await import('@codemirror/legacy-modes/mode/properties')).properties);
   }
 }
+
+/** Indents the line after a comment. The grammar ends a block before its last comment, and would go to column 1. */
+const afterYamlComment = indentService.of((context, at) => {
+  if (context.simulatedBreak !== at) return undefined;
+  const { text } = context.lineAt(at, -1);
+  const comment = text.search(/(?<!\S)#/);
+  if (comment < 0) return undefined;
+  const code = text.slice(0, comment).trimEnd();
+  // A key of a list item begins after the dashes.
+  const column = (/:(\s|$)/.test(code) ? /^\s*(- +)*/ : /^\s*/).exec(text)?.[0].length ?? 0;
+  return /:( +[|>][+-]?)?$/.test(code) ? column + context.unit : column;
+});
 
 const jsonTokens = new MatchDecorator({
   regexp: /("(?:[^"\\]|\\.)*"?)(?=(:)?)|(-?\d[\d.eE+-]*)|(true|false|null)|[{}[\],:]+/g,

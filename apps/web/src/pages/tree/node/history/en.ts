@@ -6,11 +6,11 @@ export const en = {
   none: 'Vivarium has no undo record for this znode.',
   kept: ({ max, used }) =>
     `Values that Vivarium replaced are kept until the undo records of this ensemble exceed ${max}. They take ${used} so far.`,
-  noTap: 'Writes of other clients and of Shell are listed one by one only with the tap.',
+  noTap: 'Writes of other clients are listed one by one only with the tap.',
   'noTap@files': 'These files have no transaction log, so earlier versions are unknown.',
   from: ({ zxid }) => `Writes of all clients are recorded from zxid ${zxid}.`,
   others: ({ what }) =>
-    `Somebody ${what}: another client, or Vivarium without an undo record, as in Shell or a very large job.`,
+    `Somebody ${what}: another client, or Vivarium without an undo record, as in a very large job.`,
   'others.created': 'created the znode',
   'others.deleted': 'deleted the znode',
   'others.recreated': 'deleted and recreated the znode',

@@ -8,7 +8,7 @@ import { Button } from '../../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
-import { isEdited, replacingDraft } from '../draft.ts';
+import { completeDrafts, isEdited, replacingDraft } from '../draft.ts';
 import { useValueTexts } from '../value/en.ts';
 import { useHistoryTexts } from './en.ts';
 
@@ -20,7 +20,7 @@ interface RestoreButtonProps {
   readonly children: ReactNode;
 }
 
-/** Makes an earlier value the znode's draft, which is reviewed and saved like any other edit. */
+/** Makes an earlier value the znode's draft, and opens its review. */
 export function RestoreButton({ node, canWrite, data, children }: RestoreButtonProps) {
   const ht = useHistoryTexts();
   const vt = useValueTexts();
@@ -30,6 +30,7 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
   const { submit: reveal, fault } = useSubmit(revealNodeMutation);
   const restore = (base: NodeView): void => {
     const draft = replacingDraft(base, bytesOfBase64(data ?? ''), data === null);
+    completeDrafts.add(draft);
     if (isEdited(draft)) drafts.set(path, draft);
     void go({ tab: 'data', as: undefined, show: undefined });
   };

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeHistory, NodeVersion, NodeView } from '@vivarium/contract';
+import { ChevronDown, ChevronRight } from 'lucide-react';
 import { dataBeforeQuery } from '../../../../shared/api/history.ts';
 import { authorName } from '../../../../shared/i18n/author-name.ts';
 import { formatStamp } from '../../../../shared/i18n/format.ts';
@@ -42,6 +43,7 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
   return (
     <li data-change={change}>
       <button type="button" className={css.version} aria-expanded={isOpen} onClick={onToggle}>
+        {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
         <span className={css.change}>{nt(`history.${change}`)}</span>
         {change === 'deleted' ? null : <span className="mono">v{version}</span>}
         {tapped === undefined ? null : <span className="mono">{tapped.txn.zxid}</span>}

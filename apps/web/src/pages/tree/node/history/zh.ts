@@ -5,11 +5,11 @@ export const zh: Record<keyof typeof en, Message> = {
   none: 'Vivarium 没有此节点的撤销记录。',
   kept: ({ max, used }) =>
     `被 Vivarium 替换的值会一直保留，直到此集群的撤销记录超过 ${max}（目前 ${used}）。`,
-  noTap: '开启 tap 后才会逐条列出其他客户端和命令行的写入。',
+  noTap: '开启 tap 后才会逐条列出其他客户端的写入。',
   'noTap@files': '这些文件中没有事务日志，无法得知更早的版本。',
   from: ({ zxid }) => `从 zxid ${zxid} 起记录了所有客户端的写入。`,
   others: ({ what }) =>
-    `有人${what}：可能是其他客户端，也可能是 Vivarium 中没有撤销记录的操作（如命令行或超大任务）。`,
+    `有人${what}：可能是其他客户端，也可能是 Vivarium 中没有撤销记录的操作（如超大任务）。`,
   'others.created': '创建了此节点',
   'others.deleted': '删除了此节点',
   'others.recreated': '删除并重建了此节点',

@@ -1,33 +1,34 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import type { JobView, SearchBody, SizesBody } from '@vivarium/contract';
-import { pathWordsOf } from '@vivarium/jute';
+import type { SearchBody, SizesBody } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
-import { searchMutation } from '../../shared/api/jobs.ts';
-import { ReplaceDialog } from '../../shared/jobs/replace-dialog.tsx';
-import { useJob, useJobSubmit } from '../../shared/jobs/use-job.ts';
-import { useLive } from '../../shared/stores/live.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { hasWildcard, type SearchSearch } from '../../shared/url/search-search.ts';
+import { searchMutation } from '../../../shared/api/jobs.ts';
+import { useJob, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { useLive } from '../../../shared/stores/live.ts';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { UnseenHeading } from '../../../shared/ui/page-heading.tsx';
+import { usePageTitle } from '../../../shared/ui/page-title.ts';
+import { Pane } from '../../../shared/ui/pane.tsx';
+import { usePastMoment } from '../../../shared/url/past-moment.ts';
+import type { SearchSearch } from '../../../shared/url/search-search.ts';
+import { ZnodeActions } from '../actions/znode-actions.tsx';
 import { useSearchTexts } from './en.ts';
 import { LargestNow } from './largest-now.tsx';
 import css from './search.module.css';
+import { searchBodyOf } from './search-body.ts';
 import { SearchForm } from './search-form.tsx';
 import { SearchResults } from './search-results.tsx';
+import { SizeLists } from './size-lists.tsx';
 
-/** Finds nodes by name or data, and lists the largest ones. */
+/** The search with all its options and a table of results, and the largest znodes. */
 export function SearchPage() {
   const t = useSearchTexts();
   const search: SearchSearch = useSearch({ from: '/c/$conn/search', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/search' });
-  const { submit, fault } = useJobSubmit(searchMutation, { isConcurrent: true });
+  const { submit, fault, job: own, isPending } = useJobSubmit(searchMutation, { isConcurrent: true });
   const job = useJob(search.job ?? null);
   const past = usePastMoment();
   const isSizes = search.view === 'sizes';
-  const [replacing, setReplacing] = useState<JobView | null>(null);
+  const [isEdited, setEdited] = useState(false);
   /** A search that the user did not ask for adds no entry to the browser's history. */
   const start = (asked: SearchSearch, replace = false): void =>
     void submit(
@@ -50,44 +51,32 @@ export function SearchPage() {
             key={JSON.stringify([search.q, search.under, search.view, search.in, search.as, search.case])}
             search={search}
             onStart={start}
+            onEdited={setEdited}
           />
           {job === undefined ? <p className="note">{isSizes ? t('sizesHint') : t('hint')}</p> : null}
           <FaultNote fault={fault} />
         </Pane>
         {job === undefined ? (
           past === null && <LargestNow />
+        ) : job.kind === 'sizes' ? (
+          <SizeLists job={job} />
         ) : (
           <SearchResults
-            key={job.id}
             job={job}
-            onAgain={past === null && !isSizes ? () => start(search, true) : null}
-            onReplace={past === null && search.as === undefined ? () => setReplacing(job) : null}
+            search={search.q === undefined ? null : { ...searchBodyOf(search), ...(past && { at: past.at }) }}
+            wasFollowed={own === undefined ? isPending : own.id === job.id}
+            mayReplace={!isEdited}
+            onAgain={() => start(search, true)}
           />
         )}
       </div>
-      {replacing === null ? null : (
-        <ReplaceDialog
-          search={replacing}
-          matchCase={search.case === '1'}
-          onClose={() => setReplacing(null)}
-        />
-      )}
+      <ZnodeActions />
     </>
   );
 }
 
 function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
-  const under = asked.under ?? '/';
-  if (asked.view === 'sizes') return { under };
-  return {
-    under,
-    query: asked.q ?? '',
-    in: asked.in === undefined ? ['name', 'data'] : [asked.in],
-    as: asked.as ?? 'text',
-    ...(asked.as === 'glob' && hasWildcard(asked.q ?? '') && { orText: true }),
-    ...(asked.in !== 'data' && pathWordsOf(asked.q ?? '').length > 0 && { byWords: true }),
-    matchCase: asked.case === '1',
-  };
+  return asked.view === 'sizes' ? { under: asked.under ?? '/' } : searchBodyOf(asked);
 }
 
 /**

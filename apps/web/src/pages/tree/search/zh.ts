@@ -1,4 +1,5 @@
-import type { Message } from '../../shared/i18n/message.ts';
+import type { Message } from '../../../shared/i18n/message.ts';
+import { count } from '../../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -29,9 +30,27 @@ export const zh: Record<keyof typeof en, Message> = {
   znodes: ({ n }) => `${n} 个节点`,
   tooLong: ({ max, n }) => `文本有 ${n} 个字符，最多可搜索 ${max} 个。`,
   atLeast: '请选择搜索内容：节点名称、节点数据或两者。',
-  outdated: ({ time }) => `其中一些 znode 在 ${time} 的搜索之后发生了变化。`,
+  searching: '正在搜索…',
+  opensPath: '按 Enter 打开此路径',
+  'names.all': ({ n }) => (n === 0 ? '没有匹配的名称' : `${count(n)} 个名称匹配`),
+  'names.first': ({ n, total }) => `${count(total)} 个名称匹配，显示 ${count(n)} 个`,
+  'names.atLeast': ({ n }) => `目前找到 ${count(n)} 个名称`,
+  'names.partly': '节点太多，只搜索了一部分。按 Enter 可搜索整棵树。',
+  valuesToo: '同时搜索值',
+  'values.reading': ({ n }) => `正在搜索…已读取 ${count(n)} 个节点`,
+  'values.all': ({ n }) => (n === 0 ? '没有匹配的名称或值' : `${count(n)} 个节点的名称或值匹配`),
+  'values.atLeast': ({ n }) => `至少 ${count(n)} 个匹配项`,
+  'values.hidden': ({ n }) => `有 ${count(n)} 个节点无权读取，未能搜索。`,
+  onlyIn: ({ path }) => `仅限 ${path}`,
+  advanced: '高级搜索',
+  listed: ({ n }) => `${count(n)} 个节点`,
+  foundIn: '匹配位置',
+  name: '名称',
+  value: '值',
+  select: ({ path }) => `选择 ${path}`,
+  selectAll: '选择全部结果',
+  gap: ({ time }) => `${time} 之后新出现的匹配项可能未列出。`,
   again: '重新搜索',
   copyPaths: '复制路径',
-  pathsCopied: ({ n }) => `已复制 ${n} 个路径`,
   replaceOpen: '替换…',
 };

@@ -1,14 +1,13 @@
-import { useState } from 'react';
-import { absolute } from '../../shared/path.ts';
-import { Button, Choice } from '../../shared/ui/button.tsx';
-import { Checkbox, Field } from '../../shared/ui/field.tsx';
-import { Form } from '../../shared/ui/form.tsx';
-import type { SearchSearch } from '../../shared/url/search-search.ts';
+import { useEffect, useState } from 'react';
+import { absolute } from '../../../shared/path.ts';
+import { Button, Choice } from '../../../shared/ui/button.tsx';
+import { Checkbox, Field } from '../../../shared/ui/field.tsx';
+import { Form } from '../../../shared/ui/form.tsx';
+import type { SearchSearch } from '../../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
+import { QUERY_MAX } from './search-body.ts';
 
-/** Maximum length of a search text that the server accepts, in characters. */
-const QUERY_MAX = 1_000;
 const WAYS = ['text', 'exact', 'glob'] as const;
 /** The search of an empty form, which lists every znode. */
 const EVERY_NAME = { q: '*', in: 'name', as: 'glob' } as const;
@@ -16,9 +15,11 @@ const EVERY_NAME = { q: '*', in: 'name', as: 'glob' } as const;
 export interface SearchFormProps {
   readonly search: SearchSearch;
   readonly onStart: (asked: SearchSearch) => void;
+  /** Reports whether the form describes another search than `search`. */
+  readonly onEdited: (isEdited: boolean) => void;
 }
 
-export function SearchForm({ search, onStart }: SearchFormProps) {
+export function SearchForm({ search, onStart, onEdited }: SearchFormProps) {
   const t = useSearchTexts();
   const isSizes = search.view === 'sizes';
   const [query, setQuery] = useState(search.q ?? '');
@@ -31,6 +32,9 @@ export function SearchForm({ search, onStart }: SearchFormProps) {
   const [matchCase, setMatchCase] = useState(search.case === '1');
   const isTooLong = query.length > QUERY_MAX;
   const isReady = isSizes || (!isTooLong && (names || data));
+  const fields = JSON.stringify([query, under, names, data, as, matchCase]);
+  const [searched] = useState(fields);
+  useEffect(() => onEdited(fields !== searched), [onEdited, fields, searched]);
   const submit = (): void => {
     if (!isReady) return;
     const text: SearchSearch = {

@@ -1,0 +1,40 @@
+import type { Scope } from '../../../shared/jobs/scope.ts';
+import { createStore } from '../../../shared/store.ts';
+import type { PopupPlace } from '../../../shared/ui/popup.tsx';
+import type { CopyDialogProps } from '../node/copy-dialog.tsx';
+import type { Template } from '../node/template.ts';
+
+/** Actions on znodes that open a dialog. */
+export type NodeAct = 'create' | 'delete' | 'copy' | 'move' | 'rename' | 'export' | 'import';
+
+export interface Asked extends Pick<CopyDialogProps, 'foreign'> {
+  readonly what: NodeAct;
+  readonly scope: Scope;
+  /** The name and the content with which the form for a new znode begins. */
+  readonly name?: string;
+  readonly like?: Template | undefined;
+}
+
+/** The action whose dialog is open. */
+export const asked = createStore<Asked | null>(null);
+
+/** What a row knows of its znode. It decides the entries of the menu until the znode has been read. */
+export interface RowFacts {
+  readonly bytes: number;
+  readonly children: number;
+  readonly isEphemeral: boolean;
+}
+
+export interface OpenMenu {
+  readonly at: PopupPlace;
+  readonly path: string;
+  /** Whether the menu acts on the selection instead of `path`. */
+  readonly isOfSelection: boolean;
+  readonly facts?: RowFacts | undefined;
+}
+
+/** The menu that a row has opened. */
+export const rowMenu = createStore<OpenMenu | null>(null);
+
+/** Counts the writes that the dialogs have finished. A table shows their result even while it holds its order. */
+export const finishedWrites = createStore(0);

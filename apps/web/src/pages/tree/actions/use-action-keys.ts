@@ -1,0 +1,69 @@
+import type { KeyboardEvent } from 'react';
+import { useGuardTexts } from '../../../shared/guard/en.ts';
+import { useTranslate } from '../../../shared/i18n/language.ts';
+import { sourceHas } from '../../../shared/source.ts';
+import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { say, toast } from '../../../shared/ui/toast.ts';
+import { useNodeTexts } from '../en.ts';
+import { selected } from '../selection/selected.ts';
+import { byPaths, countOf, isInCharge, NOTHING, scopeOfSelection } from '../selection/selection.ts';
+import { actionOfKey, type KeyAction } from '../tree-keys.ts';
+import { asked } from './asked.ts';
+
+/** Returns a function that copies paths, one on each line. */
+export function useCopyPaths(): (paths: readonly string[]) => void {
+  const t = useTranslate();
+  const nt = useNodeTexts();
+  return (paths) =>
+    void copyText(
+      paths.join('\n'),
+      paths.length === 1 ? t('path.copied') : nt('more.pathsCopied', { n: paths.length }),
+    );
+}
+
+/**
+ * Returns the function that carries out the shortcut of an action: on the selection if that is in charge, or else on `path`.
+ * @param where the znodes on which the person's right to write is checked
+ */
+export function useActionKeys(...where: readonly string[]): (action: KeyAction, path: string) => void {
+  const nt = useNodeTexts();
+  const undoLabel = useGuardTexts()('undo');
+  const block = useRightBlock('edit', ...where);
+  const copyPaths = useCopyPaths();
+  // Tab would not reach the button of the message in time.
+  const undo = (): void => {
+    const offer = toast.get()?.action;
+    if (offer?.text === undoLabel) {
+      toast.set(null);
+      offer.run();
+    } else if (!offer) say(nt('tree.noUndo'));
+  };
+  return (what, path) => {
+    const selection = isInCharge(selected.get(), path) ? selected.get() : NOTHING;
+    const paths = [...byPaths(selection).picked.keys()];
+    if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
+    if (!sourceHas('writes')) return;
+    if (what === 'undo') undo();
+    else if (block !== null) say(block);
+    else if (what === 'delete' && selection !== NOTHING)
+      asked.set({ what, scope: scopeOfSelection(selection) });
+    else if (path !== '/' || what === 'create')
+      asked.set({ what, scope: { path: (countOf(selection) === 1 && paths[0]) || path } });
+  };
+}
+
+/** `useActionKeys` as the key handler of a table. */
+export function useRowKeys(): (event: KeyboardEvent, path: string) => void {
+  const run = useActionKeys();
+  return (event, path) => {
+    const action = actionOfKey({
+      key: event.key,
+      ctrl: event.ctrlKey || event.metaKey,
+      shift: event.shiftKey,
+    });
+    if (action === undefined) return;
+    event.preventDefault();
+    run(action, path);
+  };
+}

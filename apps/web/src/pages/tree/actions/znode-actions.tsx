@@ -1,0 +1,122 @@
+import { useEffect } from 'react';
+import { isWithin, parentOf } from '../../../shared/path.ts';
+import { useStore } from '../../../shared/store.ts';
+import { changes } from '../../../shared/stores/changes.ts';
+import { useTree } from '../../../shared/stores/tree-context.ts';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { Part } from '../../../shared/ui/part.tsx';
+import { selected, setSelection } from '../selection/selected.ts';
+import { NOTHING } from '../selection/selection.ts';
+import { SelectionBar } from '../selection/selection-bar.tsx';
+import { type Asked, asked, finishedWrites, type NodeAct, rowMenu } from './asked.ts';
+import { ZnodeMenu } from './znode-menu.tsx';
+
+// Dialogs load on first use.
+const CreateDialog = lazyPart(async () => (await import('../node/create-dialog.tsx')).CreateDialog);
+const DeleteDialog = lazyPart(async () => (await import('../node/delete-dialog.tsx')).DeleteDialog);
+const CopyDialog = lazyPart(async () => (await import('../node/copy-dialog.tsx')).CopyDialog);
+const ExportDialog = lazyPart(async () => (await import('../transfer/export-dialog.tsx')).ExportDialog);
+const ImportDialog = lazyPart(async () => (await import('../transfer/import-dialog.tsx')).ImportDialog);
+
+interface ZnodeActionsProps {
+  /** The znode that the page has open. */
+  readonly open?: string;
+  /** Receives the znode to open after a write: a new one, or the one that follows the open znode. */
+  readonly onOpen?: (path: string, after: NodeAct) => void;
+  readonly onCancel?: () => void;
+}
+
+/** The bar of the selection, the menu of a row, and the dialogs that they open. */
+export function ZnodeActions(props: ZnodeActionsProps) {
+  const menu = useStore(rowMenu, (now) => now);
+  const action = useStore(asked, (now) => now);
+  useEffect(() => {
+    const stop = changes.on('znode', ({ change, path }) => {
+      const now = selected.get();
+      if (change !== 'deleted' || !now.picked.has(path)) return;
+      const picked = new Map(now.picked);
+      picked.delete(path);
+      setSelection({ ...now, picked });
+    });
+    return () => {
+      stop();
+      selected.set(NOTHING);
+      rowMenu.set(null);
+      asked.set(null);
+    };
+  }, []);
+  return (
+    <>
+      <SelectionBar />
+      {menu && <ZnodeMenu {...menu} onClose={() => rowMenu.set(null)} />}
+      <Part fallback={null} takesKeys>
+        {action && <ActionDialog {...props} {...action} />}
+      </Part>
+    </>
+  );
+}
+
+function ActionDialog({
+  what,
+  scope,
+  name = '',
+  like,
+  foreign,
+  open,
+  onOpen,
+  onCancel,
+}: ZnodeActionsProps & Asked) {
+  const tree = useTree();
+  const { path, selection, paths = selection ? [] : [path] } = scope;
+  const aroundOpen = paths.find((each) => open !== undefined && isWithin(open, each));
+  const onClose = (): void => {
+    asked.set(null);
+    onCancel?.();
+  };
+  const finish = (next: string | undefined): void => {
+    asked.set(null);
+    selected.set(NOTHING);
+    finishedWrites.set(finishedWrites.get() + 1);
+    if (next !== undefined) onOpen?.(next, what);
+  };
+  // A watch does not report znodes that the dashboard may not read, so list the parent again.
+  const show = (made: string): void => {
+    if (tree.model.node(made) === undefined) void tree.reload(parentOf(made));
+    void tree.reveal(made);
+  };
+  switch (what) {
+    case 'create':
+      return (
+        <CreateDialog
+          parent={path}
+          {...{ name, like, onClose }}
+          onMade={(made) => {
+            show(made);
+            finish(made);
+          }}
+          onAdded={show}
+        />
+      );
+    case 'delete':
+      return (
+        <DeleteDialog
+          {...scope}
+          onClose={onClose}
+          onGone={() => finish(aroundOpen && parentOf(aroundOpen))}
+        />
+      );
+    case 'export':
+      return <ExportDialog {...scope} onClose={onClose} />;
+    case 'import':
+      return <ImportDialog path={path} onClose={onClose} onDone={finish} />;
+    default:
+      return (
+        <CopyDialog
+          way={what}
+          {...scope}
+          {...{ foreign, onClose }}
+          onDone={(target) => finish((foreign ?? aroundOpen) && target)}
+        />
+      );
+  }
+}

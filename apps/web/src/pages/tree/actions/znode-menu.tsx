@@ -1,0 +1,211 @@
+import { useQuery } from '@tanstack/react-query';
+import { useNavigate } from '@tanstack/react-router';
+import type { StatView } from '@vivarium/contract';
+import { Ellipsis } from 'lucide-react';
+import { nodeQuery } from '../../../shared/api/tree.ts';
+import { useHold } from '../../../shared/guard/unlock-step.ts';
+import type { Scope } from '../../../shared/jobs/scope.ts';
+import { ownerKind } from '../../../shared/owner-kind.ts';
+import { decodedName, nameOf } from '../../../shared/path.ts';
+import { sourceHas } from '../../../shared/source.ts';
+import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
+import { Button, type ButtonProps } from '../../../shared/ui/button.tsx';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { ContextMenu, type MenuItem, type Submenu } from '../../../shared/ui/menu.tsx';
+import { usePopup } from '../../../shared/ui/popup.tsx';
+import { NO_SEARCH, type TreeSearch } from '../../../shared/url/tree-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { here } from '../../../shared/wire/address.ts';
+import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
+import { useNodeTexts } from '../en.ts';
+import { useCopyValueItem } from '../node/value/copy-item.ts';
+import { useSelection } from '../selection/selected.ts';
+import {
+  byPaths,
+  countOf,
+  isInCharge,
+  NOTHING,
+  type Selection,
+  scopeOfSelection,
+} from '../selection/selection.ts';
+import { useExpandItems } from '../use-expand-items.ts';
+import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
+import { asked, type NodeAct, type OpenMenu, type RowFacts } from './asked.ts';
+import { useCopyPaths } from './use-action-keys.ts';
+
+const KEYS: Partial<Record<NodeAct, string>> = { create: 'Insert', rename: 'F2', delete: 'Del' };
+
+export function factsOf({ dataLength, numChildren, ephemeralOwner }: StatView): RowFacts {
+  return { bytes: dataLength, children: numChildren, isEphemeral: ownerKind(ephemeralOwner) === 'session' };
+}
+
+interface MenuButtonProps extends ButtonProps {
+  readonly label: string;
+  /** The znode on which the menu acts unless the selection is in charge. Without it, it acts on the selection. */
+  readonly path?: string;
+}
+
+export function MenuButton({ label, path, ...rest }: MenuButtonProps) {
+  const { button, popup } = usePopup('menu');
+  const selection = useSelection();
+  return (
+    <>
+      <Button aria-label={label} title={label} {...rest} {...button}>
+        <Ellipsis size={15} />
+      </Button>
+      {popup && (
+        <ZnodeMenu
+          {...popup}
+          path={path ?? '/'}
+          isOfSelection={path === undefined || isInCharge(selection, path)}
+        />
+      )}
+    </>
+  );
+}
+
+interface ZnodeMenuProps extends OpenMenu {
+  readonly onClose: () => void;
+}
+
+/** The menu of a znode or of the selection, wherever it is opened. It leaves out what does not apply. */
+export function ZnodeMenu(props: ZnodeMenuProps) {
+  const nt = useNodeTexts();
+  const selection = useSelection();
+  if (!props.isOfSelection || selection === NOTHING) return <MenuOfOne {...props} />;
+  const n = countOf(selection);
+  const heading = nt('selection.count', { n });
+  const [first] = byPaths(selection).picked.keys();
+  if (n === 1 && first !== undefined) return <MenuOfOne {...props} path={first} heading={heading} />;
+  return <MenuOfSeveral {...props} {...{ selection, heading }} />;
+}
+
+interface PartProps extends ZnodeMenuProps {
+  readonly heading?: string;
+}
+
+function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection: Selection }) {
+  const nt = useNodeTexts();
+  const act = useDialogItems(scopeOfSelection(selection), false);
+  const copyPaths = useCopyPaths();
+  const paths = [...byPaths(selection).picked.keys()];
+  const items = grouped<MenuItem>({
+    transfer: [act('copy'), act('move'), act('export')],
+    other: [
+      paths.length > 0 && {
+        id: 'path',
+        text: nt('more.copyPaths'),
+        keys: 'Ctrl C',
+        run: () => copyPaths(paths),
+      },
+    ],
+    delete: [act('delete')],
+  });
+  return <ContextMenu {...menu} label={nt('selection.menu')} items={items} />;
+}
+
+function MenuOfOne({ path, facts: ofRow, ...menu }: PartProps) {
+  const nt = useNodeTexts();
+  const { data: node, error } = useQuery(nodeQuery(path));
+  const exists = error === null || faultOf(error).code !== 'NONODE';
+  const facts = node === undefined ? ofRow : factsOf(node.stat);
+  const isMasked = node?.isMasked === true;
+  const act = useDialogItems({ path }, isMasked);
+  const copyPaths = useCopyPaths();
+  const copyValue = useCopyValueItem(node?.data && !isMasked ? () => bytesOfBase64(node.data) : null);
+  const isFolder = exists && facts?.children !== 0;
+  const hasValue = (facts?.bytes ?? 0) > 0;
+  const takesChildren = exists && facts?.isEphemeral !== true;
+  const isMovable = exists && path !== '/';
+  // Import and Copy value share one place: a folder needs the first more often, and a key the second.
+  const isKey = hasValue && !isFolder;
+  const spare = isKey ? takesChildren && act('import') : hasValue && copyValue;
+  const rare = useRareItems(path, { exists, isFolder }, spare);
+  const items = grouped<MenuItem | Submenu>({
+    add: takesChildren ? [act('create'), !isKey && act('import')] : [],
+    transfer: exists
+      ? [isMovable && act('rename'), act('copy'), isMovable && act('move'), act('export')]
+      : [],
+    other: [
+      { id: 'path', text: nt('more.copyPath'), keys: 'Ctrl C', run: () => copyPaths([path]) },
+      isKey && copyValue,
+      { id: 'more', text: nt('more.more'), items: rare },
+    ],
+    delete: [isMovable && act('delete')],
+  });
+  return <ContextMenu {...menu} label={nt('more.label')} items={items} />;
+}
+
+/** Returns a function that makes the item of a dialog; false if the source has no such action. */
+function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => MenuItem | false {
+  const nt = useNodeTexts();
+  const paths = scope.paths ?? [scope.path];
+  const writeBlock = useWriteBlock('edit', ...paths);
+  const hold = useHold('edit', ...paths);
+  const exportBlock = useRightBlock('export');
+  const editBlock = useRightBlock('edit');
+  const revealBlock = useRightBlock('reveal');
+  // A copy would show a masked value in another place.
+  const maskBlock = isMasked ? revealBlock : null;
+  return (what) => {
+    const run = (): void => asked.set({ what, scope });
+    const item = { id: what, text: nt(`more.${what}`), ...(KEYS[what] && { keys: KEYS[what] }), run };
+    if (what === 'export') return { ...item, block: exportBlock };
+    if (!sourceHas('writes')) return false;
+    // A copy writes only to its target, which may be in another ensemble. The dialog asks to unlock that.
+    if (what === 'copy') return { ...item, block: (exportBlock && editBlock) ?? maskBlock };
+    const block = what === 'move' || what === 'rename' ? maskBlock : null;
+    return hold === null ? { ...item, block: writeBlock ?? block } : { ...item, block, run: () => hold(run) };
+  };
+}
+
+function useRareItems(
+  path: string,
+  { exists, isFolder }: { readonly exists: boolean; readonly isFolder: boolean },
+  spare: MenuItem | false,
+): MenuItem[] {
+  const nt = useNodeTexts();
+  const navigate = useNavigate();
+  const { go } = usePlace();
+  const expand = useExpandItems(path);
+  const params = { conn: here };
+  const isLive = exists && sourceHas('writes');
+  const decoded = decodedName(nameOf(path));
+  const under = path === '/' ? undefined : path;
+  const item = (id: Parameters<typeof nt>[0], run: () => unknown): MenuItem => ({ id, text: nt(id), run });
+  const open = (place: TreeSearch) => () => go({ path, ...place });
+  const search = async (): Promise<void> => {
+    await go({ ...NO_SEARCH, within: under, pane: 'tree' });
+    document.getElementById('tree-search')?.focus();
+  };
+  return grouped({
+    own: [
+      path !== '/' &&
+        item(decoded === null ? 'more.copyName' : 'more.copyDecoded', () =>
+          copyText(decoded ?? nameOf(path), nt('more.nameCopied')),
+        ),
+      spare,
+      useBookmarkItem(path),
+    ],
+    subtree: [
+      ...(isFolder ? expand : []),
+      isFolder && item('more.search', search),
+      isFolder &&
+        item('more.sizes', () =>
+          navigate({ to: '/c/$conn/search', params, search: { under, view: 'sizes' } }),
+        ),
+      isLive && item('more.compare', () => navigate({ to: '/c/$conn/compare', params, search: { path } })),
+      isLive && isFolder && item('more.cleanup', open({ tab: 'children', cleanup: '1', pane: 'node' })),
+    ],
+    tabs: isLive
+      ? (['watches', 'quota'] as const).map((tab) => item(`tab.${tab}`, open({ tab, pane: 'node' })))
+      : [],
+  });
+}
+
+function grouped<Item extends object>(groups: Readonly<Record<string, readonly (Item | false)[]>>): Item[] {
+  return Object.entries(groups).flatMap(([group, items]) =>
+    items.flatMap((item) => (item ? [{ ...item, group }] : [])),
+  );
+}

@@ -1,0 +1,228 @@
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { SearchBody } from '@vivarium/contract';
+import { CornerDownLeft } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from 'react';
+import { cancelJob, searchMutation } from '../../../shared/api/jobs.ts';
+import { nodeQuery } from '../../../shared/api/tree.ts';
+import { countOf } from '../../../shared/jobs/job-words.ts';
+import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { lineageOf, parentOf, readable } from '../../../shared/path.ts';
+import { useLive } from '../../../shared/stores/live.ts';
+import { useTree } from '../../../shared/stores/tree-context.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Checkbox } from '../../../shared/ui/field.tsx';
+import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
+import { useSettled } from '../../../shared/ui/use-settled.ts';
+import { searchOfFilter } from '../../../shared/url/search-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { here } from '../../../shared/wire/address.ts';
+import paneCss from '../tree-pane.module.css';
+import { TreeRows } from '../tree-rows.tsx';
+import { useTreeActs } from '../use-tree-acts.ts';
+import { useSearchTexts } from './en.ts';
+import { foundRows } from './found-rows.ts';
+import { GapNote, ReplaceButton } from './hit-acts.tsx';
+import css from './search.module.css';
+import { QUERY_MAX, searchBodyOf } from './search-body.ts';
+import { znodeIn } from './tree-search-field.tsx';
+import { type Hit, useHits } from './use-hits.ts';
+import { useMatches } from './use-matches.ts';
+
+/** The tree, reduced to the znodes that match a text. */
+export function FoundTree({ text }: { readonly text: string }) {
+  const { values, within } = usePlace().search;
+  const search = searchBodyOf({ ...searchOfFilter(text.slice(0, QUERY_MAX)), under: within });
+  return values === undefined ? (
+    <ByName search={search} />
+  ) : (
+    <ByValue key={JSON.stringify(search)} search={search} />
+  );
+}
+
+/** The search of names alone, which the server answers from its index while the user types. */
+function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
+  const t = useSearchTexts();
+  const { go } = usePlace();
+  const name = query.replace(/^\/+(?=[^/])|(?<=[^/])\/+$/g, '');
+  const found = useFoundNodes(name, under);
+  const pasted = usePasted(query);
+  const [inView, setInView] = useState<readonly string[]>([]);
+  // The index says which names match. Every name passes this search, which only reads the rows in view.
+  const { matches, error } = useMatches({ search: searchBodyOf({ q: '*', as: 'glob', in: 'name' }), inView });
+  const hits = useMemo(
+    () =>
+      [...new Set(found.paths.concat(pasted ?? []))].map(
+        (path): Hit => matches.get(path) ?? { path, what: 'name', detail: null },
+      ),
+    [found.paths, pasted, matches],
+  );
+  const { total, isSearching } = found;
+  const n = hits.length;
+  const count =
+    total === null
+      ? t('names.atLeast', { n })
+      : total > n
+        ? t('names.first', { n, total })
+        : t('names.all', { n });
+  return (
+    <Results
+      {...{ query, hits, isSearching }}
+      status={pasted !== null ? t('opensPath') : isSearching ? t('searching') : found.error ? '' : count}
+      action={
+        <Button onClick={() => void go({ values: '1' }, true)}>
+          {t('valuesToo')}
+          {pasted === null && !query.startsWith('/') ? <CornerDownLeft size={12} aria-hidden /> : null}
+        </Button>
+      }
+      onShow={setInView}
+    >
+      <ErrorNote error={found.error ?? error} />
+      {total === null && !isSearching && !found.error ? <p>{t('names.partly')}</p> : null}
+    </Results>
+  );
+}
+
+/** Returns the znode whose path the text contains; null if there is none, or while that is being checked. */
+function usePasted(text: string): string | null {
+  const settled = useSettled(text);
+  const [answer, setAnswer] = useState<{ readonly text: string; readonly path: string | null }>();
+  useEffect(() => {
+    let isCurrent = true;
+    void znodeIn(settled).then((path) => isCurrent && setAnswer({ text: settled, path }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [settled]);
+  return answer?.text === text ? answer.path : null;
+}
+
+/** The search of names and values, which is a job. The job ends when the user leaves its results. */
+function ByValue({ search }: { readonly search: SearchBody }) {
+  const t = useSearchTexts();
+  const { job, fault, submit } = useJobSubmit(searchMutation);
+  const onAgain = (): void => void submit(search);
+  const isConnected = useLive((now) => now.heardAtMs !== null);
+  const start = useEffectEvent(onAgain);
+  useEffect(() => (isConnected ? start() : undefined), [isConnected]);
+  // If this request fails, the job stays listed under Jobs, where it can be stopped.
+  const stop = useEffectEvent(() => void (job?.endedAtMs === null && cancelJob(job.id).catch(() => null)));
+  useEffect(() => () => stop(), []);
+  const [inView, setInView] = useState<readonly string[]>([]);
+  const found = useHits({ job, search, inView, onAgain });
+  const isSearching = fault === null && !found.isLoaded;
+  const isWhole = job?.state === 'done' && job.itemsFound <= job.items;
+  const hidden = job === undefined ? 0 : countOf(job, 'hidden');
+  const count = t(isWhole ? 'values.all' : 'values.atLeast', { n: found.hits.length });
+  return (
+    <Results
+      query={search.query}
+      hits={found.hits}
+      isSearching={isSearching}
+      status={isSearching ? t('values.reading', { n: job?.done ?? 0 }) : fault ? '' : count}
+      action={<ReplaceButton {...{ job, search, found, onAgain }} />}
+      onShow={setInView}
+    >
+      <FaultNote fault={fault ?? job?.fault ?? null} />
+      <ErrorNote error={found.error} />
+      {isSearching || job?.state === 'done' ? null : <Button onClick={onAgain}>{t('again')}</Button>}
+      {hidden > 0 ? <p>{t('values.hidden', { n: hidden })}</p> : null}
+      {job && found.hasGap ? <GapNote job={job} onAgain={onAgain} /> : null}
+    </Results>
+  );
+}
+
+interface HitRowsProps {
+  readonly query: string;
+  readonly hits: readonly Hit[];
+  readonly isSearching: boolean;
+  /** Receives the hits that are in view. */
+  readonly onShow: (paths: readonly string[]) => void;
+}
+
+interface ResultsProps extends HitRowsProps {
+  readonly status: string;
+  readonly action: ReactNode;
+  /** Notes on what the results lack. */
+  readonly children: ReactNode;
+}
+
+function Results({ status, action, children, ...rows }: ResultsProps) {
+  const t = useSearchTexts();
+  const { search, path, go } = usePlace();
+  const { within } = search;
+  const isLeaf = useQuery(nodeQuery(path)).data?.stat.numChildren === 0;
+  const folder = within ?? (isLeaf ? parentOf(path) : path);
+  return (
+    <>
+      <div className={paneCss.found}>
+        <strong role="status" data-testid="matches">
+          {status}
+        </strong>
+        {action}
+      </div>
+      <div className={paneCss.found}>
+        {folder === '/' ? null : (
+          <Checkbox
+            className="check"
+            checked={within !== undefined}
+            onCheck={(isOn) => void go({ within: isOn ? folder : undefined }, true)}
+          >
+            <span className="cut">{t('onlyIn', { path: readable(folder) })}</span>
+          </Checkbox>
+        )}
+        <Link
+          to="/c/$conn/search"
+          params={{ conn: here }}
+          search={{ ...searchOfFilter(rows.query), under: within }}
+        >
+          {t('advanced')}
+        </Link>
+      </div>
+      <HitRows key={`${within} ${rows.query}`} {...rows} />
+      <div className={css.notes}>{children}</div>
+    </>
+  );
+}
+
+function HitRows({ query, hits, isSearching, onShow }: HitRowsProps) {
+  const tree = useTree();
+  const { path: cursor } = usePlace();
+  const whole = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
+  const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
+  // A znode that is opened from the table gets its row.
+  const [followed, setFollowed] = useState(cursor);
+  if (followed !== cursor) {
+    setFollowed(cursor);
+    setToggled(new Map([...toggled, ...lineageOf(parentOf(cursor)).map((path) => [path, true] as const)]));
+  }
+  /** The hits when the pointer arrived. None of them loses its row under it. */
+  const [held, setHeld] = useState<readonly Hit[] | null>(null);
+  const rows = useMemo(() => {
+    const present = new Set(hits.map(({ path }) => path));
+    const gone = (!isSearching && held?.filter(({ path }) => !present.has(path))) || [];
+    return foundRows({ text: query, hits, gone, toggled, whole });
+  }, [query, hits, held, isSearching, toggled, whole]);
+  const act = useTreeActs(rows, (path, isOpen) => {
+    setToggled((now) => new Map(now).set(path, isOpen));
+    if (isOpen) void tree.reveal(path).then(() => tree.open(path));
+  });
+  const [shown, setShown] = useState('');
+  useEffect(() => onShow(shown === '' ? [] : shown.split('\n')), [onShow, shown]);
+  const show = (paths: readonly string[]): void => {
+    const wanted = new Set(paths);
+    const inView = rows.filter(({ path }) => wanted.has(path));
+    tree.show(inView.flatMap((row) => ('hit' in row ? [] : row.path)));
+    setShown(inView.flatMap((row) => ('hit' in row && row.hit ? row.path : [])).join('\n'));
+  };
+  return (
+    <div
+      className={css.rows}
+      onPointerMove={() => held ?? (isSearching || setHeld(hits))}
+      onPointerLeave={() => setHeld(null)}
+    >
+      <TreeRows rows={rows} cursor={cursor} onAct={act} onShow={show} />
+    </div>
+  );
+}

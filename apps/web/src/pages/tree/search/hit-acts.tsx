@@ -1,0 +1,70 @@
+import type { JobView, SearchBody } from '@vivarium/contract';
+import { Replace } from 'lucide-react';
+import { useState } from 'react';
+import { WriteButton } from '../../../shared/guard/write-button.tsx';
+import { formatTime } from '../../../shared/i18n/format.ts';
+import { ReplaceDialog } from '../../../shared/jobs/replace-dialog.tsx';
+import { lineageOf } from '../../../shared/path.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { useSelection } from '../selection/selected.ts';
+import { byPaths } from '../selection/selection.ts';
+import { useSearchTexts } from './en.ts';
+import css from './search.module.css';
+import type { Hits } from './use-hits.ts';
+
+interface ReplaceButtonProps {
+  readonly job: JobView | undefined;
+  readonly search: SearchBody;
+  readonly found: Hits;
+  readonly onAgain: () => void;
+}
+
+/** Offers to replace the searched text in the values found, or in the selected ones among them. */
+export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProps) {
+  const t = useSearchTexts();
+  const selection = useSelection();
+  const [opened, setOpened] = useState<{ readonly search: JobView; readonly paths?: string[] } | null>(null);
+  /** The search that is being repeated, because a plan covers only the values that a job has found. */
+  const [outdated, setOutdated] = useState<{ readonly job: string; readonly of: string } | null>(null);
+  const { picked } = byPaths(selection);
+  const values = found.hits.flatMap(({ what, path }) => (what === 'data' ? path : []));
+  const chosen = values.filter((path) => lineageOf(path).some((each) => picked.has(each)));
+  const paths = chosen.length > 0 ? chosen : values;
+  const isReady = job?.state === 'done' && found.isLoaded && search.as === 'text' && search.at === undefined;
+  const open = (done: JobView): void => {
+    setOutdated(null);
+    if (paths.length > 0) setOpened({ search: done, ...(chosen.length > 0 && { paths }) });
+  };
+  const of = JSON.stringify(search);
+  if (outdated !== null && outdated.of !== of) setOutdated(null);
+  else if (outdated !== null && isReady && job.id !== outdated.job) open(job);
+  return (
+    <>
+      {isReady && paths[0] !== undefined ? (
+        <WriteButton
+          icon={Replace}
+          path={paths[0]}
+          onWrite={() => {
+            if (!found.hasNewValues) return open(job);
+            setOutdated({ job: job.id, of });
+            onAgain();
+          }}
+        >
+          {t('replaceOpen')}
+        </WriteButton>
+      ) : null}
+      {opened && <ReplaceDialog {...opened} matchCase={search.matchCase} onClose={() => setOpened(null)} />}
+    </>
+  );
+}
+
+/** Says that only the rows in view are known to be current. */
+export function GapNote({ job, onAgain }: { readonly job: JobView; readonly onAgain: () => void }) {
+  const t = useSearchTexts();
+  return (
+    <p className={css.gap}>
+      {t('gap', { time: formatTime(job.startedAtMs) })}
+      <Button onClick={onAgain}>{t('again')}</Button>
+    </p>
+  );
+}

@@ -1,0 +1,77 @@
+import { isPublicSearch } from '@vivarium/contract';
+import { Search } from 'lucide-react';
+import { type KeyboardEvent, useState } from 'react';
+import { nodeExists } from '../../../shared/api/tree.ts';
+import { readable } from '../../../shared/path.ts';
+import { SearchField } from '../../../shared/ui/field.tsx';
+import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { hasWildcard } from '../../../shared/url/search-search.ts';
+import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useNodeTexts } from '../en.ts';
+import { leaveSelection } from '../selection/selected.ts';
+import css from '../tree-pane.module.css';
+import { pastedPath, resolvePath } from '../workbench/pasted-path.ts';
+
+/** Returns the znode whose path is in a text, such as a line of a log; null if there is no such znode. */
+export async function znodeIn(text: string): Promise<string | null> {
+  const pasted = /[/／]/.test(text) ? pastedPath(text) : null;
+  if (pasted === null) return null;
+  // A log line may contain a session id, which must not appear in the URL of a request.
+  const exists = async (path: string): Promise<boolean> => isPublicSearch(path) && nodeExists(path, null);
+  const found = await Promise.all(pasted.readings.map(exists));
+  const path = pasted.readings[found.indexOf(true)] ?? null;
+  return path === '/' && text.trim() !== '/' ? null : path;
+}
+
+/** The field of the search. Enter opens a path, and extends any other search to values. */
+export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
+  const nt = useNodeTexts();
+  const isPhone = useIsPhone();
+  const { search, go } = usePlace();
+  const { q = '', within } = search;
+  // The URL follows with a delay, which would move the caret and end the composition of an input method.
+  const [typed, setTyped] = useState<string | null>(null);
+  if (typed === q) setTyped(null);
+  const submit = async (field: HTMLInputElement): Promise<void> => {
+    const text = field.value;
+    // A mistyped path opens too, because its page offers the nearest ancestor.
+    const plain = text.trim().startsWith('/') && !hasWildcard(text) ? pastedPath(text) : null;
+    const path = await (plain ? resolvePath(plain, (each) => nodeExists(each, null)) : znodeIn(text));
+    if (!field.isConnected || field.value !== text) return;
+    if (path === null) return go({ q: text, values: '1' }, true);
+    setTyped(null);
+    leaveSelection();
+    // Back returns to the znode before, not to the typed path.
+    await go(NO_SEARCH, true);
+    await go({ path, ...(isPhone && { pane: 'node' }) });
+    document.getElementById('tree')?.focus();
+  };
+  const onKeyDown = ({ key, nativeEvent, currentTarget }: KeyboardEvent<HTMLInputElement>): void => {
+    if (nativeEvent.isComposing) return;
+    if (key === 'ArrowDown') document.getElementById('tree')?.focus();
+    if (key === 'Escape') void go(NO_SEARCH, true);
+    if (key === 'Enter' && currentTarget.value.trim() !== '') void submit(currentTarget);
+  };
+  return (
+    <div className={css.field}>
+      <Search size={14} aria-hidden />
+      <SearchField
+        id="tree-search"
+        label={nt('tree.search')}
+        placeholder={
+          within === undefined ? nt('tree.search') : nt('tree.searchIn', { path: readable(within) })
+        }
+        title={nt('tree.searchHint')}
+        autoCapitalize="off"
+        value={typed ?? q}
+        onText={(text) => {
+          setTyped(text);
+          // Searching values reads the whole tree, so it waits for Enter again.
+          void go(text === '' ? NO_SEARCH : { q: text, values: undefined }, true);
+        }}
+        {...{ onFocus, onKeyDown }}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+import { SELECTED_NAMES_MAX } from '@vivarium/contract';
+import { createStore, useStore } from '../../../shared/store.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { useNodeTexts } from '../en.ts';
+import { countOf, NOTHING, type Selection } from './selection.ts';
+
+/** The selection that the tree, the table and the results of a search share. An empty one is always `NOTHING`. */
+export const selected = createStore<Selection>(NOTHING);
+
+export const useSelection = (): Selection => useStore(selected, (now) => now);
+
+export function setSelection(next: Selection): void {
+  selected.set(countOf(next) === 0 ? NOTHING : next);
+}
+
+/** Returns a function that sets a selection which may have grown, or says that it is too large for a request. */
+export function useSelect(): (next: Selection) => void {
+  const nt = useNodeTexts();
+  return (next) => {
+    if (Math.max(next.picked.size, next.all?.left.size ?? 0) <= SELECTED_NAMES_MAX) setSelection(next);
+    else say(nt('selection.tooMany', { n: SELECTED_NAMES_MAX }));
+  };
+}
+
+/** Notes that the user opens a znode. Ticks stay, so that those of another folder can join them. */
+export function leaveSelection(): void {
+  const now = selected.get();
+  setSelection(now.isFleeting ? NOTHING : { ...now, isLeft: true });
+}

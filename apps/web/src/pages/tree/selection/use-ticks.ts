@@ -1,0 +1,60 @@
+import { useRef } from 'react';
+import { isWithin, parentOf } from '../../../shared/path.ts';
+import type { NodeRow, Row } from '../../../shared/stores/known.ts';
+import type { TickAct } from '../tree-keys.ts';
+import { selected, useSelect } from './selected.ts';
+import { hasPath, NOTHING, type Selection, withPaths } from './selection.ts';
+
+/** An action on a mere ancestor of a match would include znodes that the search hides. */
+export const isTickable = (row: Row): row is NodeRow =>
+  row.kind === 'node' && row.depth > 0 && row.hit !== null && row.mark !== 'deleted';
+
+/** Where a range begins, the selection without that range, and the one with it. */
+interface Anchor {
+  readonly path: string;
+  readonly base: Selection;
+  readonly result: Selection;
+}
+
+/** Returns the function that selects rows of the tree. */
+export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) => void {
+  const select = useSelect();
+  const anchor = useRef<Anchor | null>(null);
+  return ({ by, path }) => {
+    const now = selected.get();
+    const tickable = rows.filter(isTickable);
+    const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
+    const isFleeting = by !== 'box' && (now === NOTHING || now.isFleeting === true);
+    const put = (base: Selection, chosen: readonly NodeRow[], isOn: boolean): Selection => {
+      const znodes = chosen.map((row) => ({ path: row.path, bytes: row.stat?.dataLength ?? Number.NaN }));
+      select({ ...withPaths(base, znodes, isOn), isFleeting });
+      return selected.get();
+    };
+    if (by === 'all') {
+      const isSearch = rows.some((row) => 'hit' in row);
+      put(
+        now,
+        tickable.filter((row) => (isSearch ? row.hit : parentOf(row.path) === parentOf(path))),
+        true,
+      );
+      return;
+    }
+    const to = indexOf(path);
+    if (to < 0) return;
+    if (by === 'range') {
+      const start = anchor.current?.result === now ? anchor.current : { path: cursor, base: now };
+      const from = indexOf(start.path) < 0 ? to : indexOf(start.path);
+      const range = tickable.slice(Math.min(from, to), Math.max(from, to) + 1);
+      // A folder whose rows go on below the range would bring those along.
+      const end = range.at(-1)?.path ?? path;
+      const whole = range.filter((row) => row.path === end || !isWithin(end, row.path));
+      anchor.current = { ...start, result: put(start.base, whole, true) };
+      return;
+    }
+    // The first click with Ctrl adds to the open znode, unless one of the two contains the other.
+    const joins = by === 'ctrl' && now === NOTHING && !isWithin(path, cursor) && !isWithin(cursor, path);
+    const chosen = tickable.filter((row) => row.path === path || (joins && row.path === cursor));
+    const result = put(now, chosen, !hasPath(now, path));
+    anchor.current = { path, base: result, result };
+  };
+}

@@ -1,0 +1,57 @@
+import { type RefObject, useEffect, useState } from 'react';
+import { isWithin } from '../../shared/path.ts';
+import type { Row } from '../../shared/stores/known.ts';
+import { treePlace } from '../../shared/stores/tree-place.ts';
+import type { RowWindow } from '../../shared/ui/use-row-window.ts';
+
+const SCREEN_ROWS = 100;
+
+interface KeptTopOptions extends Pick<RowWindow, 'top' | 'startAt'> {
+  readonly isOn: boolean;
+  readonly list: RefObject<HTMLElement | null>;
+  readonly rows: readonly Row[];
+  readonly cursor: string;
+  readonly onMore: (path: string) => void;
+}
+
+interface KeptTop {
+  /** The row to return to, while its folders are not loaded. */
+  readonly awaited: string | undefined;
+  /** Whether the position was restored for this cursor, which then must not scroll into view. */
+  readonly isRestored: boolean;
+}
+
+/** Remembers the first row in view, and returns to it if the tree appears again with the same znode open. */
+export function useKeptTop({ isOn, list, rows, cursor, top, startAt, onMore }: KeptTopOptions): KeptTop {
+  const [kept, setKept] = useState(() => (isOn ? treePlace.get('top') : null));
+  const [isReached, setReached] = useState(false);
+  // At the very top, the open znode's row may not have been loaded yet when the position was stored.
+  if (kept !== null && (kept.cursor !== cursor || kept.at === 0)) setKept(null);
+  const awaited = isReached ? undefined : kept?.path;
+  const at =
+    awaited === undefined ? -1 : rows.findIndex((row) => row.kind === 'node' && row.path === awaited);
+  const more =
+    awaited === undefined || at >= 0
+      ? undefined
+      : rows.find((row, nth) => row.kind === 'more' && isWithin(awaited, row.path) && nth <= (kept?.at ?? 0));
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs once for each page of children.
+  useEffect(() => more && onMore(more.path), [more?.path, more?.kind === 'more' && more.left]);
+  // Without enough rows below it, the row cannot be scrolled to the top.
+  const isReady = at >= 0 && !rows.slice(at, at + SCREEN_ROWS).some(({ kind }) => kind === 'loading');
+  useEffect(() => {
+    if (at < 0) return;
+    startAt(at);
+    if (isReady || top === at) setReached(true);
+  });
+  useEffect(() => {
+    const listening = new AbortController();
+    for (const type of ['wheel', 'pointerdown', 'keydown'])
+      list.current?.addEventListener(type, () => setKept(null), { passive: true, signal: listening.signal });
+    return () => listening.abort();
+  }, [list]);
+  const path = isOn && awaited === undefined ? rows[top]?.path : undefined;
+  useEffect(() => {
+    if (path !== undefined) treePlace.set('top', { path, at: top, cursor });
+  }, [path, top, cursor]);
+  return { awaited, isRestored: kept !== null && (isReached || at >= 0) };
+}

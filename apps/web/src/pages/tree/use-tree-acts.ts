@@ -1,0 +1,83 @@
+import { useQueryClient } from '@tanstack/react-query';
+import { LISTING_PAGE, type StatView } from '@vivarium/contract';
+import { listingQuery } from '../../shared/api/children.ts';
+import type { Row } from '../../shared/stores/known.ts';
+import { useTree } from '../../shared/stores/tree-context.ts';
+import type { PopupPlace } from '../../shared/ui/popup.tsx';
+import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
+import { usePlace } from '../../shared/url/use-place.ts';
+import { rowMenu } from './actions/asked.ts';
+import { useActionKeys } from './actions/use-action-keys.ts';
+import { factsOf } from './actions/znode-menu.tsx';
+import { leaveSelection, selected, setSelection } from './selection/selected.ts';
+import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';
+import { useTicks } from './selection/use-ticks.ts';
+import type { TreeAct } from './tree-keys.ts';
+import { rowId } from './tree-row.tsx';
+
+/** Returns the function that carries out clicks and keys, in the whole tree and among the results of a search. */
+export function useTreeActs(
+  rows: readonly Row[],
+  setOpen: (path: string, isOpen: boolean) => void,
+): (act: TreeAct) => void {
+  const tree = useTree();
+  const queries = useQueryClient();
+  const { search, path: cursor, go } = usePlace();
+  const isPhone = useIsPhone();
+  const tick = useTicks(rows, cursor);
+  const runKey = useActionKeys(cursor);
+  const statOf = (path: string): StatView | undefined => {
+    const row = rows.find((each) => each.path === path);
+    return (row?.kind === 'node' && row.stat) || undefined;
+  };
+  const pick = (path: string): void => {
+    const { dataLength = 0, numChildren = 0 } = statOf(path) ?? {};
+    const showsChildren = (search.tab ?? 'data') === 'data' ? dataLength === 0 : search.tab === 'children';
+    // Read a small folder together with its znode, instead of after it.
+    if (showsChildren && path !== cursor && numChildren > 0 && numChildren <= LISTING_PAGE)
+      void queries.prefetchQuery(listingQuery(path, numChildren));
+    leaveSelection();
+    void go({ path, ...(isPhone && { pane: 'node' }) });
+  };
+  const openMenu = (path: string, pointer: PopupPlace | undefined): void => {
+    const at = pointer ?? document.getElementById(rowId(path))?.querySelector('[data-name]') ?? document.body;
+    const stat = statOf(path);
+    const isOfSelection = (pointer === undefined ? isInCharge : hasPath)(selected.get(), path);
+    rowMenu.set({ at, path, isOfSelection, facts: stat && factsOf(stat) });
+    if (isOfSelection) return;
+    setSelection({ ...selected.get(), isLeft: true });
+    void go({ path }, true);
+  };
+  return (next) => {
+    switch (next.act) {
+      case 'go':
+        if (next.isRange) tick({ act: 'tick', by: 'range', path: next.path });
+        else if (selected.get().isFleeting) leaveSelection();
+        return void go({ path: next.path }, true);
+      case 'pick':
+        return pick(next.path);
+      case 'tick':
+        return tick(next);
+      case 'untick':
+        return selected.set(NOTHING);
+      case 'open':
+      case 'close':
+        return setOpen(next.path, next.act === 'open');
+      case 'openSiblings':
+        for (const sibling of next.paths) setOpen(sibling, true);
+        return;
+      case 'more':
+        return void tree.more(next.path);
+      case 'filter':
+        return document.getElementById('tree-search')?.focus();
+      case 'edit':
+        return void go({ tab: 'data', pane: 'node' }, true).then(() =>
+          document.getElementById('editor')?.focus(),
+        );
+      case 'actions':
+        return openMenu(next.path, next.at);
+      default:
+        return runKey(next.act, next.path);
+    }
+  };
+}

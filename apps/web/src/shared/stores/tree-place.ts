@@ -1,0 +1,25 @@
+import { tabStorage } from '../browser-storage.ts';
+import type { TreeSearch } from '../url/tree-search.ts';
+import { keyHere } from '../wire/address.ts';
+
+/** What the address of Tree does not say about the user's place. */
+interface TreePlace {
+  /** The expanded znodes. */
+  readonly open: readonly string[];
+  /** The first row in view with its index, and the znode that was open. */
+  readonly top: { readonly path: string; readonly at: number; readonly cursor: string };
+  /** The first row in view of each recently scrolled table, oldest first. */
+  readonly tables: readonly (readonly [table: string, at: number])[];
+  readonly address: TreeSearch;
+}
+
+/** Keeps the place for each ensemble and browser tab, so that it survives a reload and a change of ensemble. */
+export const treePlace = {
+  get<K extends keyof TreePlace>(part: K): TreePlace[K] | null {
+    // Trust the type: only `set` writes these entries.
+    return tabStorage.getJson(keyHere(`vivarium.tree.${part}`)) as TreePlace[K] | null;
+  },
+  set<K extends keyof TreePlace>(part: K, value: TreePlace[K]): void {
+    tabStorage.set(keyHere(`vivarium.tree.${part}`), JSON.stringify(value));
+  },
+};

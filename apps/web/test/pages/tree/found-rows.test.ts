@@ -1,0 +1,20 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { foundRows } from '../../../src/pages/tree/search/found-rows.ts';
+import { isTickable } from '../../../src/pages/tree/selection/use-ticks.ts';
+import { lineageOf } from '../../../src/shared/path.ts';
+
+it('gives each match and each ancestor one row in the order of the tree, and lets only matches be ticked', () => {
+  const path = fc
+    .array(fc.constantFrom('/a', '/b', '/c'), { minLength: 1, maxLength: 4 })
+    .map((names) => names.join(''));
+  fc.assert(
+    fc.property(fc.uniqueArray(path), (paths) => {
+      const hits = paths.map((each) => ({ path: each, what: 'name' as const, detail: null }));
+      const rows = foundRows({ text: '', hits, gone: [], toggled: new Map(), whole: [] });
+      expect(rows.map((row) => row.path)).toEqual([...new Set(paths.flatMap(lineageOf))].sort());
+      expect(rows.filter(isTickable).map((row) => row.path)).toEqual(paths.toSorted());
+    }),
+    { seed: 1 },
+  );
+});
