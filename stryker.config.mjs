@@ -23,7 +23,7 @@ const AREAS = {
     ],
   },
   fold: {
-    mutate: ['packages/timeline/src/{fold,failover}*.ts'],
+    mutate: ['packages/timeline/src/{facts,history}/*.ts'],
     testFiles: ['packages/timeline/test/*.test.ts'],
   },
   status: {

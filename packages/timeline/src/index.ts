@@ -1,3 +1,20 @@
+export { History, type HistoryEntry } from './event-buffer.ts';
+export { POLLED_MODE } from './facts/fold-facts.ts';
+export { isSilent, isUnobserved } from './facts/member-facts.ts';
+export { foldEvent } from './fold-event.ts';
+export { SPANS_KEPT } from './history/fold-unobserved.ts';
+export { changesOf } from './history/state-changes.ts';
+export {
+  failureMarginOf,
+  isOneOfUnknown,
+  type StoppableEnsemble,
+  type StoppableMember,
+  type StopSafety,
+  stopSafetyOf,
+  votersInStep,
+} from './judgement/stop-safety.ts';
+export { asStoppable, verdictOf } from './judgement/verdict.ts';
+export { answersOf, hasWitness } from './judgement/witnesses.ts';
 export {
   type Condition,
   isMissing,
@@ -7,17 +24,7 @@ export {
   type MemberState,
   type StateReason,
   stateOf,
-} from './condition.ts';
-export {
-  type Consequence,
-  type Control,
-  type ControlledEnsemble,
-  type ControlledMember,
-  consequenceOf,
-  cutsAfter,
-} from './consequence.ts';
-export { type DrawnLanes, type LaneChange, liveLanes, stateAt, type WriteState } from './drawn-lanes.ts';
-export { type DrawnState, drawnState, type StateFacts } from './drawn-state.ts';
+} from './model/condition.ts';
 export {
   type CanaryView,
   EMPTY_VIEW,
@@ -30,7 +37,7 @@ export {
   type SyncView,
   type UnobservedSpan,
   unknownMember,
-} from './ensemble-view.ts';
+} from './model/ensemble-view.ts';
 export type {
   ConfiguredMember,
   CutLink,
@@ -49,7 +56,7 @@ export type {
   ThreadState,
   TimelineEvent,
   VoteFacts,
-} from './event.ts';
+} from './model/event.ts';
 export {
   type Bounds,
   electionMsOf,
@@ -65,25 +72,39 @@ export {
   type LaneBand,
   type LanePhase,
   type Suspension,
-} from './failover.ts';
-export type { LaneFigures, MonitorFigures, TimedCount } from './figures.ts';
-export { foldEvent, POLLED_MODE } from './fold-event.ts';
-export { SPANS_KEPT } from './fold-unobserved.ts';
-export { History, type HistoryEntry } from './history.ts';
-export { answersOf, hasWitness } from './judge-round.ts';
-export { estimateOutage, type OutageEstimate } from './outage-estimate.ts';
-export { isVoter, neededOf, Quorum } from './quorum.ts';
-export { isCut, largestGroup, supportersOf } from './reach.ts';
-export { zhReasons } from './reason/chinese-reasons.ts';
+} from './model/failover.ts';
+export type { LaneFigures, MonitorFigures, TimedCount } from './model/figures.ts';
+export { isVoter, neededOf, Quorum } from './model/quorum.ts';
+export { isCut, largestGroup, supportersOf } from './model/reach.ts';
+export { faultKey, type StandingFault } from './model/standing-fault.ts';
+export type { StateChange } from './model/state-change.ts';
+export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './model/time-units.ts';
+export { hasQuorum, isPartlySeen, marginOf, type SilentMember, type Verdict } from './model/verdict.ts';
+export { type CastFacts, compareVotes, type VoteDecision } from './model/vote-order.ts';
+export { LATE_MS, WITNESS_MS } from './model/waiting-times.ts';
 export {
-  because,
-  type Caused,
-  englishReason,
-  textOf,
-} from './reason/english-reasons.ts';
+  type Consequence,
+  type Control,
+  type ControlledEnsemble,
+  type ControlledMember,
+  consequenceOf,
+  cutsAfter,
+} from './readers/consequence.ts';
+export {
+  type DrawnLanes,
+  type LaneChange,
+  liveLanes,
+  stateAt,
+  type WriteState,
+} from './readers/drawn-lanes.ts';
+export { type DrawnState, drawnState, type StateFacts } from './readers/drawn-state.ts';
+export { estimateOutage, type OutageEstimate } from './readers/outage-estimate.ts';
+export { ledSince, recordedLanes } from './readers/recorded-lanes.ts';
+export { type ServiceState, serviceStateOf } from './readers/service-state.ts';
+export { zhReasons } from './reason/chinese-reasons.ts';
+export { because, type Caused, englishReason, textOf } from './reason/english-reasons.ts';
 export { foreignProtocolOf } from './reason/foreign-protocol.ts';
 export { plainReason } from './reason/plain-reasons.ts';
-export { type ReleasedEvent, readDiskFault, readFault, readReason } from './reason/read-released.ts';
 export { readableReason } from './reason/readable-reason.ts';
 export {
   isStoppedOnRequest,
@@ -93,20 +114,7 @@ export {
   type ReasonTexts,
   type StorageAction,
 } from './reason/reason.ts';
-export { ledSince, recordedLanes } from './recorded-lanes.ts';
-export { type ServiceState, serviceStateOf } from './service-state.ts';
-export { faultKey, type StandingFault } from './standing-fault.ts';
-export { changesOf, type StateChange } from './state-changes.ts';
-export {
-  failureMarginOf,
-  isOneOfUnknown,
-  type StoppableEnsemble,
-  type StoppableMember,
-  type StopSafety,
-  stopSafetyOf,
-  votersInStep,
-} from './stop-safety.ts';
-export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './time-units.ts';
+export { type ReleasedEvent, readDiskFault, readFault, readReason } from './released/read-released.ts';
 export {
   modesChange,
   seqRisesByOne,
@@ -117,14 +125,3 @@ export {
   violations,
   zxidsRise,
 } from './trace.ts';
-export {
-  asStoppable,
-  isSilent,
-  isUnobserved,
-  type SilentMember,
-  type Verdict,
-  verdictOf,
-} from './verdict.ts';
-export { hasQuorum, isPartlySeen, marginOf } from './verdict-facts.ts';
-export { type CastFacts, compareVotes, type VoteDecision } from './vote-order.ts';
-export { LATE_MS, WITNESS_MS } from './waiting-times.ts';

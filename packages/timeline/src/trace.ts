@@ -1,4 +1,4 @@
-import type { TimelineEvent } from './event.ts';
+import type { TimelineEvent } from './model/event.ts';
 
 /** A broken invariant in a trace of events: the index of the event, the name of the rule, and what was found. */
 export interface Violation {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { liveLanes, stateAt } from '../src/drawn-lanes.ts';
-import { drawnState, type StateFacts } from '../src/drawn-state.ts';
-import type { LaneBand } from '../src/failover.ts';
-import { type LaneRecord, recordedLanes } from '../src/recorded-lanes.ts';
+import type { LaneBand } from '../src/model/failover.ts';
+import { liveLanes, stateAt } from '../src/readers/drawn-lanes.ts';
+import { drawnState, type StateFacts } from '../src/readers/drawn-state.ts';
+import { type LaneRecord, recordedLanes } from '../src/readers/recorded-lanes.ts';
 
 const FACTS = {
   leader: { state: 'serving', reason: 'answers', phase: 'broadcast', mode: 'leader' },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type LaneRecord, recordedLanes } from '../src/recorded-lanes.ts';
+import { type LaneRecord, recordedLanes } from '../src/readers/recorded-lanes.ts';
 
 type Summary = Partial<LaneRecord['summary']>;
 type Band = LaneRecord['lanes'][number]['bands'][number];

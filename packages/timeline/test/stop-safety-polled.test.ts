@@ -1,10 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  knownMarginOf,
-  type StoppableEnsemble,
-  type StoppableMember,
-  stopSafetyOf,
-} from '../src/stop-safety.ts';
+import { knownMarginOf, type StoppableEnsemble, type StoppableMember, stopSafetyOf } from '../src/index.ts';
 
 const FACTS = {
   leader: { mode: 'leader' },

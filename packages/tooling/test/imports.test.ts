@@ -46,6 +46,15 @@ const ALLOWED: Record<string, readonly string[]> = {
  * everything, and no folder may import them. A name can be a path (`pages/tree`); the longest match for a file counts.
  */
 const LAYERS: Record<string, readonly (readonly string[])[]> = {
+  'packages/timeline/src': [
+    ['reason'],
+    ['model'],
+    ['facts'],
+    ['judgement'],
+    ['history'],
+    ['readers'],
+    ['released'],
+  ],
   'packages/engine/src': [
     ['tree', 'watch'],
     ['log'],

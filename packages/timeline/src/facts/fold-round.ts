@@ -1,0 +1,128 @@
+import {
+  type EnsembleView,
+  isEmbedded,
+  type MemberFailure,
+  type MemberView,
+} from '../model/ensemble-view.ts';
+import type { DatedEvent } from '../model/event-times.ts';
+import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
+import { hasQuorum } from '../model/verdict.ts';
+import { HUNG_MS, IN_FLIGHT_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
+
+/** Whether a member has answered every request since `sinceMs`. */
+export function hasAnsweredSince({ round, suspension }: EnsembleView, id: number, sinceMs: number): boolean {
+  if (suspension !== undefined && suspension.sinceMs + suspension.forMs > sinceMs) return false;
+  const contact = round?.contacts[id];
+  return contact !== undefined && contact.said !== 'nothing' && contact.steadyMs <= sinceMs;
+}
+
+/** Whether a failure is a refused connection, at the member or at a tunnel to it. */
+export function isClosedPort({ kind, reason }: Pick<MemberFailure, 'kind' | 'reason'>): boolean {
+  return kind === 'refused' || reason.code === 'nothingListens' || reason.code === 'notForwarded';
+}
+
+export function foldRound(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+  if (isEmbedded(after)) {
+    // A poll can precede the members' first own event. Its contacts would never be renewed.
+    const { round, ...rest } = after;
+    return round === undefined ? after : rest;
+  }
+  const { contacts, epochRoseMs, lostLeader: lost } = after.round ?? NO_ROUND;
+  const { [event.member]: known, ...others } = contacts;
+  const next = isOtherServer(before, event) ? undefined : contactAfter(known, event);
+  const hasRisen = before.epoch !== null && after.epoch !== before.epoch;
+  const lostLeader = leaderLostBy(event, before, after) ?? stillFollowed(lost, before, after, event);
+  if (next === known && !hasRisen && lostLeader === lost) return after;
+  const round = {
+    contacts: next === undefined ? others : { ...others, [event.member]: next },
+    epochRoseMs: hasRisen ? event.wallMs : epochRoseMs,
+    ...(lostLeader === undefined ? {} : { lostLeader }),
+  };
+  return { ...after, round };
+}
+
+const follows = ({ mode }: MemberView): boolean => mode === 'follower' || mode === 'observer';
+const leads = ({ mode, failure }: MemberView): boolean => mode === 'leader' && failure === null;
+
+function leaderLostBy(event: DatedEvent, before: EnsembleView, after: EnsembleView): LostLeader | undefined {
+  const [was, is] = [before, after].map(({ members }) => members.find(({ id }) => id === event.member));
+  if (event.type === 'memberListed' || was === undefined || is === undefined) return undefined;
+  if (!leads(was) || leads(is) || follows(is)) return undefined;
+  const isHung = is.failure?.kind === 'timeout' || is.failure?.kind === 'unreachable';
+  const followers = after.members.filter((each) => follows(each) && (each.epoch ?? 0) <= (was.epoch ?? 0));
+  return {
+    untilMs: event.wallMs + (isHung ? HUNG_MS : PEER_CLOSED_MS),
+    followers: followers.map(({ id }) => id),
+  };
+}
+
+function stillFollowed(
+  lost: LostLeader | undefined,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: DatedEvent,
+): LostLeader | undefined {
+  if (lost === undefined) return undefined;
+  // A follower's zxid can enter the epoch of the lost leader late, which proves no successor.
+  const lostEpoch = hasQuorum(before.verdict) ? 0 : (before.epoch ?? 0);
+  const followers = lost.followers.filter((id) => {
+    const [was, is] = [before, after].map(({ members }) => members.find((each) => each.id === id));
+    if (was === undefined || is === undefined || !follows(is)) return false;
+    if ((is.epoch ?? 0) > Math.max(was.epoch ?? 0, lostEpoch)) return false;
+    if (is.failure !== null || was.failure !== null) return true;
+    if (isSilentLeaderAlive(after)) return false;
+    // A member that was itself paused needs time to notice.
+    const untilMs = Math.max(lost.untilMs, (after.round?.contacts[id]?.steadyMs ?? 0) + PEER_CLOSED_MS);
+    return event.type !== 'statusPolled' || event.member !== id || event.wallMs < untilMs;
+  });
+  if (followers.length === 0) return undefined;
+  return followers.length === lost.followers.length ? lost : { ...lost, followers };
+}
+
+/** Whether the zxid has risen in the leader's epoch since the leader stopped answering us. */
+export function isSilentLeaderAlive({ members, evidence }: EnsembleView): boolean {
+  const silentMs = members.find(({ id }) => id === evidence?.leader)?.failure?.sinceMs;
+  return silentMs !== undefined && (evidence?.writableMs ?? 0) > silentMs + IN_FLIGHT_MS;
+}
+
+/** Whether an id stops meaning the same server, as when ids are replaced by server ids. */
+function isOtherServer({ members }: EnsembleView, event: DatedEvent): boolean {
+  if (event.type !== 'memberListed') return event.type === 'memberUnlisted';
+  return members.some(
+    ({ id, address, thread }) => id === event.member && address !== event.address && thread === null,
+  );
+}
+
+function contactAfter(known: Contact | undefined, event: DatedEvent): Contact | undefined {
+  const { wallMs, atMs } = event;
+  const { askedMs, sinceMs, earliestMs } = event.times;
+  const saying = (said: Contact['said']): Contact => {
+    if (known === undefined) return { said, sinceMs: 0, steadyMs: 0, askedMs };
+    if (known.said === said) return { ...known, askedMs };
+    const isTurn = said === 'nothing' || known.said === 'nothing';
+    return { ...(isTurn ? { steadyMs: wallMs } : known), said, sinceMs: wallMs, askedMs };
+  };
+  switch (event.type) {
+    case 'statusPolled': {
+      const { mode, figures } = event.status;
+      return {
+        ...saying(mode),
+        ...(figures === undefined ? {} : { countedMs: wallMs - (atMs - figures.atMs) }),
+      };
+    }
+    case 'statusUnavailable': {
+      const { kind } = event;
+      if (kind === 'not-whitelisted') return undefined;
+      if (kind === 'not-serving') return saying('looking');
+      return {
+        ...saying('nothing'),
+        ...(isClosedPort(event) ? { wasClosed: true } : {}),
+        ...(known?.said === 'leader' ? { wasLeader: true } : {}),
+      };
+    }
+    case 'sessionSilent':
+      return known && { ...known, broken: { afterMs: earliestMs, sinceMs, seenMs: wallMs } };
+    default:
+      return known;
+  }
+}

@@ -1,0 +1,17 @@
+import type { MemberFailure, MemberView } from '../model/ensemble-view.ts';
+
+/** Whether a member is unresponsive. A member that answers but does not serve requests does not count. */
+export function isSilent(member: MemberView): member is MemberView & { failure: MemberFailure } {
+  const { failure } = member;
+  return failure !== null && failure.kind !== 'not-serving' && failure.kind !== 'not-whitelisted';
+}
+
+/** Whether a member is known only from the configuration. */
+export function isUnobserved({ isPolled, mode, failure }: MemberView): boolean {
+  return isPolled === false && mode === null && failure === null;
+}
+
+/** Whether a server runs standalone although others were seen in an ensemble. It then takes no part in theirs. */
+export function isStray({ mode }: MemberView, members: readonly MemberView[]): boolean {
+  return mode === 'standalone' && members.some((each) => each.mode !== null && each.mode !== 'standalone');
+}

@@ -1,0 +1,160 @@
+import { isElectionNew, isEpochNew } from '../facts/probe.ts';
+import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
+import { epochOf } from '../model/epoch-of.ts';
+import type { CutLink, VoteFacts } from '../model/event.ts';
+import type { DatedEvent } from '../model/event-times.ts';
+import {
+  FAILOVER_MARKS_MAX,
+  type FailoverMark,
+  type FailoverRecord,
+  type MarkFacts,
+} from '../model/failover.ts';
+import { isVoter } from '../model/quorum.ts';
+import { isCut } from '../model/reach.ts';
+import { compareVotes } from '../model/vote-order.ts';
+import { because } from '../reason/english-reasons.ts';
+
+/** Limits the search for the `voteSent` entry that matches a received vote to this many recent timeline entries. */
+const LOOK_BACK = 400;
+
+type Unnumbered = FailoverMark extends infer M ? (M extends FailoverMark ? Omit<M, 'n'> : never) : never;
+
+export function addMark(record: FailoverRecord, mark: Unnumbered): FailoverRecord {
+  const markCount = record.markCount + 1;
+  if (record.marks.length >= FAILOVER_MARKS_MAX) return { ...record, markCount };
+  const marks = [...record.marks, { ...mark, n: record.marks.length } as FailoverMark];
+  return { ...record, marks, markCount };
+}
+
+/**
+ * Returns the marks (timeline entries) that an event adds to the record of an election. `before` is the ensemble's
+ * state before the event.
+ */
+export function marksOf(
+  record: FailoverRecord,
+  before: EnsembleView,
+  event: DatedEvent,
+): readonly MarkFacts[] {
+  switch (event.type) {
+    case 'electionStarted':
+      return [{ kind: 'looking', round: event.round, cause: event.cause, reason: event.reason }];
+    case 'voteSent':
+      return [{ kind: 'voteSent', to: event.to, round: event.round, vote: event.vote }];
+    case 'voteReceived':
+      return [received(record, before, event)];
+    case 'elected':
+      return [{ kind: 'elected', leader: event.vote.leader, round: event.round, by: event.by }];
+    case 'voteSeen':
+      return seen(before, event);
+    case 'committed':
+      return firstCommit(record, event);
+    case 'epochProposed': {
+      // List only voters. Observers, including Vivarium's own, report epochs too but do not count towards a quorum.
+      const known = before.members.filter(isVoter).map(({ id }) => id);
+      const voters = event.by.filter((id) => known.includes(id));
+      return [{ kind: 'epochProposed', epoch: event.epoch, voters }];
+    }
+    case 'epochAccepted':
+      return [{ kind: 'epochAccepted', epoch: event.epoch }];
+    case 'learnerSyncing':
+      return [{ kind: 'syncing', learner: event.learner, how: event.how, txns: event.txns }];
+    case 'learnerSynced':
+      return [{ kind: 'synced', learner: event.learner }];
+    case 'learnerLost':
+      return [{ kind: 'learnerLost', learner: event.learner, cause: event.cause, reason: event.reason }];
+    case 'epochEstablished':
+      return [{ kind: 'established', epoch: event.epoch }];
+    case 'roleEnded':
+      return [{ kind: 'roleEnded', cause: event.cause, reason: event.reason }];
+    case 'modeChanged':
+      return event.mode === 'looking' || !isEmbedded(before) ? [] : [{ kind: 'serving', mode: event.mode }];
+    case 'threadChanged':
+      return [{ kind: 'thread', state: event.state }];
+    case 'linksChanged':
+      return linkMarks(before.cuts, event.cuts, event.member);
+    case 'sessionOpened':
+      return event.cause === 'reattached' ? [{ kind: 'sessionBack', session: event.session }] : [];
+    case 'sessionClosed':
+      return event.cause === 'expired' ? firstExpiry(record, event.session) : [];
+    default:
+      return [];
+  }
+}
+
+/**
+ * Returns the timeline entries for a member's reply to a probe of its election port. One entry holds the vote. Further
+ * entries record that the member has started electing, found a leader or entered a new epoch.
+ */
+function seen(before: EnsembleView, event: DatedEvent & { type: 'voteSeen' }): MarkFacts[] {
+  const { state, round, vote } = event;
+  const member = before.members.find(({ id }) => id === event.member);
+  const wasLooking = member?.phase === 'election';
+  const marks: MarkFacts[] = [];
+  if (state === 'looking' && !wasLooking)
+    marks.push({ kind: 'looking', round, ...because({ code: 'seenByProbe' }) });
+  marks.push({ kind: 'voteSeen', state, round, vote });
+  if (member !== undefined && isElectionNew(member, event))
+    marks.push({ kind: 'elected', leader: vote.leader, round, by: 'seen' });
+  if (member !== undefined && isEpochNew(member, event))
+    marks.push({ kind: 'established', epoch: vote.peerEpoch });
+  return marks;
+}
+
+/**
+ * Returns a timeline entry if the event is the first commit of the new epoch. Only commits from the leader's
+ * transaction stream (the observer tap) count, not those that members report themselves.
+ */
+function firstCommit(record: FailoverRecord, event: DatedEvent & { type: 'committed' }): MarkFacts[] {
+  const { means, zxid } = event;
+  const isLater = record.fromEpoch !== null && epochOf(zxid) > record.fromEpoch;
+  if (means !== 'observer-tap' || !isLater) return [];
+  return record.marks.some(({ kind }) => kind === 'firstCommit') ? [] : [{ kind: 'firstCommit', zxid }];
+}
+
+/** Returns a timeline entry for an expired session. Every member reports the same expiry, so repeats are ignored. */
+function firstExpiry({ marks }: FailoverRecord, session: string): MarkFacts[] {
+  const isKnown = marks.some((mark) => mark.kind === 'sessionExpired' && mark.session === session);
+  return isKnown ? [] : [{ kind: 'sessionExpired', session }];
+}
+
+function received(
+  record: FailoverRecord,
+  before: EnsembleView,
+  event: DatedEvent & { type: 'voteReceived' },
+): MarkFacts {
+  const { from, round, state, vote } = event;
+  const own = before.members.find((member) => member.id === event.member)?.vote ?? null;
+  const against = own === null ? null : factsOf(own);
+  const { by, won } = compareVotes({ ...vote, round }, own);
+  const sentTMs = sendingOf(record, event.member, from, round, vote);
+  return { kind: 'voteReceived', from, sentTMs, round, state, vote, against, by, won };
+}
+
+function sendingOf(
+  { marks }: FailoverRecord,
+  to: number,
+  from: number,
+  round: number,
+  vote: VoteFacts,
+): number | null {
+  for (let at = marks.length - 1; at >= Math.max(0, marks.length - LOOK_BACK); at--) {
+    const mark = marks[at];
+    if (mark?.kind !== 'voteSent' || mark.member !== from || mark.to !== to) continue;
+    if (mark.round === round && mark.vote.leader === vote.leader) return mark.tMs;
+  }
+  return null;
+}
+
+function factsOf({ leader, zxid, peerEpoch }: VoteFacts): VoteFacts {
+  return { leader, zxid, peerEpoch };
+}
+
+function linkMarks(before: readonly CutLink[], after: readonly CutLink[], member: number): MarkFacts[] {
+  const other = ({ a, b }: CutLink): number => (a === member ? b : a);
+  const cut = after.filter(({ a, b }) => !isCut(before, a, b));
+  const healed = before.filter(({ a, b }) => !isCut(after, a, b));
+  return [
+    ...cut.map((link): MarkFacts => ({ kind: 'link', to: other(link), state: 'cut' })),
+    ...healed.map((link): MarkFacts => ({ kind: 'link', to: other(link), state: 'healed' })),
+  ];
+}

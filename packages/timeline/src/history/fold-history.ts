@@ -1,0 +1,25 @@
+import type { EnsembleView } from '../model/ensemble-view.ts';
+import type { DatedEvent } from '../model/event-times.ts';
+import { foldEvidence } from './fold-evidence.ts';
+import { foldFailovers } from './fold-failover.ts';
+import { foldGap } from './fold-gap.ts';
+import { foldOutageBounds } from './fold-outage-bounds.ts';
+import { foldSilence } from './fold-silence.ts';
+import { foldUnobserved } from './fold-unobserved.ts';
+import { foldChanges } from './state-changes.ts';
+
+/** Records the judged view. Each step writes its own part, and reads only the parts above it. */
+export function foldHistory(view: EnsembleView, judged: EnsembleView, event: DatedEvent): EnsembleView {
+  let next = foldChanges(view, judged, event);
+  next = foldEvidence(view, next, event);
+  next = foldOutageBounds(view, foldGap(view, next, event), event);
+  next = foldSilence(view, next, event);
+  next = foldUnobserved(view, next, event);
+  const failovers = foldFailovers(view, next, event);
+  if (failovers === next.failovers) return next;
+  return {
+    ...next,
+    failovers,
+    lastFailoverId: Math.max(next.lastFailoverId ?? 0, failovers.at(-1)?.id ?? 0),
+  };
+}

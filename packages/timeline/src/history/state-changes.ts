@@ -1,0 +1,163 @@
+import { hasAnsweredSince, isClosedPort } from '../facts/fold-round.ts';
+import { isMute } from '../model/condition.ts';
+import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
+import type { DatedEvent } from '../model/event-times.ts';
+import type { LanePhase } from '../model/failover.ts';
+import type { ChangeTime, PhasedState, StateChange } from '../model/state-change.ts';
+
+/** Number of changes that are kept for each member. */
+export const CHANGES_KEPT = 200;
+/** Number of former addresses whose changes are kept, in case they are listed again under another id. */
+const UNLISTED_KEPT = 16;
+
+/** The id of an external member changes once its server id is known, so its changes are kept by its address. */
+function keyOf({ id, address, thread }: MemberView): string {
+  return thread !== null || address === '' ? `#${id}` : address;
+}
+
+/** Returns the latest changes of a member, oldest first. */
+export function changesOf({ members, changes }: EnsembleView, id: number): readonly StateChange[] {
+  const member = members.find((each) => each.id === id);
+  return (member && changes?.[keyOf(member)]) ?? [];
+}
+
+/** Adds the changes between two judged views, and dates each member's condition by them. */
+export function foldChanges(before: EnsembleView, after: EnsembleView, event: DatedEvent): EnsembleView {
+  if (before.members === after.members) return after;
+  const lists = new Map<string, readonly StateChange[]>();
+  const members = after.members.map((member) => {
+    const key = keyOf(member);
+    const known = after.changes?.[key] ?? [];
+    const list = withClosedPort(withState(known, member, before, after, event), member);
+    if (list !== known) lists.set(key, list);
+    const { condition } = member;
+    const first = list[list.findLastIndex(({ state }) => state !== condition.state) + 1];
+    const sinceMs = first?.sinceMs ?? null;
+    return sinceMs === condition.sinceMs ? member : { ...member, condition: { ...condition, sinceMs } };
+  });
+  if (lists.size === 0)
+    return members.every((each, at) => each === after.members[at]) ? after : { ...after, members };
+  const listed = members.map(keyOf);
+  const all = Object.entries({ ...after.changes, ...Object.fromEntries(lists) });
+  const dropped = all.filter(([key]) => !listed.includes(key)).slice(0, -UNLISTED_KEPT);
+  return { ...after, members, changes: Object.fromEntries(all.filter((each) => !dropped.includes(each))) };
+}
+
+function withState(
+  known: readonly StateChange[],
+  member: MemberView,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: DatedEvent,
+): readonly StateChange[] {
+  const last = known.at(-1);
+  const state = stateFor(member);
+  if (last !== undefined && isSameState(last, state))
+    return isClearer(state, last, member) ? corrected(known, state, member) : known;
+  // Only a suspension or a failed proxy takes away what was known. A member that is listed anew is asked at once.
+  const isSightLost = event.member === 0 && (event.type === 'suspended' || event.type === 'meansChanged');
+  if (state.reason === 'notAsked' && last !== undefined && !isSightLost) return known;
+  // An embedded member reports its mode and its phase one after the other.
+  const isBetween = member.thread !== null && member.phase === 'broadcast' && state.state === 'notServing';
+  if (isBetween && !isMute(last?.state)) return known;
+  const contact = before.round?.contacts[member.id];
+  const wasMute = member.thread === null && last !== undefined && isMute(last.state);
+  const wasClosed = contact?.wasClosed === true;
+  // Witnesses show only later what a silence meant.
+  const isCorrection =
+    wasMute &&
+    isMute(state.state) &&
+    (state.state === 'unreachable'
+      ? state.reason !== 'noWitness' || last.reason === 'late'
+      : wasClosed || wasWatched(last, after));
+  if (isCorrection) return corrected(known, state, member);
+  const time = timeOf(member, last, before, after, event);
+  // The request that a pause has delayed was sent long before its answer, and so dates the next change too early.
+  const isEarly = state.state === 'serving' && last !== undefined && time.sinceAtMs < last.sinceAtMs;
+  const change = {
+    ...state,
+    ...time,
+    ...(isEarly ? { sinceMs: last.sinceMs, sinceAtMs: last.sinceAtMs } : {}),
+    means: event.means ?? 'status-poll',
+    failure: member.failure,
+  };
+  if (last === undefined) return [change];
+  // A port that was closed, and opens while no leader is known, shows a restart.
+  const isRestart =
+    wasMute && wasClosed && !isMute(state.state) && (state.state === 'notServing' || before.gap !== null);
+  const ended: StateChange = isRestart ? { ...last, state: 'down', reason: 'refused', phase: 'down' } : last;
+  return [...known.slice(1 - CHANGES_KEPT, -1), ended, change];
+}
+
+function isSameState(one: PhasedState, other: PhasedState): boolean {
+  const isSameService = (one.reason === 'readOnly') === (other.reason === 'readOnly');
+  return one.state === other.state && one.phase === other.phase && one.mode === other.mode && isSameService;
+}
+
+/** Whether the present reason settles what the stored one left open. */
+function isClearer({ reason }: PhasedState, stored: PhasedState, { failure }: MemberView): boolean {
+  if (stored.reason === 'late') return failure !== null;
+  if (stored.reason === 'saysSo') return reason === 'electing';
+  return reason === 'answers' && stored.reason !== 'answers';
+}
+
+function corrected(
+  known: readonly StateChange[],
+  state: PhasedState,
+  { failure }: MemberView,
+): StateChange[] {
+  return known.map((each, at) => (at === known.length - 1 ? { ...each, ...state, failure } : each));
+}
+
+function withClosedPort(changes: readonly StateChange[], { failure }: MemberView): readonly StateChange[] {
+  const last = changes.at(-1);
+  const isNews = last !== undefined && last.wasClosed !== true && failure !== null && isClosedPort(failure);
+  return isNews ? [...changes.slice(0, -1), { ...last, wasClosed: true }] : changes;
+}
+
+/** Whether some member has answered ever since a change. */
+function wasWatched({ sinceMs }: StateChange, view: EnsembleView): boolean {
+  return view.members.some(({ id }) => hasAnsweredSince(view, id, sinceMs));
+}
+
+function timeOf(
+  { id, condition, thread }: MemberView,
+  last: StateChange | undefined,
+  before: EnsembleView,
+  after: EnsembleView,
+  event: DatedEvent,
+): ChangeTime {
+  const { wallMs, atMs, resolutionMs = 0 } = event;
+  const { askedMs, sinceMs } = event.times;
+  const at = (ms: number, blurMs: number): ChangeTime => ({
+    sinceMs: ms,
+    sinceAtMs: atMs - (wallMs - ms),
+    resolutionMs: blurMs,
+  });
+  if (event.type === 'suspended') return at(wallMs - event.forMs, 0);
+  // Silence dates from the last answer.
+  const broken = after.round?.contacts[id]?.broken;
+  if (condition.reason === 'late' && broken !== undefined)
+    return at(broken.sinceMs, broken.sinceMs - broken.afterMs);
+  const wasRefusing = before.members.some((each) => each.id === id && each.failure?.kind === 'refused');
+  const wasUnseen = thread === null && (last?.state === 'unknown' || (isMute(last?.state) && !wasRefusing));
+  // A paused member answers the waiting request when it resumes.
+  if (wasUnseen && last?.state === 'silent' && !isMute(condition.state)) return at(wallMs, wallMs - askedMs);
+  // A member that was out of sight is known again only from this request on.
+  return wasUnseen || id !== event.member ? at(askedMs, wallMs - askedMs) : at(sinceMs, resolutionMs);
+}
+
+function stateFor(member: MemberView): PhasedState {
+  const { sinceMs: _sinceMs, ...judgement } = member.condition;
+  const { mode } = member;
+  const phase = phaseOf(member);
+  const hasRole = phase === 'broadcast' && (mode === 'leader' || mode === 'follower' || mode === 'observer');
+  return { ...judgement, phase, ...(hasRole ? { mode } : {}) };
+}
+
+function phaseOf({ condition: { state, reason }, phase }: MemberView): LanePhase {
+  if (state === 'serving' || state === 'standalone') return 'broadcast';
+  if (state === 'down') return 'down';
+  if (state !== 'notServing') return reason === 'paused' ? 'paused' : 'unobserved';
+  return phase === 'broadcast' ? 'synchronization' : (phase ?? 'election');
+}

@@ -1,0 +1,34 @@
+import type { MemberState, StateReason } from '../model/condition.ts';
+import type { Mode } from '../model/event.ts';
+import type { LanePhase } from '../model/failover.ts';
+
+/** A member's state as it is drawn and named: its mode while it serves, and as much of the reason as is known. */
+export type DrawnState =
+  | Mode
+  | Exclude<MemberState, 'serving'>
+  | 'discovery'
+  | 'syncing'
+  | 'paused'
+  | 'isolated';
+
+export interface StateFacts {
+  readonly state: MemberState;
+  readonly reason?: StateReason | undefined;
+  readonly phase?: LanePhase | null | undefined;
+  readonly mode?: Mode | null | undefined;
+}
+
+/** Returns `looking` only for a member that is known to vote. */
+export function drawnState({ state, reason, phase, mode }: StateFacts): DrawnState {
+  if (reason === 'paused') return 'paused';
+  if (reason === 'readOnly') return 'read-only';
+  if (state === 'serving') {
+    // A leader of an earlier epoch must not be drawn beside its successor.
+    const isReplaced = mode === 'leader' && reason === 'earlierEpoch';
+    return isReplaced || mode === 'looking' ? 'unknown' : (mode ?? 'unknown');
+  }
+  if (state !== 'notServing') return state;
+  if (phase === 'discovery') return 'discovery';
+  if (phase === 'synchronization' || reason === 'syncing') return 'syncing';
+  return reason === 'electing' ? 'looking' : 'notServing';
+}
