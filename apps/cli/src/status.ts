@@ -1,5 +1,5 @@
 import { operatorMessage } from '@vivarium/host';
-import { runStatus, type StatusReport } from '@vivarium/server';
+import { modeCell, runStatus, type StatusReport } from '@vivarium/server';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { COULD_NOT_CHECK } from './progress-line.ts';
 import { UsageError } from './usage-error.ts';
@@ -24,10 +24,8 @@ export async function statusCommand(args: readonly string[]): Promise<number> {
 }
 
 function textOf({ members, summary, advice = [] }: StatusReport): string {
-  const rows = members.map(({ server, name, mode, state, isSilent, zxid, clients }) =>
-    [server, name, mode ?? (isSilent ? 'does not answer' : state), zxid, clients].map((cell) =>
-      String(cell ?? '-'),
-    ),
+  const rows = members.map((row) =>
+    [row.server, row.name, modeCell(row), row.zxid, row.clients].map((cell) => String(cell ?? '-')),
   );
   const widths = HEADINGS.map((heading, at) =>
     Math.max(heading.length, ...rows.map((row) => row[at]?.length ?? 0)),

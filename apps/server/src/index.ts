@@ -6,7 +6,7 @@ export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backu
 export { RIGHTS } from './base/principal.ts';
 export { createDemo } from './features/demo/create-demo.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
-export type { StatusReport } from './health/report/status-report.ts';
+export { modeCell, type StatusReport } from './health/report/status-report.ts';
 export { type BackupList, listBackups } from './main/backup-list.ts';
 export { type BackupOutcome, backUpOnce } from './main/backup-once.ts';
 export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from './main/check-files.ts';

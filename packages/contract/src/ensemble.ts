@@ -47,9 +47,9 @@ export const memberView = Type.Object(
     name: Type.String(),
     address: Type.String(),
     embedded: Type.Boolean(),
-    /** The member's named state, from which `state` and the flags below are derived. Absent in a view of the past. */
-    condition: Type.Optional(memberCondition),
-    /** Its changes of the last two minutes, and the one before them, oldest first; at most 50. */
+    /** The member's named state, from which `state` and the flags below are derived. */
+    condition: memberCondition,
+    /** Its changes of the last five minutes, and the one before them, oldest first; at most 50. */
     changes: Type.Optional(Type.Array(stateChange)),
     /** `down` needs evidence, such as a refused connection. A member that merely does not answer is `unknown`. */
     state: Type.Union([Type.Literal('unknown'), Type.Literal('up'), Type.Literal('down')]),
@@ -418,6 +418,8 @@ export const eventView = Type.Object(
     /** Structured form of `detail`: why a member is down (`reason`), or a member's new mode (`mode`). */
     reason: Type.Optional(reasonData),
     mode: Type.Optional(modeView),
+    /** For a member that does not answer: its state, of which `what` is a summary. */
+    condition: Type.Optional(memberCondition),
     /** For a member that is down or out of reach: since when. `atMs` is when it was noticed. */
     sinceMs: Type.Optional(wallMs),
     /** Number of similar events that were merged into this entry of the event list. */

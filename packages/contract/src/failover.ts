@@ -37,7 +37,12 @@ export const failoverCause = Type.Object(
     absent: Type.Optional(
       Type.Array(
         Type.Object(
-          { member: Type.Integer(), state: Type.Enum(['notServing', 'silent', 'down']), tMs: Type.Number() },
+          {
+            member: Type.Integer(),
+            state: Type.Enum(['notServing', 'silent', 'down']),
+            reason: Type.Optional(stateReason),
+            tMs: Type.Number(),
+          },
           closed,
         ),
       ),

@@ -1,4 +1,5 @@
 import Type, { type Static } from 'typebox';
+import { memberCondition } from './member-condition.ts';
 import { reasonData } from './reason.ts';
 import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
 
@@ -35,6 +36,7 @@ export const noticeFacts = Type.Union([
     closed,
   ),
   Type.Object({ what: Type.Literal('quorumLost') }, closed),
+  Type.Object({ what: Type.Literal('quorumBack') }, closed),
   /** The servers hold another tree than before: their data was wiped or restored, or they are another ensemble. */
   Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, closed),
   /** Sight has returned, and the epoch is the same. `hadWrites`: the zxid rose meanwhile. */
@@ -45,6 +47,8 @@ export const noticeFacts = Type.Union([
     {
       what: Type.Literal('memberDown'),
       name: memberNames,
+      /** Absent in events of earlier releases. An event with the same time and another state corrects this one. */
+      condition: Type.Optional(memberCondition),
       /** Why the member is down: as English text in `cause`, and as structured data in `reason`. */
       cause: orNull(Type.String()),
       reason: orNull(reasonData),
@@ -60,7 +64,11 @@ export const noticeFacts = Type.Union([
       what: Type.Literal('memberBack'),
       name: memberNames,
       awayMs: Type.Number(),
-      /** Set if the member answers, but had not begun to serve 3 s later. */
+      /** Set if the member serves. Events of earlier releases say only that it answers. */
+      isServing: Type.Optional(Type.Literal(true)),
+      /** Set if Vivarium was restarted meanwhile, so that `awayMs` is an upper bound. */
+      isUnobserved: Type.Optional(Type.Literal(true)),
+      /** Set if the member answers, but had not begun to serve 3 s later. Another event follows when it does. */
       isNotServing: Type.Optional(Type.Literal(true)),
     },
     closed,

@@ -1,6 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { counterPlan, writeGuard } from './guard.ts';
 import { localText } from './local-text.ts';
+import { memberCondition } from './member-condition.ts';
 import { planTicks } from './plan-ticks.ts';
 import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
 
@@ -79,7 +80,11 @@ export const pastMembers = Type.Object(
             Type.Literal('follower'),
             Type.Literal('observer'),
             Type.Literal('down'),
+            /** It was not seen to serve, and not known to be out. */
+            Type.Literal('unknown'),
           ]),
+          /** Absent if no state was recorded for that time. */
+          condition: Type.Optional(memberCondition),
         },
         closed,
       ),

@@ -10,6 +10,7 @@ import {
   hasWitness,
   isFailingOver,
   isSilent,
+  lacksWrites,
   type TimelineEvent,
   WITNESS_MS,
 } from '@vivarium/timeline';
@@ -147,11 +148,13 @@ export class EnsembleObserver {
       clock,
       onAnswer: (id, zxid, askedAtMs) => {
         this.poller.heard(id);
-        if (zxid === null || this.current.members.find((member) => member.id === id)?.zxid === zxid) return;
+        const member = this.current.members.find((each) => each.id === id);
+        // An unchanged zxid is news only if the leader is ahead.
+        if (zxid === null || (member?.zxid === zxid && !lacksWrites(member, this.current))) return;
         this.accept({ ...stamp(id), askedAtMs, type: 'zxidSeen', zxid });
       },
-      onSilent: (id, since) => {
-        this.accept({ ...stamp(id), ...since, type: 'sessionSilent' });
+      onSilent: (id, since, isClosed) => {
+        this.accept({ ...stamp(id), ...since, type: 'sessionSilent', ...(isClosed ? { isClosed } : {}) });
         this.poller.silent(id, since);
       },
       mayBeShared: (member) => this.isAlone(member),

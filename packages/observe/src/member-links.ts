@@ -37,7 +37,7 @@ export interface MemberLinksOptions {
    */
   readonly onAnswer: (id: number, zxid: number | null, askedAtMs: number) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
-  readonly onSilent: (id: number, since: Since) => void;
+  readonly onSilent: (id: number, since: Since, isClosed?: boolean) => void;
   /**
    * Whether another server may have taken over the session at this address. Such a session is replaced after it
    * reconnects, because only a new one shows the server's id. Its creation also makes followers show a new epoch.
@@ -167,7 +167,7 @@ export class MemberLinks {
   }
 
   private lost(link: Link): void {
-    this.tellSilent(link);
+    this.tellSilent(link, true);
     link.connectedAtMs = null;
     // An answer that arrived together with the end of the connection must not end the silence.
     link.askedAtMs = null;
@@ -224,7 +224,7 @@ export class MemberLinks {
     });
   }
 
-  private tellSilent(link: Link): void {
+  private tellSilent(link: Link, isClosed = false): void {
     if (link.isSilent) return;
     link.isSilent = true;
     const { askedAtMs, answeredAtMs } = link;
@@ -232,7 +232,7 @@ export class MemberLinks {
     // If a read has been pending for more than LEADER_READ_MS, assume that the member stopped before the read was sent.
     // A more recent read proves nothing, because even a healthy member might not have answered it yet.
     const stoodStill = askedAtMs !== null && nowMs - askedAtMs > LEADER_READ_MS;
-    this.options.onSilent(link.member.id, between(answeredAtMs, stoodStill ? askedAtMs : nowMs));
+    this.options.onSilent(link.member.id, between(answeredAtMs, stoodStill ? askedAtMs : nowMs), isClosed);
   }
 }
 

@@ -1,29 +1,30 @@
 export { History, type HistoryEntry } from './event-buffer.ts';
 export { POLLED_MODE } from './facts/fold-facts.ts';
-export { isSilent, isUnobserved } from './facts/member-facts.ts';
+export { lacksWrites } from './facts/fold-round.ts';
+export { isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
 export { SPANS_KEPT } from './history/fold-unobserved.ts';
-export { changesOf } from './history/state-changes.ts';
-export {
-  failureMarginOf,
-  isOneOfUnknown,
-  type StoppableEnsemble,
-  type StoppableMember,
-  type StopSafety,
-  stopSafetyOf,
-  votersInStep,
-} from './judgement/stop-safety.ts';
-export { asStoppable, verdictOf } from './judgement/verdict.ts';
+export { CHANGES_KEPT, changesOf } from './history/state-changes.ts';
+export { isOneOfUnknown, judgeStop, type StopSafety, votersInSync } from './judgement/stop-safety.ts';
+export { verdictOf } from './judgement/verdict.ts';
 export { answersOf, hasWitness } from './judgement/witnesses.ts';
 export {
   type Condition,
+  isAnswering,
+  isInDoubt,
+  isInferred,
+  isInSync,
   isMissing,
   isMute,
+  isOut,
+  isSilent,
   isStale,
   isUnreachable,
+  type Judged,
   type MemberState,
+  type StateName,
   type StateReason,
-  stateOf,
+  stateName,
 } from './model/condition.ts';
 export {
   type CanaryView,
@@ -82,6 +83,7 @@ export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './model/time-uni
 export { hasQuorum, isPartlySeen, marginOf, type SilentMember, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './model/vote-order.ts';
 export { LATE_MS, WITNESS_MS } from './model/waiting-times.ts';
+export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,
   type Control,
@@ -93,14 +95,18 @@ export {
 export {
   type DrawnLanes,
   type LaneChange,
-  liveLanes,
   stateAt,
   type WriteState,
+  withoutRepeats,
 } from './readers/drawn-lanes.ts';
 export { type DrawnState, drawnState, type StateFacts } from './readers/drawn-state.ts';
+export { enStates } from './readers/english-states.ts';
+export { liveLanes } from './readers/live-lanes.ts';
 export { estimateOutage, type OutageEstimate } from './readers/outage-estimate.ts';
 export { ledSince, recordedLanes } from './readers/recorded-lanes.ts';
+export { hasWaitedForSyncLimit, type SeenCause, seenCause } from './readers/seen-cause.ts';
 export { type ServiceState, serviceStateOf } from './readers/service-state.ts';
+export { type StateWords, stateClause, type Tense } from './readers/state-words.ts';
 export { zhReasons } from './reason/chinese-reasons.ts';
 export { because, type Caused, englishReason, textOf } from './reason/english-reasons.ts';
 export { foreignProtocolOf } from './reason/foreign-protocol.ts';
@@ -114,6 +120,15 @@ export {
   type ReasonTexts,
   type StorageAction,
 } from './reason/reason.ts';
+export {
+  asStoppable,
+  failureMarginOf,
+  type StoppableEnsemble,
+  type StoppableMember,
+  stateOf,
+  stopSafetyOf,
+  votersInStep,
+} from './released/member-flags.ts';
 export { type ReleasedEvent, readDiskFault, readFault, readReason } from './released/read-released.ts';
 export {
   modesChange,

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LaneBand } from '../src/model/failover.ts';
-import { liveLanes, stateAt } from '../src/readers/drawn-lanes.ts';
+import { stateAt } from '../src/readers/drawn-lanes.ts';
 import { drawnState, type StateFacts } from '../src/readers/drawn-state.ts';
+import { liveLanes } from '../src/readers/live-lanes.ts';
 import { type LaneRecord, recordedLanes } from '../src/readers/recorded-lanes.ts';
 
 const FACTS = {

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { knownMarginOf, type StoppableEnsemble, type StoppableMember, stopSafetyOf } from '../src/index.ts';
+import { type StoppableEnsemble, type StoppableMember, stopSafetyOf } from '../src/index.ts';
+import { knownMarginOf } from '../src/judgement/stop-safety.ts';
+import { withConditions } from '../src/released/member-flags.ts';
 
 const FACTS = {
   leader: { mode: 'leader' },
@@ -57,5 +59,5 @@ it.each([
   ['leader follower follower doubted', null],
   ['leader follower follower follower unseen', 1],
 ])('the polled members "%s" can surely lose this many voters: %s', (members, margin) => {
-  expect(knownMarginOf(polled(members))).toBe(margin);
+  expect(knownMarginOf(withConditions(polled(members)))).toBe(margin);
 });

@@ -7,9 +7,9 @@ import {
   type MemberView,
   type TxnBucket,
 } from '@vivarium/contract';
-import { isPartlySeen } from '@vivarium/timeline';
+import { isAnswering, isInDoubt, isOut, isPartlySeen, isSilent, isUnreachable } from '@vivarium/timeline';
 import { LEVELS } from './engine/levels.ts';
-import { isSilent, isUnseen, txnsPerSecond } from './facts/status.ts';
+import { isUnseen, txnsPerSecond } from './facts/status.ts';
 
 /** An unreachable ensemble is shown as `attention` at first, and as `unknown` after this long without an answer. */
 const SILENT_MS = 20_000;
@@ -55,10 +55,10 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
     verdict,
     members: members.map((member) => ({
       name: member.name,
-      mode: member.state === 'up' ? member.mode : null,
-      isDown: member.state === 'unknown' ? null : member.state === 'down',
+      mode: isAnswering(member) ? member.mode : null,
+      isDown: isInDoubt(member) ? null : isOut(member),
       isBehind: behind.includes(member.name),
-      ...(isUnseen(member) || member.unreachableSinceMs !== undefined ? { isUnobserved: true as const } : {}),
+      ...(isUnseen(member) || isUnreachable(member) ? { isUnobserved: true as const } : {}),
     })),
     leader: isLed ? verdict.leaderName : null,
     lag: isLed && last !== null ? { member: last.name, txns: last.lagTxns ?? 0 } : null,
@@ -69,7 +69,7 @@ export function cardState({ nowMs, ensemble, txnBuckets, health, alerts }: CardF
   };
 }
 
-const isVoter = ({ state, role }: MemberView): boolean => state === 'up' && role !== 'observer';
+const isVoter = (member: MemberView): boolean => isAnswering(member) && member.role !== 'observer';
 
 function stateOf(
   nowMs: number,

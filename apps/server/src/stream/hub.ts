@@ -191,7 +191,9 @@ export class Hub {
   /** Adds a line to the event list. If the same event repeats immediately, only its count increases. */
   addEvent(
     what: EventView['what'],
-    about: Partial<Pick<EventView, 'path' | 'member' | 'detail' | 'reason' | 'mode' | 'sinceMs'>> = {},
+    about: Partial<
+      Pick<EventView, 'path' | 'member' | 'detail' | 'reason' | 'mode' | 'sinceMs' | 'condition'>
+    > = {},
   ): void {
     const atMs = this.#wallMs();
     const event = { atMs, what, path: null, member: null, detail: null, ...about };

@@ -1,6 +1,7 @@
 import type { Finding, HealthVerdict, MemberView, StandingView, TxnBucket } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { type CardFacts, cardState } from '../../src/health/ensemble-card.ts';
+import { conditionOf } from './rule-bench.ts';
 
 const NOW = 1_000_000_000;
 const MIN = 60_000;
@@ -14,6 +15,7 @@ const member = (name: string, part: Partial<MemberView> = {}): MemberView =>
     connections: 10,
     polledAtMs: NOW - 1_000,
     uptimeMs: 60 * MIN,
+    condition: conditionOf(part),
     ...part,
   }) as MemberView;
 const three = [member('a', { mode: 'leader' }), member('b'), member('c')];

@@ -72,7 +72,11 @@ describe('a member that is not reachable from here', () => {
     [
       'soon',
       'the leader still counts it',
-      statusOf([leader(2), member(2), { ...unreachable(3), isCounted: true }]),
+      statusOf([
+        leader(2),
+        member(2),
+        { ...unreachable(3), condition: { state: 'unreachable', reason: 'countedByLeader', sinceMs: 0 } },
+      ]),
     ],
     [
       'soon',

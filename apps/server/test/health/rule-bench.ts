@@ -25,7 +25,27 @@ export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting =
 export function member(id: number, more: Partial<MemberView> = {}): MemberView {
   const mode = id === 1 ? 'leader' : 'follower';
   const usual = { state: 'up', cause: null, reason: null, thread: null, lagTxns: 0, outstanding: 0 };
-  return { id, name: `zk-${id}`, address: `10.0.0.${id}:2181`, mode, ...usual, ...more } as MemberView;
+  return {
+    id,
+    name: `zk-${id}`,
+    address: `10.0.0.${id}:2181`,
+    mode,
+    condition: conditionOf(more),
+    ...usual,
+    ...more,
+  } as MemberView;
+}
+
+/** Returns the condition from which these fields would have been derived. */
+export function conditionOf(fields: Partial<MemberView>): Omit<MemberView['condition'], 'sinceMs'> {
+  const { state, thread, mode } = fields;
+  if (state === 'down' || thread === 'killed') return { state: 'down', reason: 'refused' };
+  if (fields.unreachableSinceMs !== undefined)
+    return { state: 'unreachable', reason: fields.isCounted ? 'countedByLeader' : 'noWitness' };
+  if (state === 'unknown') return { state, reason: fields.isPolled === false ? 'notPolled' : 'notAsked' };
+  return mode === 'looking'
+    ? { state: 'notServing', reason: 'saysSo' }
+    : { state: 'serving', reason: 'answers' };
 }
 
 export function statusOf(members = [member(1), member(2), member(3)], more: object = {}): StatusFact {

@@ -16,7 +16,16 @@ describe('a row of vivarium status', () => {
     ['looking', 'not serving', 'partial'],
   ] as const)('calls a member in mode %s "%s", and its ensemble "%s"', (mode, state, whole) => {
     const report = statusReportOf(led().says(1, mode, zxidIn(1, 26), { connections: 7 }).view);
-    const row = { server: 1, name: 'zk1', mode, state, zxid: '0x10000001a', clients: 7, cause: null };
+    const row = {
+      condition: expect.any(Object),
+      server: 1,
+      name: 'zk1',
+      mode,
+      state,
+      zxid: '0x10000001a',
+      clients: 7,
+      cause: null,
+    };
     expect([report.members[0], report.state]).toEqual([row, whole]);
   });
 
@@ -29,7 +38,16 @@ describe('a row of vivarium status', () => {
     ['not-whitelisted', 'not observed'],
   ] as const)('calls a member with the failure %s "%s", without its old figures', (kind, state) => {
     const report = statusReportOf(led().says(1, 'follower').fails(1, kind).view);
-    const row = { server: 1, name: 'zk1', mode: null, state, zxid: null, clients: null, cause: kind };
+    const row = {
+      condition: expect.any(Object),
+      server: 1,
+      name: 'zk1',
+      mode: null,
+      state,
+      zxid: null,
+      clients: null,
+      cause: kind,
+    };
     expect([report.members[0], report.state]).toEqual([row, 'partial']);
   });
 

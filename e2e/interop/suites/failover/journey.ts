@@ -38,8 +38,8 @@ export async function watchJourney(browser: Browser): Promise<void> {
     await expect(page.getByTestId('ring').locator('g[data-kind=leader]')).toContainText(
       `:${second.server.port}`,
     );
-    await expect(heading).toContainText(
-      `${first.server.address} went down, ${second.server.address} became leader.`,
+    await expect(heading).toHaveText(
+      `${first.server.address} is down. 2 of 3 members serve, ${second.server.address} leads.`,
     );
     await expect(page.getByTestId('writes').getByRole('listitem')).toHaveText([
       'Working',
@@ -50,6 +50,9 @@ export async function watchJourney(browser: Browser): Promise<void> {
 
     first.server.launch();
     await expectState(first, 'follower');
+    await expect(heading).toContainText(
+      `${first.server.address} went down, ${second.server.address} became leader.`,
+    );
     await expectAllInView(page);
   } finally {
     await page.close();

@@ -1,4 +1,11 @@
-import { type EnsembleView, hasQuorum, isVoter, type MemberView, stateOf } from '@vivarium/timeline';
+import {
+  type EnsembleView,
+  hasQuorum,
+  isInferred,
+  isVoter,
+  type MemberView,
+  stateOf,
+} from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
 import type { Period, TrueMember, Truth } from './truth.ts';
 
@@ -24,14 +31,14 @@ export function checkStatements(
 ): void {
   for (const member of view.members) {
     const { id, mode, failure, condition } = member;
-    const isInferred = failure !== null && ['leftOut', 'notBack'].includes(condition.reason);
+    const isShown = failure !== null && isInferred(member);
     const was = (fromMs: number, holds: (real: TrueMember) => boolean): boolean =>
       truth.wasSince(fromMs, (period) => holds(trueOf(member, period)));
     const state = stateOf(member);
     // A member stays down until it answers. Witnesses that do not serve may be the ones that are cut off.
-    const downSinceMs = isInferred ? failure.sinceMs - COUNT_MS : sinceMs;
+    const downSinceMs = isShown ? failure.sinceMs - COUNT_MS : sinceMs;
     const wasOut = (period: Period): boolean =>
-      !trueOf(member, period).isInTouch || (isInferred && strandedMs >= failure.sinceMs);
+      !trueOf(member, period).isInTouch || (isShown && strandedMs >= failure.sinceMs);
     if (state === 'down' && !truth.wasSince(downSinceMs, wasOut))
       report('O5', `member ${id} serves, and is called down (${failure?.kind})`);
     if (

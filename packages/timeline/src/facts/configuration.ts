@@ -1,7 +1,7 @@
 import { type MemberView, unknownMember } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import { isVoter } from '../model/quorum.ts';
-import { isSilent } from './member-facts.ts';
+import { isUnanswered } from './member-facts.ts';
 
 /** Whether an event changes only which members are known, and so says nothing about their health. */
 export function isListing({ type }: DatedEvent): boolean {
@@ -55,7 +55,7 @@ function doubtedOf(members: readonly MemberView[]): MemberView | undefined {
     return undefined;
   const given = members.filter(({ role }) => role !== 'observer');
   if (given.length < 4 || given.length % 2 === 1) return undefined;
-  const unheard = given.filter((each) => each.asOfMs === null && each.mode === null && isSilent(each));
+  const unheard = given.filter((each) => each.asOfMs === null && each.mode === null && isUnanswered(each));
   // The host of a member that was stopped still refuses connections.
   const doubted = unheard.find(({ failure }) => failure?.kind !== 'refused') ?? unheard[0];
   const others = given.filter((each) => each !== doubted);

@@ -7,7 +7,7 @@ import {
 import type { DatedEvent } from '../model/event-times.ts';
 import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
-import { HUNG_MS, IN_FLIGHT_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
 
 /** Whether a member has answered every request since `sinceMs`. */
 export function hasAnsweredSince({ round, suspension }: EnsembleView, id: number, sinceMs: number): boolean {
@@ -29,7 +29,7 @@ export function foldRound(before: EnsembleView, after: EnsembleView, event: Date
   }
   const { contacts, epochRoseMs, lostLeader: lost } = after.round ?? NO_ROUND;
   const { [event.member]: known, ...others } = contacts;
-  const next = isOtherServer(before, event) ? undefined : contactAfter(known, event);
+  const next = isOtherServer(before, event) ? undefined : contactAfter(known, after, event);
   const hasRisen = before.epoch !== null && after.epoch !== before.epoch;
   const lostLeader = leaderLostBy(event, before, after) ?? stillFollowed(lost, before, after, event);
   if (next === known && !hasRisen && lostLeader === lost) return after;
@@ -93,36 +93,73 @@ function isOtherServer({ members }: EnsembleView, event: DatedEvent): boolean {
   );
 }
 
-function contactAfter(known: Contact | undefined, event: DatedEvent): Contact | undefined {
+function contactAfter(
+  known: Contact | undefined,
+  view: EnsembleView,
+  event: DatedEvent,
+): Contact | undefined {
   const { wallMs, atMs } = event;
   const { askedMs, sinceMs, earliestMs } = event.times;
   const saying = (said: Contact['said']): Contact => {
     if (known === undefined) return { said, sinceMs: 0, steadyMs: 0, askedMs };
     if (known.said === said) return { ...known, askedMs };
     const isTurn = said === 'nothing' || known.said === 'nothing';
-    return { ...(isTurn ? { steadyMs: wallMs } : known), said, sinceMs: wallMs, askedMs };
+    return {
+      ...(isTurn ? { steadyMs: wallMs, ledUntilMs: known.ledUntilMs } : known),
+      said,
+      sinceMs: wallMs,
+      askedMs,
+    };
   };
   switch (event.type) {
     case 'statusPolled': {
       const { mode, figures } = event.status;
       return {
         ...saying(mode),
+        // An answer can be overtaken by the end of the connection.
+        ledUntilMs: askedMs < (known?.broken?.seenMs ?? 0) ? known?.ledUntilMs : undefined,
+        still: stillAfter(known, view, event),
         ...(figures === undefined ? {} : { countedMs: wallMs - (atMs - figures.atMs) }),
       };
     }
     case 'statusUnavailable': {
       const { kind } = event;
       if (kind === 'not-whitelisted') return undefined;
-      if (kind === 'not-serving') return saying('looking');
+      if (kind === 'not-serving') {
+        // A leader that still answers after a moment has only resigned.
+        const ledUntilMs = askedMs - (known?.ledUntilMs ?? 0) > BLIP_MS ? undefined : known?.ledUntilMs;
+        return { ...saying('looking'), ledUntilMs, still: undefined };
+      }
       return {
         ...saying('nothing'),
         ...(isClosedPort(event) ? { wasClosed: true } : {}),
         ...(known?.said === 'leader' ? { wasLeader: true } : {}),
       };
     }
-    case 'sessionSilent':
-      return known && { ...known, broken: { afterMs: earliestMs, sinceMs, seenMs: wallMs } };
+    case 'sessionSilent': {
+      const led = event.isClosed === true && known?.said === 'leader' ? { ledUntilMs: earliestMs } : {};
+      return known && { ...known, ...led, broken: { afterMs: earliestMs, sinceMs, seenMs: wallMs } };
+    }
+    case 'zxidSeen': {
+      const still = stillAfter(known, view, event);
+      return known === undefined || known.still === still ? known : { ...known, still };
+    }
     default:
       return known;
   }
+}
+
+function stillAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['still'] {
+  const member = view.members.find(({ id }) => id === event.member);
+  if (member?.zxid == null || !lacksWrites(member, view)) return undefined;
+  const sinceMs = known?.still?.zxid === member.zxid ? known.still.sinceMs : event.wallMs;
+  return { zxid: member.zxid, sinceMs, untilMs: event.times.askedMs };
+}
+
+/** Whether the leader has shown a transaction that this follower or observer has not. */
+export function lacksWrites(member: MemberView, { members, epoch }: EnsembleView): boolean {
+  if (epoch === null || member.thread !== null || member.isShared === true || !follows(member)) return false;
+  const zxid = members.find((each) => leads(each) && each.epoch === epoch)?.zxid ?? 0;
+  // A new leader shows the first zxid of its epoch without any write.
+  return zxid % 2 ** 32 > 0 && zxid > (member.zxid ?? zxid);
 }

@@ -1,7 +1,7 @@
 import type { MemberFailure, MemberView } from '../model/ensemble-view.ts';
 
-/** Whether a member is unresponsive. A member that answers but does not serve requests does not count. */
-export function isSilent(member: MemberView): member is MemberView & { failure: MemberFailure } {
+/** Whether the last request to a member got no answer. What that means is for the judgement to say. */
+export function isUnanswered(member: MemberView): member is MemberView & { failure: MemberFailure } {
   const { failure } = member;
   return failure !== null && failure.kind !== 'not-serving' && failure.kind !== 'not-whitelisted';
 }

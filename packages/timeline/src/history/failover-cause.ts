@@ -5,7 +5,7 @@ import type { DatedEvent } from '../model/event-times.ts';
 import type { AbsentVoter, FailoverCause, FailoverRecord, LanePhase } from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { hasQuorum } from '../model/verdict.ts';
-import { BLIP_MS, HUNG_MS, RESIGNED_MS, STALL_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, HUNG_MS, PROMPT_MS, RESIGNED_MS, STALL_MS } from '../model/waiting-times.ts';
 import { changesIn } from './failover-lanes.ts';
 import { isFirstSight } from './fold-gap.ts';
 import { changesOf } from './state-changes.ts';
@@ -90,7 +90,8 @@ export function withCause(record: FailoverRecord, view: EnsembleView): FailoverR
     cause = { kind, member, ...named };
   else if (members.length > 0) cause = { kind: 'quorumLost', member: null, ...named };
   else {
-    const lost = hasLeaderAnswered(record, view) ? 'leaderDeposed' : 'leaderLost';
+    const hasGone = absent.some((each) => each.member === record.fromLeader && each.state === 'down');
+    const lost = !hasGone && hasLeaderAnswered(record, view) ? 'leaderDeposed' : 'leaderLost';
     cause = { kind: lost, member: record.fromLeader, ...named };
   }
   return JSON.stringify(cause) === JSON.stringify(record.cause) ? record : { ...record, cause };
@@ -106,7 +107,7 @@ export function absentIn(record: FailoverRecord, view: EnsembleView): AbsentVote
 function firstOfEach(absences: readonly Absence[]): AbsentVoter[] {
   return absences
     .filter((each) => each === absences.find(({ member }) => member === each.member))
-    .map(({ member, state, tMs }) => ({ member, state, tMs }));
+    .map(({ toTMs: _toTMs, ...voter }) => voter);
 }
 
 /** Returns the times in which voters were down or silent, or had not been serving since before the outage. */
@@ -121,7 +122,20 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
     const changes = changesIn(record, view, member);
     return changes.flatMap(({ state: judged, reason, sinceMs, tMs }, at): Absence[] => {
       const state = judged === 'standalone' ? 'notServing' : judged;
-      if ((state !== 'down' && state !== 'silent' && state !== 'notServing') || tMs >= untilTMs) return [];
+      if (state !== 'down' && state !== 'silent' && state !== 'notServing') return [];
+      // The successor of a leader that is told to stop can serve before that process has ended.
+      const isStopping =
+        member === record.fromLeader &&
+        state === 'down' &&
+        tMs < PROMPT_MS &&
+        member !== record.toLeader &&
+        !isEmbedded(view);
+      if (tMs >= untilTMs && !isStopping) return [];
+      const voter: Omit<AbsentVoter, 'tMs'> = {
+        member,
+        state,
+        reason: judged === 'standalone' ? 'saysSo' : reason,
+      };
       const toTMs = changes.slice(at).find((each) => each.state !== judged)?.tMs ?? Number.POSITIVE_INFINITY;
       // A member may answer late for a moment while it leaves its role.
       const endedMs = changes[at + 1]?.sinceMs ?? sinceMs;
@@ -129,15 +143,15 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
       const isUnheard = changes.slice(0, at).every((each) => each.state === 'unknown' || isMute(each.state));
       const isFirst = state !== 'notServing' || changes[at - 1]?.state === 'unknown';
       if (cause.kind === 'beforeStart' && at > 0 && isUnheard && isFirst)
-        return [{ member, state, tMs: 0, toTMs }];
-      if (at > 0 && state !== 'notServing') return [{ member, state, tMs, toTMs }];
+        return [{ ...voter, tMs: 0, toTMs }];
+      if (at > 0 && state !== 'notServing') return [{ ...voter, tMs, toTMs }];
       if (at > 0) return [];
       const earlier = all.findLastIndex((each) => each.sinceMs < sinceMs && each.state !== judged);
       const outTMs = (all[earlier + 1]?.sinceMs ?? sinceMs) - startedMs;
       // A member that left its leader only when that stopped leading shows a symptom of the same fault.
       const isSymptom =
         state === 'notServing' && all[earlier]?.state === 'serving' && outTMs > ledUntilTMs - RESIGNED_MS;
-      return isSymptom || toTMs <= 0 ? [] : [{ member, state, tMs: outTMs, toTMs }];
+      return isSymptom || toTMs <= 0 ? [] : [{ ...voter, tMs: outTMs, toTMs }];
     });
   });
   return absences.sort((a, b) => a.tMs - b.tMs);

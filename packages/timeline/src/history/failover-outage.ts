@@ -85,7 +85,8 @@ function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: D
     Math.min(noticedMs, stallOf(before), quorumLostMs(record, before)),
   );
   const servingTMs = lanes.find(({ member }) => member === event.member)?.bands.at(-1)?.fromTMs ?? 0;
-  const untilMs = Math.max(noticedMs + lengthMs, startedMs + servingTMs);
+  // An outage that fits between two polls still ended after it began.
+  const untilMs = Math.max(noticedMs + lengthMs, startedMs + servingTMs, (gapSinceMs + event.wallMs) / 2);
   const gapMs = clamp(untilMs - gapSinceMs, gapBoundsMs.min, gapBoundsMs.max);
   const measured = {
     ...openingAt(record, gapSinceMs - startedMs),
@@ -94,6 +95,7 @@ function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: D
     gapSinceMs,
     gapResolutionMs,
     gapBoundsMs,
+    servedMs: event.wallMs,
   };
   return addMark(measured, { kind: 'gapClosed', gapMs, tMs: gapSinceMs - startedMs + gapMs, member: 0 });
 }
@@ -101,7 +103,10 @@ function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: D
 /** Returns when so many members had gone down or fallen silent that the quorum ended. A leader resigns only a tick later. */
 function quorumLostMs({ cause }: FailoverRecord, view: EnsembleView): number {
   const lost = (cause.members ?? []).flatMap((id) => {
-    const change = changesOf(view, id).findLast(({ state }) => state === 'down' || state === 'silent');
+    const change = changesOf(view, id).findLast(
+      ({ state }, at, all) =>
+        (state === 'down' || state === 'silent') && !['down', 'silent'].includes(all[at - 1]?.state ?? ''),
+    );
     return change === undefined ? [] : [{ id, sinceMs: change.sinceMs }];
   });
   if (lost.length === 0) return Number.POSITIVE_INFINITY;
@@ -138,14 +143,15 @@ function leaderlessTMs(record: FailoverRecord, view: EnsembleView): number {
   return Math.min(...times);
 }
 
-/** On a slow link, the closed port that dates an outage may show only after its end. It was over at `untilMs`. */
-export function withLateRefusal(record: FailoverRecord, view: EnsembleView, untilMs: number): FailoverRecord {
-  const { gapBoundsMs, gapMs, gapSinceMs } = record;
-  if (gapBoundsMs === undefined || gapMs === null || gapSinceMs === null) return record;
+/** On a slow link, the closed port that dates an outage may show only after its end.  */
+export function withLateRefusal(record: FailoverRecord, view: EnsembleView): FailoverRecord {
+  const { gapBoundsMs, gapMs, gapSinceMs, servedMs } = record;
+  if (servedMs === undefined || gapBoundsMs === undefined || gapMs === null || gapSinceMs === null)
+    return record;
   // Measure back from the end: a leader that hung before it was killed may have lost its followers even earlier.
   const aliveMs = closedPortMs(view, gapSinceMs + gapMs);
   if (aliveMs > gapSinceMs) return record;
-  const max = clamp(untilMs - aliveMs, gapMs, gapBoundsMs.max);
+  const max = clamp(servedMs - aliveMs, gapMs, gapBoundsMs.max);
   return { ...record, gapBoundsMs: { ...gapBoundsMs, max } };
 }
 

@@ -1,12 +1,12 @@
-import { isSilent, isUnobserved } from '../facts/member-facts.ts';
-import { isStale, stateOf } from '../model/condition.ts';
+import { isUnobserved } from '../facts/member-facts.ts';
+import { isOut, isSilent, isStale } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded, type MemberView } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import { FAILOVERS_KEPT, type FailoverRecord, isElection } from '../model/failover.ts';
 import { isVoter } from '../model/quorum.ts';
 import { hasQuorum } from '../model/verdict.ts';
-import { PROMPT_MS, STRAGGLERS_MS, TICK_MS } from '../model/waiting-times.ts';
+import { PROMPT_MS, STRAGGLERS_MS, TICK_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
 import { BEFORE_START, causeOf, leaderOf, withCause } from './failover-cause.ts';
 import { withFigures, withLanes } from './failover-lanes.ts';
 import { addMark, marksOf } from './failover-marks.ts';
@@ -175,7 +175,7 @@ function advance(
 
 function ended(record: FailoverRecord, view: EnsembleView, { wallMs }: DatedEvent): FailoverRecord {
   const reached = { ...record, toEpoch: epochReached(record, view) };
-  const narrowed = withLateRefusal(reached, view, wallMs);
+  const narrowed = withLateRefusal(reached, view);
   return { ...narrowed, state: 'ended', endedMs: wallMs };
 }
 
@@ -272,6 +272,7 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   const servedTMs = record.marks.findLast((mark) => mark.kind === 'gapClosed')?.tMs ?? 0;
   if (kind !== 'led' && kind !== 'leaderUnseen')
     return after.evidence !== undefined && (kind === 'standalone' || hasQuorum(after.verdict) === null);
+  if (awaitsFormerLeader(record, after) && tMs - servedTMs < TIMED_OUT_MS) return false;
   const settled = after.members.every((member) => isSettled(member, record, after));
   if (kind === 'led') return settled || tMs - (record.establishedTMs ?? servedTMs) >= STRAGGLERS_MS;
   // Wait for the epoch, and for members that may yet turn out to lead.
@@ -281,11 +282,18 @@ function isOver(record: FailoverRecord, after: EnsembleView, tMs: number): boole
   return (settled && !isJoining && epochReached(record, after) !== null) || tMs - servedTMs >= STRAGGLERS_MS;
 }
 
+/** Whether the former leader has closed our connection, and the request that shows why is still under way. */
+function awaitsFormerLeader({ fromLeader }: FailoverRecord, { members, round }: EnsembleView): boolean {
+  return members.some(
+    (each) => each.id === fromLeader && !isOut(each) && round?.contacts[each.id]?.ledUntilMs !== undefined,
+  );
+}
+
 function isSettled(member: MemberView, { fromLeader }: FailoverRecord, { verdict }: EnsembleView): boolean {
   const { id, mode } = member;
   if (isUnobserved(member) || mode === 'standalone') return true;
   // Wait for the witnesses against the former leader.
-  if (isSilent(member)) return id !== fromLeader || stateOf(member) === 'down';
+  if (isSilent(member)) return id !== fromLeader || isOut(member);
   if (mode === 'leader') return !isStale(member) && verdict.kind === 'led' && verdict.leader === id;
   return mode === 'follower' || mode === 'observer';
 }

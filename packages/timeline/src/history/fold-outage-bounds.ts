@@ -1,8 +1,8 @@
 import { hasAnsweredSince } from '../facts/fold-round.ts';
-import { isSilent } from '../facts/member-facts.ts';
 import { isOneOfUnknown } from '../judgement/stop-safety.ts';
 import { mayServeUnseen } from '../judgement/verdict.ts';
 import { answersOf, hasWitness } from '../judgement/witnesses.ts';
+import { isSilent } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { Evidence, OutageEvidence } from '../model/evidence.ts';
@@ -115,12 +115,11 @@ function isSuddenEnd(before: EnsembleView, event: DatedEvent): boolean {
  */
 export function closedPortMs(view: EnsembleView, noticedMs: number): number {
   const { members, round } = view;
-  const closed = members.filter(isVoter).flatMap(({ id }) => {
-    const [before, change] = changesOf(view, id).slice(-2);
-    const isClosed =
-      round?.contacts[id]?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined;
-    const lastMs = isClosed ? change.sinceMs - change.resolutionMs : 0;
-    return isClosed && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS ? [{ id, lastMs }] : [];
+  const closed = members.filter(isVoter).flatMap((member) => {
+    const lastMs = lastSignMs(member, view);
+    return lastMs !== undefined && lastMs <= noticedMs && noticedMs - lastMs <= RESIGNED_MS
+      ? [{ id: member.id, lastMs }]
+      : [];
   });
   if (closed.length === 0 || members.every(isSilent)) return 0;
   // Followers are read less often, and so date an outage less closely than a leader that still had its quorum.
@@ -128,6 +127,15 @@ export function closedPortMs(view: EnsembleView, noticedMs: number): number {
   const open = members.filter(({ failure }) => failure === null || failure.sinceMs >= (leader?.lastMs ?? 0));
   if (leader !== undefined && new Quorum(members).holds(open)) return leader.lastMs;
   return Math.min(...closed.map(({ lastMs }) => lastMs));
+}
+
+/** Returns when a member last served before its port or its connections were closed; undefined if they were not. */
+function lastSignMs({ id, condition }: MemberView, view: EnsembleView): number | undefined {
+  const contact = view.round?.contacts[id];
+  const [before, change] = changesOf(view, id).slice(-2);
+  if (contact?.wasClosed === true && before?.phase === 'broadcast' && change !== undefined)
+    return change.sinceMs - change.resolutionMs;
+  return condition.reason === 'closed' ? contact?.ledUntilMs : undefined;
 }
 
 /** Returns the latest time at which so many members did not serve that the others were no quorum; 0 if there is none. */

@@ -1,9 +1,10 @@
 import { hasAnsweredSince, isClosedPort } from '../facts/fold-round.ts';
-import { isMute } from '../model/condition.ts';
+import { isMute, stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { LanePhase } from '../model/failover.ts';
 import type { ChangeTime, PhasedState, StateChange } from '../model/state-change.ts';
+import { TIMED_OUT_MS } from '../model/waiting-times.ts';
 
 /** Number of changes that are kept for each member. */
 export const CHANGES_KEPT = 200;
@@ -66,6 +67,7 @@ function withState(
   // Witnesses show only later what a silence meant.
   const isCorrection =
     wasMute &&
+    !isLateEnd(last, state, event) &&
     isMute(state.state) &&
     (state.state === 'unreachable'
       ? state.reason !== 'noWitness' || last.reason === 'late'
@@ -91,7 +93,19 @@ function withState(
 
 function isSameState(one: PhasedState, other: PhasedState): boolean {
   const isSameService = (one.reason === 'readOnly') === (other.reason === 'readOnly');
-  return one.state === other.state && one.phase === other.phase && one.mode === other.mode && isSameService;
+  const isSameEnd = (stateName(one) === 'down') === (stateName(other) === 'down');
+  return (
+    one.state === other.state &&
+    isSameEnd &&
+    one.phase === other.phase &&
+    one.mode === other.mode &&
+    isSameService
+  );
+}
+
+/** Whether the process of a member ends that has been out for a while. Until then it only did not answer. */
+function isLateEnd(last: StateChange, next: PhasedState, { wallMs }: DatedEvent): boolean {
+  return stateName(last) === 'silent' && stateName(next) === 'down' && wallMs - last.sinceMs > TIMED_OUT_MS;
 }
 
 /** Whether the present reason settles what the stored one left open. */

@@ -1,21 +1,22 @@
-import type { MemberView, Phase } from '../model/ensemble-view.ts';
+import {
+  isAnswering,
+  isInDoubt,
+  isInSync,
+  isMissing,
+  isOut,
+  isStale,
+  type Judged,
+} from '../model/condition.ts';
+import type { MemberView } from '../model/ensemble-view.ts';
 import type { CutLink } from '../model/event.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { isCut, largestGroup, marginOfNext, type Standing } from '../model/reach.ts';
 
-/** The fields of a member that `stopSafetyOf` needs. */
-export interface StoppableMember extends Standing {
-  readonly state: 'unknown' | 'up' | 'down';
-  readonly phase: Phase | null;
-  /** Set while the last answer does not prove that the member still serves in the current epoch. */
-  readonly isStale?: boolean;
-  /** Set if the member is not reachable while others are. It then counts as lost. */
-  readonly isMissing?: boolean;
-}
+export interface JudgedMember extends Standing, Judged {}
 
-/** Input of `stopSafetyOf`. */
-export interface StoppableEnsemble {
-  readonly members: readonly StoppableMember[];
+/** The members with their states, and who leads them. */
+export interface JudgedEnsemble {
+  readonly members: readonly JudgedMember[];
   readonly cuts: readonly CutLink[];
   readonly leader: number | null;
   /** Set if members follow a leader that is not observed; `leader` is then null. */
@@ -47,29 +48,19 @@ export interface StopSafety {
   readonly margin?: number | null;
 }
 
-/** Whether the member's process runs and answers; only such a member can be stopped. */
-export function isRunning({ state, thread }: StoppableMember): boolean {
-  return state === 'up' && thread !== 'killed' && thread !== 'paused';
+/** Returns the voters that are in sync with the leader, the leader included. */
+export function votersInSync({ members, cuts, leader, isLeaderUnseen }: JudgedEnsemble): JudgedMember[] {
+  if (isLeaderUnseen !== true && !members.some((each) => each.id === leader && isAnswering(each))) return [];
+  return members.filter((member) => {
+    if (!isVoter(member) || !isInSync(member)) return false;
+    if (member.id === leader) return member.mode === 'leader';
+    return member.mode === 'follower' && (leader === null || !isCut(cuts, member.id, leader));
+  });
 }
 
-/**
- * Returns the voters that are in sync with the leader and take part in its broadcast. Only these count
- * towards a quorum now.
- */
-export function votersInStep({
-  members,
-  cuts,
-  leader,
-  isLeaderUnseen,
-}: StoppableEnsemble): StoppableMember[] {
-  const leading = members.find(({ id }) => id === leader);
-  if (isLeaderUnseen !== true && (leading === undefined || !isRunning(leading))) return [];
-  return members.filter((member) => {
-    if (!isVoter(member) || !isRunning(member) || member.isStale === true) return false;
-    if (member.id === leader) return member.mode === 'leader';
-    const isSynced = member.phase === null || member.phase === 'broadcast';
-    return member.mode === 'follower' && isSynced && (leader === null || !isCut(cuts, member.id, leader));
-  });
+/** Returns those of the voters in sync whose last answer still holds. Only they count for advice. */
+export function confirmedVoters(ensemble: JudgedEnsemble): JudgedMember[] {
+  return votersInSync(ensemble).filter((each) => !isStale(each));
 }
 
 /** Whether there is one address and no list of members, as with ZooKeeper 3.4, and it is not known to be standalone. */
@@ -87,19 +78,19 @@ export function isOneOfUnknown(
 interface Voters {
   readonly quorum: Quorum;
   /** The voters that were just seen serving with the current leader. Only they prove a margin. */
-  readonly proven: readonly StoppableMember[];
+  readonly proven: readonly JudgedMember[];
   /** The proven ones, and those that may be in sync for all we know. */
-  readonly possible: readonly StoppableMember[];
+  readonly possible: readonly JudgedMember[];
 }
 
-function votersOf(ensemble: StoppableEnsemble): Voters {
+function votersOf(ensemble: JudgedEnsemble): Voters {
   const { members, leader, isLeaderUnseen = false } = ensemble;
   const quorum = new Quorum(members);
-  const inStep = votersInStep(ensemble);
-  const mayServe = ({ state, mode, isStale = false, isMissing = false }: StoppableMember): boolean => {
+  const inStep = confirmedVoters(ensemble);
+  const mayServe = (member: JudgedMember): boolean => {
     // A leader with leaderServes=no answers like a member that is electing.
-    if (state === 'up') return mode === null || isStale || isLeaderUnseen;
-    return state === 'unknown' && (!isMissing || isLeaderUnseen || !quorum.holds(inStep));
+    if (isAnswering(member)) return member.mode === null || isStale(member) || isLeaderUnseen;
+    return !isOut(member) && (!isMissing(member) || isLeaderUnseen || !quorum.holds(inStep));
   };
   const possible = members.filter(
     (each) => inStep.includes(each) || (isVoter(each) && each.thread === null && mayServe(each)),
@@ -108,7 +99,7 @@ function votersOf(ensemble: StoppableEnsemble): Voters {
 }
 
 /** Returns the rule that holds if a doubted address has a vote after all. Nothing is called safe that it forbids. */
-function strictQuorumOf({ members }: StoppableEnsemble): Quorum {
+function strictQuorumOf({ members }: JudgedEnsemble): Quorum {
   return new Quorum(members.map(({ isDoubted: _isDoubted, ...seat }) => seat));
 }
 
@@ -118,15 +109,15 @@ function certain(least: number, most: number): number | null {
 }
 
 /** Returns how many voters may fail, at least, before the quorum is lost; negative if it is already lost. */
-export function failureMarginOf(ensemble: StoppableEnsemble): number {
+export function leastMarginOf(ensemble: JudgedEnsemble): number {
   const { quorum, proven, possible } = votersOf(ensemble);
   // A member that serves proves a quorum, though not who is in it.
   const isServing = (ensemble.isLeaderUnseen === true || proven.length > 0) && quorum.holds(possible);
   return isServing ? Math.max(0, quorum.margin(proven)) : quorum.margin(proven);
 }
 
-/** Like `failureMarginOf` for an ensemble that serves, but null if the answer depends on unobserved voters. */
-export function knownMarginOf(ensemble: StoppableEnsemble): number | null {
+/** Like `leastMarginOf` for an ensemble that serves, but null if the answer depends on unobserved voters. */
+export function knownMarginOf(ensemble: JudgedEnsemble): number | null {
   if (isOneOfUnknown(ensemble.members)) return null;
   const { quorum, proven, possible } = votersOf(ensemble);
   return certain(Math.max(0, strictQuorumOf(ensemble).margin(proven)), quorum.margin(possible));
@@ -136,24 +127,24 @@ export function knownMarginOf(ensemble: StoppableEnsemble): number | null {
  * Returns whether a member can safely be stopped now; null if it is not running. A stop is safe only if a quorum of
  * other voters was just seen serving in the current epoch. Voters that are not in sync count as already lost.
  */
-export function stopSafetyOf(ensemble: StoppableEnsemble, id: number): StopSafety | null {
+export function judgeStop(ensemble: JudgedEnsemble, id: number): StopSafety | null {
   const { members, cuts, leader, isLeaderUnseen = false } = ensemble;
   const member = members.find((each) => each.id === id);
-  if (member === undefined || !isRunning(member)) return null;
+  if (member === undefined || !isAnswering(member)) return null;
   const { quorum, proven, possible } = votersOf(ensemble);
   const { voters, needed } = quorum;
   if (member.mode === 'standalone' && leader === null && !isLeaderUnseen)
     return { outcome: 'onlyServer', voters, needed, inStep: 1, after: 0 };
-  const without = (some: readonly StoppableMember[]) => some.filter((each) => each !== member);
-  const inStep = votersInStep(ensemble);
+  const without = (some: readonly JudgedMember[]) => some.filter((each) => each !== member);
+  const inStep = confirmedVoters(ensemble);
   const count = { voters, needed, inStep: inStep.length, after: without(inStep).length };
   if (isOneOfUnknown(members)) return { outcome: 'unknown', ...count };
   if (!isLeaderUnseen && (leader === null || (member.thread !== null && !quorum.holds(possible)))) {
-    const mayOthersServe = quorum.holds(possible.filter(({ state }) => state === 'unknown'));
+    const mayOthersServe = quorum.holds(possible.filter(isInDoubt));
     return { outcome: mayOthersServe ? 'unknown' : 'noQuorum', ...count };
   }
   // The next leader needs a direct link to each member of its quorum.
-  const marginOf = (some: readonly StoppableMember[], rule: Quorum): number =>
+  const marginOf = (some: readonly JudgedMember[], rule: Quorum): number =>
     id === leader ? marginOfNext(rule, without(some), cuts) : rule.margin(without(some));
   const [least, most] = [marginOf(proven, strictQuorumOf(ensemble)), marginOf(possible, quorum)];
   const known = {

@@ -1,8 +1,9 @@
-import { isSilent, isUnobserved } from '../facts/member-facts.ts';
-import type { Judgement, MemberState, StateReason } from '../model/condition.ts';
+import { isUnanswered, isUnobserved } from '../facts/member-facts.ts';
+import { type Judgement, type MemberState, type StateReason, stateName } from '../model/condition.ts';
 import type { MemberView } from '../model/ensemble-view.ts';
 import {
   type Answers,
+  hasClosedConnections,
   hasWitness,
   isCountedByLeader,
   isDispensable,
@@ -10,6 +11,7 @@ import {
   isNeeded,
   isOfEarlierEpoch,
   isShownOut,
+  isStalled,
   isStillWatched,
 } from './witnesses.ts';
 
@@ -32,7 +34,12 @@ const failed =
     failure?.kind === kind;
 const looksDown: Test = (member, answers) =>
   failed('refused')(member, answers) || isShownOut(member, answers);
-const mayBeNeeded: Test = (member, answers) => isSilent(member) && !isDispensable(member, answers);
+const wasCalledDown: Test = ({ condition }) => stateName(condition) === 'down';
+const hasEnded: Test = (member, answers) =>
+  wasCalledDown(member, answers) ||
+  answers.view.round?.contacts[member.id]?.wasClosed === true ||
+  hasClosedConnections(member, answers);
+const mayBeNeeded: Test = (member, answers) => isUnanswered(member) && !isDispensable(member, answers);
 const isJoining: Test = ({ phase }) => phase === 'discovery' || phase === 'synchronization';
 const hasBrokenSession: Test = ({ id }, { view }) => {
   const contact = view.round?.contacts[id];
@@ -55,7 +62,7 @@ const TRANSITIONS: readonly Transition[] = [
   { when: failed('disk'), to: down('diskFailed') },
   { when: failed('not-zookeeper'), to: down('notZooKeeper') },
   { when: ({ failure }) => failure?.reason.code === 'unheardByLeader', to: down('leftOut') },
-  { when: all(isSilent, ({ thread }) => thread !== null), to: { state: 'silent', reason: 'noAnswer' } },
+  { when: all(isUnanswered, ({ thread }) => thread !== null), to: { state: 'silent', reason: 'noAnswer' } },
 
   // It does not answer, so the others are the witnesses.
   { when: isCountedByLeader, to: { state: 'unreachable', reason: 'countedByLeader' } },
@@ -63,12 +70,15 @@ const TRANSITIONS: readonly Transition[] = [
   { from: 'down', when: all(mayBeNeeded, isNeeded), to: NEEDED },
   { when: all(mayBeNeeded, looksDown, isNeeded), to: NEEDED },
   { when: failed('refused'), to: down('refused') },
+  { when: all(isShownOut, hasEnded), to: down('closed') },
   { when: isShownOut, to: down('leftOut') },
-  { from: 'down', when: all(isSilent, hasWitness), to: down('leftOut') },
-  { from: 'down', when: isSilent, to: down('notBack') },
-  { when: all(isSilent, hasWitness), to: { state: 'silent', reason: 'noAnswer' } },
-  { from: 'silent', when: all(isSilent, isStillWatched), to: { state: 'silent', reason: 'noAnswer' } },
-  { when: isSilent, to: { state: 'unreachable', reason: 'noWitness' } },
+  { from: 'down', when: all(isUnanswered, hasWitness, hasEnded), to: down('closed') },
+  { from: 'down', when: all(isUnanswered, hasWitness), to: down('leftOut') },
+  { from: 'down', when: all(isUnanswered, wasCalledDown), to: down('notBack') },
+  { from: 'down', when: isUnanswered, to: down('stillOut') },
+  { when: all(isUnanswered, hasWitness), to: { state: 'silent', reason: 'noAnswer' } },
+  { from: 'silent', when: all(isUnanswered, isStillWatched), to: { state: 'silent', reason: 'noAnswer' } },
+  { when: isUnanswered, to: { state: 'unreachable', reason: 'noWitness' } },
 
   // It has not said what it does.
   { when: isUnobserved, to: { state: 'unknown', reason: 'notPolled' } },
@@ -93,6 +103,7 @@ const TRANSITIONS: readonly Transition[] = [
   { when: isLate, to: { state: 'silent', reason: 'late' } },
   { when: followsLostLeader, to: { state: 'serving', reason: 'leaderLost' } },
   { when: isOfEarlierEpoch, to: { state: 'serving', reason: 'earlierEpoch' } },
+  { when: isStalled, to: { state: 'serving', reason: 'stalled' } },
   { when: hasBrokenSession, to: { state: 'serving', reason: 'sessionBroke' } },
 ];
 

@@ -1,30 +1,25 @@
-import { isSilent, isStray, isUnobserved } from '../facts/member-facts.ts';
-import { isMissing, isStale, isUnreachable, type StateReason, stateOf } from '../model/condition.ts';
+import { isStray, isUnanswered, isUnobserved } from '../facts/member-facts.ts';
+import { isInferred, isOut, isStale, isUnreachable, type StateReason } from '../model/condition.ts';
 import type { MemberView } from '../model/ensemble-view.ts';
 import type { CutLink } from '../model/event.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { marginOfNext, supportersOf } from '../model/reach.ts';
 import type { Count, Verdict } from '../model/verdict.ts';
 import { NOTICED_MS } from '../model/waiting-times.ts';
-import { isOneOfUnknown, knownMarginOf, type StoppableMember } from './stop-safety.ts';
-
-/** Returns a member with the fields that `stopSafetyOf` reads, as the API has them. */
-export function asStoppable(member: MemberView): MemberView & StoppableMember {
-  return { ...member, state: stateOf(member), isMissing: isMissing(member), isStale: isStale(member) };
-}
+import { isOneOfUnknown, knownMarginOf, votersInSync } from './stop-safety.ts';
 
 /** The reasons that rest on answers which others gave while the member was silent. */
-const WITNESSED: readonly StateReason[] = ['noAnswer', 'leftOut', 'countedByLeader'];
+const WITNESSED: readonly StateReason[] = ['noAnswer', 'leftOut', 'closed', 'countedByLeader'];
 
 export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink[] = []): Verdict {
   const heard = members.filter((member) => member.mode !== null || member.failure !== null);
   if (heard.length === 0) return { kind: 'unknown' };
-  const silent = heard.filter(isSilent).map(({ id, name, failure }) => ({ id, name, failure }));
+  const silent = heard.filter(isUnanswered).map(({ id, name, failure }) => ({ id, name, failure }));
   const quorum = new Quorum(members);
   const open = members.filter((each) => isVoter(each) && mayServeUnseen(each));
   // Without a configuration, an observer's address may be all that is known.
   const mayServe = quorum.holds(open) || members.every(mayServeUnseen) || isOneOfUnknown(members);
-  if (members.every((each) => isSilent(each) || isUnobserved(each)))
+  if (members.every((each) => isUnanswered(each) || isUnobserved(each)))
     return { kind: 'unreachable', silent, ...(mayServe ? { isUncertain: true } : {}) };
   const serving = heard.filter((member) => member.failure === null && !isStray(member, members));
   const standalone = serving.filter((member) => member.mode === 'standalone');
@@ -34,9 +29,9 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   const [only] = standalone;
   if (only !== undefined && members.length === 1) return { kind: 'standalone', id: only.id, name: only.name };
   const isAwaited = members.some(({ condition }) => condition.reason === 'notAsked');
-  if (only !== undefined && isAwaited && heard.every((each) => each === only || isSilent(each)))
+  if (only !== undefined && isAwaited && heard.every((each) => each === only || isUnanswered(each)))
     return { kind: 'unknown' };
-  const present = heard.filter((member) => !isSilent(member) && !isStray(member, members));
+  const present = heard.filter((member) => !isUnanswered(member) && !isStray(member, members));
   // Ignore leaders that cannot commit. Such a leader may be cut off without having noticed yet. Or it may belong to an
   // earlier epoch, while a quorum has already promised to follow a later leader.
   const voted = members.map(({ stance, votedEpoch = 0 }) => (stance === null ? 0 : votedEpoch));
@@ -53,7 +48,7 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
       leaders: leaders.map(({ id }) => id),
     };
   }
-  const unknown = open.filter((each) => stateOf(each) !== 'down');
+  const unknown = open.filter((each) => !isOut(each));
   const count: Count = {
     voters: quorum.voters,
     needed: quorum.needed,
@@ -61,14 +56,12 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
     ...(unknown.length > 0 ? { unobserved: unknown.length } : {}),
     silent,
   };
-  const stoppable = members.map(asStoppable);
+
   const [leader] = able;
   if (leader !== undefined) {
-    const inStep = supportersOf(leader, present, cuts).filter(
-      (each) => (each === leader || each.mode === 'follower') && !hasFallenSilent(each),
-    ).length;
+    const inStep = votersInSync({ members, cuts, leader: leader.id }).length;
     const doubt = doubtOf(leader, [...followersOf(leader, present), ...open], quorum);
-    const known = knownMarginOf({ members: stoppable, cuts, leader: leader.id });
+    const known = knownMarginOf({ members, cuts, leader: leader.id });
     const isPlain =
       !quorum.isWeighted && unknown.length === 0 && known === Math.max(0, inStep - quorum.needed);
     const margin = isPlain ? {} : { margin: known };
@@ -79,12 +72,12 @@ export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink
   // The followers may have lost their leader without noticing, or follow one that is out of our sight.
   const isPossible = following.length > 0 && open.length > 0 && quorum.holds([...following, ...open]);
   if (isProven || isPossible) {
-    const inStep = serving.filter((each) => isVoter(each) && each.mode === 'follower').length;
+    const inStep = votersInSync({ members, cuts, leader: null, isLeaderUnseen: true }).length;
     if (!isProven) return { kind: 'leaderUnseen', inStep, margin: null, isUncertain: true, ...count };
-    const margin = knownMarginOf({ members: stoppable, cuts, leader: null, isLeaderUnseen: true });
+    const margin = knownMarginOf({ members, cuts, leader: null, isLeaderUnseen: true });
     return { kind: 'leaderUnseen', inStep, margin, ...count };
   }
-  if (heard.every(isSilent)) return { kind: 'unknown' };
+  if (heard.every(isUnanswered)) return { kind: 'unknown' };
   const kind = marginOfNext(quorum, [...present, ...unknown], cuts) >= 0 ? 'electing' : 'noQuorum';
   const leaderless = { kind, answering: present.filter(isVoter).length, ...count } as const;
   // The round is not complete while a silent member has not been asked since the others began to answer.
@@ -120,9 +113,8 @@ function doubtOf(
 
 /** Whether a member may serve without our seeing it. One that only its witnesses showed to be down may be back. */
 export function mayServeUnseen(member: MemberView): boolean {
-  const { reason } = member.condition;
   if (member.failure?.reason.code === 'unheardByLeader') return false;
-  if (isSilent(member)) return isUnreachable(member) || reason === 'leftOut' || reason === 'notBack';
+  if (isUnanswered(member)) return isUnreachable(member) || isInferred(member);
   return member.mode === null && member.thread === null;
 }
 

@@ -1,17 +1,20 @@
-import { isSilentLeaderAlive } from '../facts/fold-round.ts';
-import { isSilent, isStray } from '../facts/member-facts.ts';
+import { isSilentLeaderAlive, lacksWrites } from '../facts/fold-round.ts';
+import { isStray, isUnanswered } from '../facts/member-facts.ts';
 import type { EnsembleView, MemberFailure, MemberView } from '../model/ensemble-view.ts';
 import { canLead, isVoter, Quorum } from '../model/quorum.ts';
 import { type Contact, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import {
+  BEHIND_MS,
   ELECTION_MS,
   HUNG_MS,
   IN_FLIGHT_MS,
   LATE_MS,
   NOTICED_MS,
   PEER_CLOSED_MS,
+  PROMPT_MS,
   RESIGNED_MS,
+  TIMED_OUT_MS,
   TOGETHER_MS,
 } from '../model/waiting-times.ts';
 
@@ -34,9 +37,11 @@ export function answersOf(view: EnsembleView): Answers {
     const contact = view.round?.contacts[member.id];
     return contact === undefined ? [] : [{ ...member, contact }];
   });
-  const answering = asked.filter((each) => each.contact.said !== 'nothing' && !isSilent(each));
+  const answering = asked.filter((each) => each.contact.said !== 'nothing' && !isUnanswered(each));
   const serving = answering.filter((each) => serves(each) && !isStray(each, view.members));
-  const silent = asked.filter((each): each is Silent => each.contact.said === 'nothing' && isSilent(each));
+  const silent = asked.filter(
+    (each): each is Silent => each.contact.said === 'nothing' && isUnanswered(each),
+  );
   const leader = serving.find(({ mode, epoch }) => mode === 'leader' && epoch === view.epoch);
   return { view, quorum: new Quorum(view.members), answering, serving, silent, leader };
 }
@@ -100,6 +105,7 @@ export const isNeeded = ofSilent(
 export const isShownOut = ofSilent((member, answers) => {
   const { view, quorum, answering, serving, leader } = answers;
   if (!hasWitness(member, answers)) return false;
+  if (hasClosedConnections(member, answers)) return true;
   if (member.contact.wasLeader === true) {
     const left = answering.filter((each) => !serving.includes(each));
     const others = view.members.filter(({ id }) => !left.some((each) => each.id === id));
@@ -113,6 +119,28 @@ export const isShownOut = ofSilent((member, answers) => {
     (isVoter(member) && (isStranded(member, answers) || isUncounted(member, answers)))
   );
 });
+
+/**
+ * Whether a leader's connections were all closed at once: ours, and those of the followers, which would otherwise have
+ * waited for syncLimit ticks. That shows the end of a container, whose address vanishes before its port can refuse.
+ */
+export const hasClosedConnections = ofSilent(({ contact: { ledUntilMs, sinceMs } }, { view, answering }) => {
+  if (ledUntilMs === undefined || sinceMs - ledUntilMs > TIMED_OUT_MS) return false;
+  const isWithin = (limitMs: number, atMs = 0): boolean => atMs >= ledUntilMs && atMs - ledUntilMs <= limitMs;
+  // Sessions that break together may only show a fault of our link, so an election must follow.
+  const isReplaced = (view.round?.epochRoseMs ?? 0) >= ledUntilMs;
+  const hasLeft = ({ contact }: Asked): boolean =>
+    isWithin(PROMPT_MS, contact.sinceMs) ||
+    (isWithin(PROMPT_MS, contact.broken?.seenMs) && (isReplaced || contact.said === 'looking'));
+  const voters = answering.filter(isVoter);
+  return voters.length > 0 && voters.every(hasLeft);
+});
+
+/** Whether a follower's zxid stands still although the leader's has risen. */
+export function isStalled(member: MemberView, { view }: Answers): boolean {
+  const still = view.round?.contacts[member.id]?.still;
+  return still !== undefined && still.untilMs - still.sinceMs >= BEHIND_MS && lacksWrites(member, view);
+}
 
 /** Whether the members that answer have waited in vain for the silent ones, without which they are no quorum. */
 function isStranded(member: Silent, { view, quorum, answering, serving, silent }: Answers): boolean {

@@ -168,8 +168,8 @@ export type EventBody =
   | ({ readonly type: 'diskFailed' } & Caused)
   /** `isUnbroken` is set if our session at the member has held since its previous status, so it joined no election. */
   | { readonly type: 'statusPolled'; readonly status: MemberStatus; readonly isUnbroken?: true }
-  /** Our session at the member was closed, or got no answer. The next poll shows why. */
-  | { readonly type: 'sessionSilent' }
+  /** Our session at the member got no answer, or with `isClosed` lost its connection. The next poll shows why. */
+  | { readonly type: 'sessionSilent'; readonly isClosed?: true }
   /** The member's metrics count one more election than at the previous reading. */
   | { readonly type: 'electionMeasured'; readonly figures: LaneFigures }
   | ({ readonly type: 'statusUnavailable'; readonly kind: FailureKind } & Caused)

@@ -41,6 +41,8 @@ export interface FailoverCause {
 export interface AbsentVoter {
   readonly member: number;
   readonly state: 'notServing' | 'silent' | 'down';
+  /** Absent in records of earlier releases. */
+  readonly reason?: StateReason;
   /** Time since the start of the record; negative if the voter was already out. */
   readonly tMs: number;
 }
@@ -192,6 +194,8 @@ export interface FailoverRecord {
   readonly gapResolutionMs: number | null;
   /** Read it with `gapBoundsOf`. Unlike `gapResolutionMs`, it allows for what may have happened out of sight. */
   readonly gapBoundsMs?: Bounds;
+  /** When the answer arrived that ended the outage, by the wall clock. Present only with bounds. */
+  readonly servedMs?: number;
   /** Set if the observing process did not run just before or during the election. */
   readonly suspension?: Suspension;
   /** Set if only the result of the election was seen. It took place between `startedMs` and `endedMs`. */

@@ -14,6 +14,10 @@ export interface Contact {
   readonly wasClosed?: true;
   /** Set if it does not answer, and its last answer was that it leads. */
   readonly wasLeader?: true;
+  /** Set if our connection was closed while it led, and it has not served since: its last sign of life before that. */
+  readonly ledUntilMs?: number | undefined;
+  /** Set while it shows the same zxid although the leader has shown a later one: the first and the last such reading. */
+  readonly still?: { readonly zxid: number; readonly sinceMs: number; readonly untilMs: number } | undefined;
   /** When its metrics were read. */
   readonly countedMs?: number;
   /** The latest break of our session at this member, which happened between `afterMs` and `seenMs`. */

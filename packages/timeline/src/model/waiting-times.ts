@@ -38,10 +38,14 @@ export const PROMPT_MS = 2_000;
 export const STEADY_MS = 2_500;
 /** Writes must have flowed this long, and then have stood still as long, to date an outage. */
 export const STALL_MS = 3_000;
+/** A follower is behind if it lacks a commit this long and applies no other. That takes three readings of its zxid. */
+export const BEHIND_MS = 1_500;
 /** A member that is late for this long gets an event, although no request to it has timed out yet. */
 export const LATE_MS = 3_000;
 /** Members are polled fast for at most this long to find a witness for one that does not answer. */
 export const WITNESS_MS = 3_000;
+/** A request to a member whose address has vanished has timed out, also if it had to wait for an earlier one. */
+export const TIMED_OUT_MS = 12_000;
 /** Two proofs of an outage that are further apart leave room for a leader in between. */
 export const PROOF_STEP_MS = 4_000;
 /** An embedded leader that is lost this soon after the process runs again was lost because of the suspension. */

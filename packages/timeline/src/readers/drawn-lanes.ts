@@ -1,5 +1,5 @@
 import { isVoter, Quorum, type Seat } from '../model/quorum.ts';
-import { type DrawnState, drawnState, type StateFacts } from './drawn-state.ts';
+import type { DrawnState } from './drawn-state.ts';
 
 export type WriteState = 'writable' | 'blocked' | 'unknown';
 
@@ -24,17 +24,6 @@ export const BEFORE = Number.NEGATIVE_INFINITY;
 
 export function stateAt<State>(changes: readonly LaneChange<State>[], tMs: number): State | 'unknown' {
   return changes.findLast((change) => change.tMs <= tMs)?.state ?? 'unknown';
-}
-
-/** Returns the lanes of the members' latest changes, by the wall clock. */
-export function liveLanes(
-  seats: readonly (Seat & { readonly changes?: readonly (StateFacts & { readonly sinceMs: number })[] })[],
-): DrawnLanes {
-  const members = seats.map(({ id, changes = [] }): MemberLane => {
-    const drawn = changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) }));
-    return { id, changes: [{ tMs: BEFORE, state: 'unknown' }, ...drawn] };
-  });
-  return { members, writes: possibleWrites(members, seats) };
 }
 
 /** Returns what the members' states say about writes. They work only while a quorum can be serving under a leader. */

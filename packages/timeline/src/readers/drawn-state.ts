@@ -1,4 +1,4 @@
-import type { MemberState, StateReason } from '../model/condition.ts';
+import { type MemberState, type StateReason, stateName } from '../model/condition.ts';
 import type { Mode } from '../model/event.ts';
 import type { LanePhase } from '../model/failover.ts';
 
@@ -20,7 +20,8 @@ export interface StateFacts {
 
 /** Returns `looking` only for a member that is known to vote. */
 export function drawnState({ state, reason, phase, mode }: StateFacts): DrawnState {
-  if (reason === 'paused') return 'paused';
+  const name = stateName({ state, reason });
+  if (name === 'paused' || name === 'silent') return name;
   if (reason === 'readOnly') return 'read-only';
   if (state === 'serving') {
     // A leader of an earlier epoch must not be drawn beside its successor.
@@ -31,4 +32,9 @@ export function drawnState({ state, reason, phase, mode }: StateFacts): DrawnSta
   if (phase === 'discovery') return 'discovery';
   if (phase === 'synchronization' || reason === 'syncing') return 'syncing';
   return reason === 'electing' ? 'looking' : 'notServing';
+}
+
+/** Returns the state by which a member counts for the lane of writes: one that is shown to be out cannot help. */
+export function countedState(facts: StateFacts): DrawnState {
+  return facts.state === 'down' ? 'down' : drawnState(facts);
 }

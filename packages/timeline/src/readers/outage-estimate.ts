@@ -1,3 +1,4 @@
+import { clamp } from '../model/event-times.ts';
 import { type Bounds, type FailoverCause, isVague } from '../model/failover.ts';
 
 /** The one figure by which the length of a write outage is told. */
@@ -6,8 +7,8 @@ export interface OutageEstimate {
   readonly ms: number;
 }
 
-/** An outage whose bounds are further apart is called an estimate, ms. */
-const EXACT_MS = 500;
+/** A lower bound of less than this is not worth telling. Earlier releases stored no bounds that were closer, ms. */
+const SHORT_MS = 500;
 /** Vague bounds that are further apart come from a loss of sight, so no length between them is likelier, ms. */
 const POLLED_MS = 10_000;
 /** A shorter length within wide bounds means that the polls missed the outage, ms. */
@@ -20,10 +21,23 @@ export function estimateOutage(outage: {
   readonly gapBoundsMs?: Bounds | undefined;
 }): OutageEstimate | null {
   const { gapMs, gapBoundsMs: bounds } = outage;
-  if (gapMs === null) return bounds === undefined ? null : { kind: 'atMost', ms: bounds.max };
-  if (outage.cause?.kind === 'beforeStart') return { kind: 'atLeast', ms: gapMs };
-  if (bounds === undefined || bounds.max - bounds.min <= EXACT_MS) return { kind: 'exact', ms: gapMs };
+  if (gapMs === null) return bounds === undefined ? null : atMost(bounds.max);
+  if (outage.cause?.kind === 'beforeStart') return gapMs < SEEN_MS ? null : { kind: 'atLeast', ms: gapMs };
+  if (bounds === undefined) return gapMs < 1 ? atMost(SHORT_MS) : { kind: 'exact', ms: gapMs };
   const wasUnseen = isVague(bounds) && bounds.max - bounds.min > POLLED_MS;
-  if (wasUnseen && bounds.min > EXACT_MS) return { kind: 'atLeast', ms: bounds.min };
-  return wasUnseen || gapMs < SEEN_MS ? { kind: 'atMost', ms: bounds.max } : { kind: 'about', ms: gapMs };
+  if (wasUnseen && bounds.min > SHORT_MS) return { kind: 'atLeast', ms: bounds.min };
+  const wasMissed = gapMs < SEEN_MS || (bounds.min < SEEN_MS && bounds.max <= SHORT_MS);
+  return wasUnseen || wasMissed ? atMost(bounds.max) : { kind: 'about', ms: roundedWithin(gapMs, bounds) };
+}
+
+function atMost(ms: number): OutageEstimate {
+  return { kind: 'atMost', ms: Math.max(SEEN_MS, ms) };
+}
+
+/** Rounds to the largest power of ten that fits between the bounds, so that no digit claims more than they do. */
+function roundedWithin(ms: number, { min, max }: Bounds): number {
+  const stepMs = 10 ** Math.floor(Math.log10(Math.max(1, max - min)));
+  return (
+    stepMs * clamp(Math.round(ms / stepMs), Math.max(1, Math.ceil(min / stepMs)), Math.floor(max / stepMs))
+  );
 }

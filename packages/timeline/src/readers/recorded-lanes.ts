@@ -1,4 +1,4 @@
-import type { FailoverRecord, Lane, LaneBand } from '../model/failover.ts';
+import { type FailoverRecord, isVague, type Lane, type LaneBand } from '../model/failover.ts';
 import type { Seat } from '../model/quorum.ts';
 import { STALL_MS } from '../model/waiting-times.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type WriteState,
   withoutRepeats,
 } from './drawn-lanes.ts';
-import { type DrawnState, drawnState } from './drawn-state.ts';
+import { countedState, type DrawnState, drawnState } from './drawn-state.ts';
 import { estimateOutage } from './outage-estimate.ts';
 
 /** The part of a record that lanes are drawn from, as the API returns it and as files hold it. */
@@ -34,6 +34,7 @@ export interface LaneRecord {
   }[];
 }
 
+type Draw = typeof drawnState;
 type Change = LaneChange<DrawnState>;
 type RecordedLane = LaneRecord['lanes'][number];
 
@@ -52,18 +53,20 @@ const STATE_OF_PHASE = {
  * @param seats the members' votes, if they are known; otherwise the record is taken to have a plain majority
  */
 export function recordedLanes(record: LaneRecord, seats?: readonly Seat[]): DrawnLanes {
-  const members = record.lanes.map((lane) => ({ id: lane.member, changes: memberChanges(record, lane) }));
-  const possible = possibleWrites(members, seats ?? members.map((lane) => seatOf(record, lane)));
+  const lanesBy = (draw: Draw): MemberLane[] =>
+    record.lanes.map((lane) => ({ id: lane.member, changes: memberChanges(record, lane, draw) }));
+  const [members, counted] = [lanesBy(drawnState), lanesBy(countedState)];
+  const possible = possibleWrites(counted, seats ?? counted.map((lane) => seatOf(record, lane)));
   const measured = measuredWrites(record);
   if (measured === null) return { members, writes: possible };
   const times = [...measured, ...possible].map(({ tMs }) => tMs).sort(byTime);
   const writes = times.map((tMs): LaneChange<WriteState> => {
     const state = stateAt(measured, tMs);
     const limit = stateAt(possible, tMs);
-    const isSilent = members.some(({ changes }) => stateAt(changes, tMs) === 'silent');
+    const hasSilent = counted.some(({ changes }) => stateAt(changes, tMs) === 'silent');
     if (state === 'unknown' && limit === 'blocked') return { tMs, state: limit };
     // A measurement also covers members that are out of sight.
-    return { tMs, state: state === 'writable' && (limit === 'blocked' || isSilent) ? limit : state };
+    return { tMs, state: state === 'writable' && (limit === 'blocked' || hasSilent) ? limit : state };
   });
   return { members, writes: withoutRepeats(writes) };
 }
@@ -83,9 +86,12 @@ function seatOf({ summary: { cause } }: LaneRecord, { id, changes }: MemberLane)
   return { id, role: isVoter ? 'voter' : 'observer' };
 }
 
-function memberChanges(record: LaneRecord, lane: RecordedLane): Change[] {
+function memberChanges(record: LaneRecord, lane: RecordedLane, draw: Draw): Change[] {
   const { fromLeader, isUnobserved, cause } = record.summary;
-  const changes = lane.bands.map((band) => ({ tMs: band.fromTMs, state: stateOf(record, lane, band) }));
+  const changes = lane.bands.map((band) => ({
+    tMs: band.fromTMs,
+    state: bandState(record, lane, band, draw),
+  }));
   const hasLed = lane.member === fromLeader && !isUnobserved;
   const all: Change[] = [
     { tMs: BEFORE, state: hasLed ? 'leader' : (changes[0]?.state ?? 'unknown') },
@@ -96,8 +102,13 @@ function memberChanges(record: LaneRecord, lane: RecordedLane): Change[] {
     : untilReplaced(record, lane, all);
 }
 
-function stateOf({ summary, marks }: LaneRecord, lane: RecordedLane, band: LaneBand): DrawnState {
-  if (band.state !== undefined) return drawnState({ ...band, state: band.state });
+function bandState(
+  { summary, marks }: LaneRecord,
+  lane: RecordedLane,
+  band: LaneBand,
+  draw: Draw,
+): DrawnState {
+  if (band.state !== undefined) return draw({ ...band, state: band.state });
   if (band.phase !== 'broadcast') return STATE_OF_PHASE[band.phase];
   if (band.mode !== undefined) return band.mode;
   // The records of the first releases have no modes either.
@@ -128,7 +139,7 @@ function withIsolation({ marks }: LaneRecord, changes: readonly Change[]): Chang
 }
 
 /** Returns the outage as it was measured; null if it was not. */
-function measuredWrites(record: LaneRecord): LaneChange<WriteState>[] | null {
+export function measuredWrites(record: LaneRecord): LaneChange<WriteState>[] | null {
   const { gapSinceMs, gapMs, gapBoundsMs, startedAtMs, state, cause } = record.summary;
   const from = (tMs: number | undefined, next: WriteState): LaneChange<WriteState>[] =>
     tMs === undefined ? [] : [{ tMs, state: next }];
@@ -143,7 +154,8 @@ function measuredWrites(record: LaneRecord): LaneChange<WriteState>[] | null {
   const endTMs = tMs + gapMs;
   const after = from(endTMs, 'writable');
   const estimate = estimateOutage(record.summary);
-  if (estimate?.kind === 'atMost') return [...before, ...from(endTMs - estimate.ms, 'unknown'), ...after];
+  if (estimate?.kind === 'atMost' && isVague(gapBoundsMs))
+    return [...before, ...from(endTMs - estimate.ms, 'unknown'), ...after];
   const unseen = estimate?.kind === 'atLeast' ? from(Math.min(tMs + estimate.ms, endTMs), 'unknown') : [];
   // A leader that is cut off answers as usual until it notices that.
   const earliestTMs = endTMs - (gapBoundsMs?.max ?? gapMs);

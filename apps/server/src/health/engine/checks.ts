@@ -1,9 +1,9 @@
 import { grouped } from '@vivarium/base';
 import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
-import { HOUR_MS } from '@vivarium/timeline';
+import { HOUR_MS, isSilent } from '@vivarium/timeline';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import { serverLogs } from '../facts/server-logs.ts';
-import { hasZooCfg, isSilent, status } from '../facts/status.ts';
+import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';

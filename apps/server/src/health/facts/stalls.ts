@@ -1,10 +1,11 @@
-import type { MemberView } from '@vivarium/contract';
-import { HOUR_MS } from '@vivarium/timeline';
+import type { FailoverSummary, MemberView } from '@vivarium/contract';
+import { HOUR_MS, seenCause } from '@vivarium/timeline';
 import { STALL_MS } from '../../source/server-logs/log-event.ts';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberName } from '../engine/subjects.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
 import { type Poll, polls } from './polls.ts';
+import { status } from './status.ts';
 
 /** How long a stall is reported after it was noticed, ms. */
 const KEPT_MS = 600_000;
@@ -43,7 +44,7 @@ export const stalls: Collector<readonly Stall[]> = {
   name: 'stalls',
   cost: 'none',
   open(_, follow) {
-    const [metrics, polled] = [follow(mntr), follow(polls)];
+    const [metrics, polled, judged] = [follow(mntr), follow(polls), follow(status)];
     const earlier = new Map<string, readonly Figures[]>();
     let noticed: readonly Noticed[] = [];
     const note = (member: MemberView, kind: Stall['kind'], figures: Figures | null): void => {
@@ -67,13 +68,26 @@ export const stalls: Collector<readonly Stall[]> = {
           note(member, 'fsync', figuresOf('fsynctime', answer.value, answer.atMs));
           note(member, 'pause', figuresOf('jvm_pause_time_ms', answer.value, answer.atMs));
         }
-        noticed = noticed.filter(({ atMs }) => nowMs - atMs < KEPT_MS);
+        const records = judged().value?.failovers ?? [];
+        noticed = noticed.filter(
+          (each) => nowMs - each.atMs < KEPT_MS && !records.some((record) => hasWaitedIn(record, each)),
+        );
         const value = members.flatMap(({ member }) => worstOf(member, noticed, nowMs));
         return { value };
       },
     };
   },
 };
+
+/** Whether a request was slow while other members were recorded as silent. That says nothing about its own member. */
+function hasWaitedIn(
+  { cause, startedAtMs, endedAtMs }: FailoverSummary,
+  { kind, member, atMs, afterMs }: Noticed,
+): boolean {
+  if (kind !== 'request' || afterMs === null || seenCause(cause) !== 'silent') return false;
+  const isOwn = cause.absent?.some((each) => each.member === member.id) === true;
+  return !isOwn && startedAtMs <= atMs && (endedAtMs ?? atMs) >= afterMs - STALL_MS;
+}
 
 /** Returns a member's stall of one kind. */
 export function stallOf(

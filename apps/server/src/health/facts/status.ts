@@ -5,7 +5,7 @@ import {
   type TxnBucket,
   type VerdictView,
 } from '@vivarium/contract';
-import { hasQuorum, isVoter } from '@vivarium/timeline';
+import { hasQuorum, isAnswering, isSilent, isVoter } from '@vivarium/timeline';
 import type { Collector, Gap } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { namesOf } from '../engine/subjects.ts';
@@ -42,7 +42,7 @@ export const status: Collector<StatusFact> = {
         note();
         startedMs ??= nowMs;
         const { members, standing, failovers, client } = viewModel.view();
-        if (members.every((each) => each.state === 'unknown' && !isUnreachable(each)))
+        if (members.every((each) => !isAnswering(each) && !isSilent(each)))
           return { gaps: [{ code: 'noStatus', reason: sayCommon((t) => t.noStatus), isPending: true }] };
         const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
@@ -63,17 +63,7 @@ export function hasZooCfg(members: readonly MemberView[]): boolean {
 
 /** Whether the first answer of a member, or its absence, is still to come. */
 export function isAwaited(member: MemberView): boolean {
-  return member.state === 'unknown' && member.isPolled !== false && !isUnreachable(member);
-}
-
-/** Whether a member does not answer, and nothing shows that it is down. */
-export function isUnreachable({ unreachableSinceMs }: MemberView): boolean {
-  return unreachableSinceMs !== undefined;
-}
-
-/** Whether a member is down, or not reachable from here. */
-export function isSilent(member: MemberView): boolean {
-  return member.state === 'down' || member.thread === 'killed' || isUnreachable(member);
+  return member.condition.reason === 'notAsked';
 }
 
 /** Whether the last poll of a member failed because its host name did not resolve. */
@@ -92,12 +82,12 @@ export function closesAtOnce({ reason }: Pick<MemberView, 'reason'>): boolean {
 
 /** Whether the figures of a member are current. */
 export function isServing(member: MemberView): boolean {
-  return member.state === 'up' && !isSilent(member) && member.cause === null && member.mode !== 'looking';
+  return isAnswering(member) && member.cause === null && member.mode !== 'looking';
 }
 
 /** Whether a member is not polled, and no other data source shows its state. */
-export function isUnseen({ isPolled, state }: MemberView): boolean {
-  return isPolled === false && state === 'unknown';
+export function isUnseen({ condition }: MemberView): boolean {
+  return condition.reason === 'notPolled';
 }
 
 /** Returns how many voters the leader misses beyond those that are seen not to serve; null if it does not say. */

@@ -1,5 +1,5 @@
 import { Samples } from '@vivarium/base';
-import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
+import { DAY_MS, HOUR_MS, isAnswering } from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
 import { unanswered } from './status.ts';
 
@@ -14,10 +14,7 @@ export const znodeCount: Collector<{ readonly now: number; readonly dayAgo: numb
       everyMs: 5_000,
       read({ nowMs }) {
         const { members } = source.status.viewModel.view();
-        const now = Math.max(
-          0,
-          ...members.map(({ state, nodeCount }) => (state === 'up' ? (nodeCount ?? 0) : 0)),
-        );
+        const now = Math.max(0, ...members.map((each) => (isAnswering(each) ? (each.nodeCount ?? 0) : 0)));
         if (now === 0) return { gaps: unanswered('srvr', members) };
         const series = samples.add({ atMs: nowMs, value: now });
         znodeCounts.hourly = series.map(({ atMs, value }) => ({ atMs, count: value }));

@@ -1,4 +1,5 @@
 import type { FixStep, LocalText, MembershipPlan } from '@vivarium/contract';
+import { isInDoubt } from '@vivarium/timeline';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { say } from './say.ts';
 import { isAlone, isHead, isWorking, type Situation, votes } from './situation.ts';
@@ -38,7 +39,7 @@ export function planMembership(wish: Membership, situation: Situation): Membersh
 
   const turnover = turnoverOf(wish, situation);
   const missing = turnover.staying.filter((each) => votes(each) && !isWorking(each));
-  if (heads.length === 0 || missing.some(({ state }) => state === 'unknown'))
+  if (heads.length === 0 || missing.some(isInDoubt))
     return blocked(
       say((t) => t.postponed.unseen),
       'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',

@@ -8,7 +8,7 @@ import type {
   ZnodeEntry,
 } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
-import { DAY_MS } from '@vivarium/timeline';
+import { DAY_MS, type StateChange } from '@vivarium/timeline';
 import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
@@ -53,6 +53,10 @@ export type LoggedFacts =
   | ({ readonly kind: 'highlight' } & Omit<Repeated, 'atMs'>)
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
+  /** A change from the observer's list, at its own time. A later line with that time corrects it. */
+  | ({ readonly kind: 'state'; readonly name: string } & Pick<StateChange, 'state' | 'reason' | 'mode'>)
+  /** The states before this line hold until its time at most, because Vivarium stopped. */
+  | { readonly kind: 'statesEnd' }
   | { readonly kind: 'alert'; readonly alert: AlertView }
   /**
    * A fact about a session: its client's address, its client's role (such as "broker 3" in Kafka), or that the session
@@ -181,6 +185,7 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
     roles: MIB,
     changes: 2 * MIB,
     members: MIB / 2,
+    states: MIB / 2,
     others: 1.5 * MIB,
     important: MIB,
     notable: MIB,
@@ -197,10 +202,13 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   return [...highlights, ...newest].reverse();
 }
 
-function shareOf(event: LoggedEvent): 'addresses' | 'roles' | 'changes' | 'members' | 'others' | EventLevel {
+function shareOf(
+  event: LoggedEvent,
+): 'addresses' | 'roles' | 'changes' | 'members' | 'states' | 'others' | EventLevel {
   if (event.kind === 'znode')
     return event.level === 'important' || event.level === 'notable' ? event.level : 'routine';
   if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
+  if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
   // The proof that an election was watched must not outlast the changes that followed it.
   return event.kind === 'application' || event.kind === 'electionWatched' ? 'changes' : 'others';

@@ -1,4 +1,5 @@
 import type { AlertView, NoticeFacts } from '@vivarium/contract';
+import { stateName } from '@vivarium/timeline';
 import type { Dated } from './list-parts.ts';
 
 /** If a member is down for at most this many ms, its `memberDown` and `memberBack` events become one entry. */
@@ -7,6 +8,8 @@ const ONE_ENTRY_MS = 60_000;
 const CAUSED_MS = 5_000;
 /** Members that go down, or come back, within this time of each other share one entry, ms. */
 const TOGETHER_MS = 5_000;
+/** A later event that dates the fault of a member this closely corrects the earlier one, ms. */
+const CORRECTED_MS = 2_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 
 type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
@@ -16,7 +19,9 @@ type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
  * alerts about it.
  */
 export function joinOutages(events: readonly Dated[]): Dated[] {
-  const joined: Dated[] = [];
+  const joined: (Dated | null)[] = [];
+  /** Position of the entry which says that a member answers without serving. */
+  const starting = new Map<string, number>();
   /** Time at which a user last killed, restarted or paused each member. */
   const touched = new Map<string, number>();
   const outages = new Map<string, { readonly at: number; readonly event: Dated; readonly facts: Down }>();
@@ -29,20 +34,38 @@ export function joinOutages(events: readonly Dated[]): Dated[] {
       for (const name of facts.about.split(', ')) touched.set(name, atMs);
     if (facts?.what === 'memberDown') {
       if (wasTouched(facts.name, atMs, CAUSED_MS)) continue;
+      const open = outages.get(facts.name);
+      if (open !== undefined && atMs - open.event.atMs <= CORRECTED_MS) joined[open.at] = null;
+      starting.delete(facts.name);
       outages.set(facts.name, { at: joined.length, event, facts });
     }
     if (facts?.what === 'memberBack') {
       const down = outages.get(facts.name);
-      outages.delete(facts.name);
-      if (down !== undefined && facts.awayMs <= ONE_ENTRY_MS && !facts.isNotServing) {
+      if (facts.isNotServing) starting.set(facts.name, joined.length);
+      else outages.delete(facts.name);
+      if (down !== undefined && isShortOutage(down.event, facts, atMs)) {
         joined[down.at] = withFacts(down.event, { ...down.facts, awayMs: facts.awayMs });
+        const step = starting.get(facts.name);
+        if (step !== undefined) joined[step] = null;
         continue;
       }
       if (down === undefined && wasTouched(facts.name, atMs, ONE_ENTRY_MS)) continue;
     }
     joined.push(event);
   }
-  return joinMembers(joinAlerts(joined));
+  return joinMembers(joinAlerts(joined.filter((each) => each !== null)));
+}
+
+/** Whether a member served again soon after `down`, which was the first event of its outage. */
+function isShortOutage(
+  down: Dated,
+  back: NoticeFacts & { readonly what: 'memberBack' },
+  atMs: number,
+): boolean {
+  const { awayMs, isNotServing, isUnobserved } = back;
+  return (
+    !isNotServing && !isUnobserved && awayMs <= ONE_ENTRY_MS && down.atMs - (atMs - awayMs) <= CORRECTED_MS
+  );
 }
 
 /** Lists a resolved alert once, at the time at which it ended. */
@@ -88,7 +111,8 @@ function sumOf({ told: a }: Dated, { told: b }: Dated): NoticeFacts | null {
       awayMs: Math.max(one.awayMs, other.awayMs),
     };
   if (one.what !== 'memberDown' || other.what !== 'memberDown') return null;
-  if (one.isUnobserved !== other.isUnobserved) return null;
+  const [first, second] = [one, other].map(({ condition }) => condition && stateName(condition));
+  if (one.isUnobserved !== other.isUnobserved || first !== second) return null;
   const name = `${one.name}, ${other.name}`;
   if (one.awayMs === undefined && other.awayMs === undefined) return { ...one, name };
   if (one.awayMs === undefined || other.awayMs === undefined) return null;

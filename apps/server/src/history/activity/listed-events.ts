@@ -97,7 +97,7 @@ function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsAsked
 }
 
 function kindOf({ what }: NoticeFacts): ActivityKind {
-  return what === 'elected' || what === 'quorumLost' ? 'elections' : 'members';
+  return what === 'elected' || what === 'quorumLost' || what === 'quorumBack' ? 'elections' : 'members';
 }
 
 /**

@@ -13,7 +13,7 @@ import type {
 import { TxnIndex } from '@vivarium/observe';
 import type { Masks } from '../../auth/access/masks.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
-import { EnsemblePastRecorder } from '../../source/ensemble/past/ensemble-past.ts';
+import { pastOf } from '../../source/ensemble/past/ensemble-past.ts';
 import type { Writer } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
@@ -100,12 +100,12 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
 
 function recordChanges(deps: ActivityDeps, log: EventLog, stack: CloseStack): ChangeRecorder {
   const { status, applications, wallMs } = deps;
-  const ensemble = stack.use(new EnsemblePastRecorder(status, wallMs()));
+
   const recorder = new ChangeRecorder({
     log,
     applications,
     sessionEnds: deps.sessionEnds,
-    past: () => ensemble.past,
+    past: () => pastOf(status.viewModel.current),
     hasWatches: () => status.viewModel.view().treeMeans === 'recursive watch',
   });
   const timer = setInterval(() => recorder.step(wallMs()), 1_000);

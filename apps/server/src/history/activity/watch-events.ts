@@ -6,6 +6,7 @@ import type { Status, Transactions } from '../../source/source.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { ClientRegistry } from './client-registry.ts';
 import type { EventLog } from './event-log.ts';
+import { StateLog } from './state-log.ts';
 
 /**
  * Minimum time between two zxid entries in the event log, ms. They are written only if the dashboard does not receive
@@ -49,8 +50,12 @@ export function watchEvents(
     log.add({ kind: 'leader', name: leader.name, epoch: leader.epoch });
   };
   noteLeader();
+  const states = new StateLog(log);
+  states.update(viewModel.current);
   const ends = [
+    () => states.close(),
     hub.follow((changes) => {
+      states.update(viewModel.current);
       for (const change of changes ?? []) {
         if (change.kind === 'client') noteOwn(change.client.session);
         if (change.kind === 'standing' || change.kind === 'member') noteLeader();

@@ -1,5 +1,12 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
-import { type EnsembleView, estimateOutage, hasQuorum, isVague, type Suspension } from '@vivarium/timeline';
+import {
+  type EnsembleView,
+  estimateOutage,
+  hasQuorum,
+  isVague,
+  type Suspension,
+  stateName,
+} from '@vivarium/timeline';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
@@ -24,6 +31,8 @@ export class MemberNotices {
   readonly #failures = new Map<string, NoticeFacts>();
   /** Since when each member has been in the state that it was last reported down or out of reach with. */
   readonly #sinceMs = new Map<string, number>();
+  /** The reported faults that no event has ended yet, with their start. A member's lasts until it serves. */
+  readonly #unended = new Map<string, { readonly sinceMs: number; readonly isUnobserved?: true }>();
   readonly #elections = new Set<number>();
   /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
   #running: FailoverSummary | null = null;
@@ -53,6 +62,7 @@ export class MemberNotices {
       this.#sightReturned(viewModel.current);
       if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
       for (const change of changes ?? []) this.#apply(change, hub.nowMs);
+      this.#endServed(hub.nowMs);
     });
   }
 
@@ -60,6 +70,22 @@ export class MemberNotices {
   listen(listener: MemberListener): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** Takes over the faults that the events of earlier runs, oldest first, have left without an end. */
+  resume(events: readonly { readonly facts: NoticeFacts; readonly atMs: number }[]): void {
+    for (const { facts, atMs } of events) {
+      const key = facts.what === 'memberDown' || facts.what === 'memberBack' ? facts.name : QUORUM;
+      if (facts.what === 'memberDown' || facts.what === 'quorumLost')
+        this.#unended.set(key, { sinceMs: atMs, isUnobserved: true });
+      // Earlier releases ended a lost quorum only with its election.
+      else if (
+        facts.what === 'memberBack'
+          ? !facts.isNotServing
+          : facts.what === 'quorumBack' || facts.what === 'elected'
+      )
+        this.#unended.delete(key);
+    }
   }
 
   close(): void {
@@ -117,16 +143,34 @@ export class MemberNotices {
     this.#gapSinceMs = gapSinceMs;
   }
 
-  #member({ what, member, detail, reason, atMs, sinceMs = atMs }: EventView): void {
+  #member({ what, member, condition, detail, reason, atMs, sinceMs = atMs }: EventView): void {
     if (member === null) return;
     if (what === 'memberUp') {
       this.#seen.add(member);
       this.#note(member, null, atMs);
-    } else if ((what === 'memberDown' || what === 'memberUnreachable') && this.#seen.has(member)) {
+    } else if (condition !== undefined && this.#seen.has(member)) {
       this.#sinceMs.set(member, sinceMs);
-      const facts = { what: 'memberDown', name: member, cause: detail, reason: reason ?? null } as const;
-      this.#note(member, what === 'memberDown' ? facts : { ...facts, isUnobserved: true }, atMs);
+      const unseen = stateName(condition) === 'unreachable' ? ({ isUnobserved: true } as const) : {};
+      const facts = {
+        what: 'memberDown',
+        name: member,
+        condition,
+        cause: detail,
+        reason: reason ?? null,
+        ...unseen,
+      } as const;
+      if (this.#corrects(facts)) this.#notify(facts, sinceMs);
+      this.#note(member, facts, atMs);
     }
+  }
+
+  /** Whether a fault was reported in other words. Witnesses may show only later what a silence meant. */
+  #corrects({ name, condition }: NoticeFacts & { readonly what: 'memberDown' }): boolean {
+    const told = this.#failures.get(name);
+    if (told?.what !== 'memberDown' || this.#outages.courses.get(name)?.phase !== 'firing') return false;
+    if (told.condition === undefined || condition === undefined || condition.reason === 'noWitness')
+      return false;
+    return stateName(told.condition) !== stateName(condition);
   }
 
   /** Records a failure or a recovery, and judges it again when it may have lasted. */
@@ -156,11 +200,39 @@ export class MemberNotices {
   }
 
   #ended({ value, phase, sinceMs, readingSinceMs: endMs }: Course<NoticeFacts>): void {
-    if (phase !== 'firing' || value.what !== 'memberDown') return;
-    const { name } = value;
-    const { condition } = this.#viewModel.current.members.find((each) => each.name === name) ?? {};
-    const facts = { what: 'memberBack', name, awayMs: endMs - sinceMs } as const;
-    this.#notify(condition?.state === 'notServing' ? { ...facts, isNotServing: true } : facts, endMs);
+    if (phase !== 'firing') return;
+    const key = value.what === 'memberDown' ? value.name : QUORUM;
+    this.#unended.set(key, { sinceMs });
+    if (key !== QUORUM && this.#servingSinceMs(key) === null)
+      this.#notify({ what: 'memberBack', name: key, awayMs: endMs - sinceMs, isNotServing: true }, endMs);
+    else this.#end(key, endMs);
+  }
+
+  #endServed(nowMs: number): void {
+    for (const key of this.#unended.keys()) if (!this.#outages.courses.has(key)) this.#end(key, nowMs);
+  }
+
+  /** Reports the end of a fault if its member, or the ensemble, serves. */
+  #end(key: string, earliestMs: number): void {
+    const [fault, servingMs] = [this.#unended.get(key), this.#servingSinceMs(key)];
+    if (fault === undefined || servingMs === null) return;
+    this.#unended.delete(key);
+    const { sinceMs, ...unseen } = fault;
+    const atMs = Math.max(earliestMs, servingMs);
+    this.#notify(
+      key === QUORUM
+        ? { what: 'quorumBack' }
+        : { what: 'memberBack', name: key, awayMs: atMs - sinceMs, isServing: true, ...unseen },
+      atMs,
+    );
+  }
+
+  /** Returns null while the member or the ensemble is not seen to serve, and 0 if it does since an unknown time. */
+  #servingSinceMs(key: string): number | null {
+    const { members, verdict } = this.#viewModel.current;
+    if (key === QUORUM) return hasQuorum(verdict) === true ? 0 : null;
+    const { state, sinceMs } = members.find(({ name }) => name === key)?.condition ?? {};
+    return state === 'serving' || state === 'standalone' ? (sinceMs ?? 0) : null;
   }
 
   #election(failover: FailoverSummary, nowMs: number): void {

@@ -29,7 +29,18 @@ export class NoticeList {
       for (const [other, line] of this.#lines) if (isPartOf(line.facts, facts)) this.#lines.delete(other);
     const id = last?.id ?? ++this.#lastId;
     this.#latestMs = atMs;
-    this.#lines.set(key, { id, atMs, firstAtMs: known.firstAtMs, count: known.count + count, facts });
+    // A correction of a fault, or the second step of a return, is no repeat.
+    const isSame =
+      last?.facts.what === 'memberBack'
+        ? last.facts.isNotServing === true
+        : facts.what === 'memberDown' && last?.atMs === atMs;
+    this.#lines.set(key, {
+      id,
+      atMs,
+      firstAtMs: known.firstAtMs,
+      count: Math.max(1, known.count + (isSame ? 0 : count)),
+      facts,
+    });
     if (this.#lines.size > 2 * NOTICES_KEPT) this.#trim();
   }
 
@@ -56,6 +67,7 @@ export function keyOfNotice(facts: NoticeFacts): string {
       // Include the epoch, so that separate elections are not merged into one line.
       return `elected ${facts.epoch ?? ''} ${facts.name}`;
     case 'quorumLost':
+    case 'quorumBack':
     case 'suspended':
     case 'unobserved':
     case 'treeLost':

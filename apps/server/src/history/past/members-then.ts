@@ -1,5 +1,5 @@
 import type { PastMembers } from '@vivarium/contract';
-import { isSilent, type MemberView } from '@vivarium/timeline';
+import { isOut, type MemberView } from '@vivarium/timeline';
 import type { LoggedEvent } from '../activity/event-log.ts';
 
 const EPOCH = 2 ** 32;
@@ -10,7 +10,7 @@ export interface Moment {
 }
 
 /**
- * Returns the leader and each member's role at a past point in time, from recorded events. An epoch has only one
+ * Returns the leader and each member's role at a past point in time, from the logged states. An epoch has only one
  * leader, so the leader is looked up by the epoch of `zxid`.
  */
 export function membersThen(
@@ -24,11 +24,13 @@ export function membersThen(
   return {
     epoch,
     leader,
-    members: members.map((member) => {
-      const { name } = member;
-      if (timeMs !== null && wasDown(member, timeMs, events)) return { name, role: 'down' };
+    members: members.map(({ name }): PastMembers['members'][number] => {
+      const change = timeMs === null ? undefined : changeAt(name, timeMs, events);
+      // The leader has committed this very transaction, even if a poll showed its role only later.
       if (name === leader) return { name, role: 'leader' };
-      return { name, role: member.role === 'observer' ? 'observer' : 'follower' };
+      if (change === undefined || change.mode === 'leader') return { name, role: 'unknown' };
+      const condition = { state: change.state, reason: change.reason, sinceMs: change.atMs };
+      return { name, role: change.mode ?? (isOut({ condition }) ? 'down' : 'unknown'), condition };
     }),
   };
 }
@@ -43,19 +45,14 @@ function leaderOf(epoch: number, events: readonly LoggedEvent[]): string | null 
   return null;
 }
 
-/**
- * Whether the member was down at `atMs`. An outage whose end was not recorded counts only if the member is still down
- * now.
- */
-function wasDown(member: MemberView, atMs: number, events: readonly LoggedEvent[]): boolean {
-  let fromMs: number | null = null;
-  for (const event of events) {
-    if (event.kind !== 'notice' || !('name' in event.facts) || event.facts.name !== member.name) continue;
-    const { facts } = event;
-    if (facts.what === 'memberDown') fromMs = event.atMs;
-    if (facts.what !== 'memberBack') continue;
-    if (event.atMs - facts.awayMs <= atMs && atMs < event.atMs) return true;
-    fromMs = null;
-  }
-  return fromMs !== null && fromMs <= atMs && isSilent(member);
+function changeAt(
+  name: string,
+  timeMs: number,
+  events: readonly LoggedEvent[],
+): (LoggedEvent & { kind: 'state' }) | undefined {
+  const last = events.findLast(
+    (each) =>
+      each.atMs <= timeMs && (each.kind === 'statesEnd' || (each.kind === 'state' && each.name === name)),
+  );
+  return last?.kind === 'state' ? last : undefined;
 }

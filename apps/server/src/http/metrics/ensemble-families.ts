@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { hasQuorum } from '@vivarium/timeline';
+import { hasQuorum, isAnswering, isInDoubt, isSilent } from '@vivarium/timeline';
 import type { Family } from './prometheus.ts';
 
 const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member: String(id), name });
@@ -11,7 +11,7 @@ const labelsOf = ({ id, name }: MemberView): Record<string, string> => ({ member
 const fresh =
   <T>(of: (member: MemberView) => T | null) =>
   (member: MemberView): T | null =>
-    member.state === 'up' && member.cause === null ? of(member) : null;
+    isAnswering(member) && member.cause === null ? of(member) : null;
 
 /** Returns Prometheus metrics for the ensemble state that the page shows. Unknown values are omitted. */
 export function ensembleFamilies({ members, standing, client }: EnsembleView, elections: number): Family[] {
@@ -31,20 +31,22 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
   const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';
   const isServing = hasQuorum(standing.verdict);
   return [
-    gauge('up', 'Whether the member answers.', ({ state, unreachableSinceMs }) =>
-      state === 'unknown' && unreachableSinceMs === undefined ? null : Number(state === 'up'),
+    gauge('up', 'Whether the member answers.', (member) =>
+      isAnswering(member) ? 1 : isSilent(member) ? 0 : null,
     ),
     gauge(
       'observed',
       'Whether the member is known to be up or down; 0 if it is not reachable from here.',
-      ({ state }) => Number(state !== 'unknown'),
+      (member) => Number(!isInDoubt(member)),
     ),
-    gauge('leader', 'Whether the member is the leader.', ({ state, mode, isShared }) =>
-      mode === null || state !== 'up' || isShared || (mode === 'looking' && isLeaderUnseen)
+    gauge('leader', 'Whether the member is the leader.', ({ condition, mode, isShared }) =>
+      mode === null || !isAnswering({ condition }) || isShared || (mode === 'looking' && isLeaderUnseen)
         ? null
         : Number(mode === 'leader'),
     ),
-    gauge('epoch', 'The epoch that the member is in.', ({ state, epoch }) => (state === 'up' ? epoch : null)),
+    gauge('epoch', 'The epoch that the member is in.', (member) =>
+      isAnswering(member) ? member.epoch : null,
+    ),
     gauge(
       'lag_txns',
       'Committed transactions by which the member is behind the leader.',

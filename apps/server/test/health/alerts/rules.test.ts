@@ -39,7 +39,7 @@ interface Moment {
 /** Returns the facts of a moment by the names of their collectors. */
 function factsOf({ isLed = true, second, figures, elections = [], znodes, large, ...rest }: Moment) {
   const failovers = elections.map((startedAtMs) => ({
-    cause: { kind: rest.kind },
+    cause: { kind: rest.kind ?? 'leaderLost' },
     toLeader: 1,
     toEpoch: 2,
     startedAtMs,
@@ -207,7 +207,7 @@ it('ends problems of members that have left the ensemble', () => {
 it('stores one count an hour, and finds the one of a day ago after a restart', async () => {
   const znodeCounts = { hourly: [] };
   const dayAgo = async (ms: number) => {
-    const view = () => ({ members: [{ state: 'up', nodeCount: ms / HOUR }] });
+    const view = () => ({ members: [{ ...member(1), nodeCount: ms / HOUR }] });
     const deps = { source: { status: { viewModel: { view } } }, znodeCounts } as unknown as CollectorDeps;
     const reader = znodeCount.open(deps, () => () => ({}));
     return (await readOnce(reader, { nowMs: START + ms, pace: 'rest' })).value?.dayAgo;

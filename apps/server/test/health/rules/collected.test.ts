@@ -67,7 +67,7 @@ describe('a silent member', () => {
   const codesAfter = async (seconds: number, reason: object): Promise<string[]> => {
     const check = new RuleBench(
       memberSilent,
-      statusDeps([{ ...member(1), state: 'down', cause: '', reason }]),
+      statusDeps([{ ...member(1, { state: 'down' }), cause: '', reason }]),
     );
     await check.run(0);
     return (await check.run(seconds * 1_000)).map(({ code }) => code);

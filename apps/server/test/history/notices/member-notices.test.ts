@@ -1,10 +1,16 @@
 import type { Change, EventView, FailoverSummary, VerdictView } from '@vivarium/contract';
+import { type Condition, isMute, unknownMember, type Verdict } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 import { Hub } from '../../../src/stream/hub.ts';
 
 const START_MS = 1_000_000;
+const SERVING: Condition = { state: 'serving', reason: 'answers', sinceMs: null };
+const USUAL: Partial<Record<EventView['what'], Condition>> = {
+  memberDown: { state: 'down', reason: 'refused', sinceMs: null },
+  memberUnreachable: { state: 'unreachable', reason: 'noWitness', sinceMs: null },
+};
 
 beforeEach(() => void vi.useFakeTimers({ now: START_MS }));
 afterEach(() => void vi.useRealTimers());
@@ -28,15 +34,22 @@ function watchMembers() {
     viewModel,
     told,
     /** Advances the clock by `ms`, then reports that member zk-1 is up or down. */
-    async after(ms: number, what: EventView['what']): Promise<void> {
+    async after(ms: number, what: EventView['what'], judgement = USUAL[what] ?? SERVING): Promise<void> {
       await vi.advanceTimersByTimeAsync(ms);
-      hub.addEvent(what, { member: 'zk-1', detail: 'refused' });
+      const condition = { ...judgement, sinceMs: Date.now() };
+      viewModel.update({ ...viewModel.current, members: [{ ...unknownMember(1), name: 'zk-1', condition }] });
+      hub.addEvent(what, {
+        member: 'zk-1',
+        detail: 'refused',
+        ...(isMute(condition.state) && { condition }),
+      });
     },
     async failover(failover: Partial<FailoverSummary>): Promise<void> {
       hub.publish({ kind: 'failover', failover: { state: 'ended', gapMs: 178, ...failover } } as Change);
       await vi.advanceTimersByTimeAsync(1_000);
     },
     async quorum(kind: VerdictView['kind'], forMs: number, gapSinceMs: number | null = null): Promise<void> {
+      viewModel.update({ ...viewModel.current, verdict: { kind } as Verdict });
       standing(kind, gapSinceMs);
       await vi.advanceTimersByTimeAsync(forMs);
     },
@@ -55,15 +68,50 @@ it('reports a member that stops answering and returns, at the times at which it 
   ]);
 });
 
-it('says so if a member answers again but does not serve', async () => {
-  const { members, viewModel, after } = watchMembers();
-  const stuck = { name: 'zk-1', condition: { state: 'notServing' } };
-  vi.spyOn(viewModel, 'current', 'get').mockReturnValue({ ...viewModel.current, members: [stuck as never] });
-  const listener = vi.fn();
-  members.listen(listener);
-  for (const what of ['memberUp', 'memberDown', 'memberUp'] as const) await after(5_000, what);
-  await vi.advanceTimersByTimeAsync(5_000);
-  expect(listener.mock.lastCall?.[0]).toMatchObject({ what: 'memberBack', isNotServing: true });
+it.each([1_000, 4_000, 90_000])(
+  'ends the fault of a member that serves %i ms after its first answer',
+  async (ms) => {
+    const { members, after } = watchMembers();
+    const listener = vi.fn();
+    members.listen(listener);
+    await after(0, 'memberUp');
+    await after(1_000, 'memberDown');
+    await after(5_000, 'memberUp', { state: 'notServing', reason: 'saysSo', sinceMs: null });
+    await after(ms, 'modeChanged');
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect(listener.mock.calls.map(([facts]) => facts)).toMatchObject([
+      { what: 'memberDown' },
+      ...(ms > 3_000 ? [{ what: 'memberBack', isNotServing: true }] : []),
+      { what: 'memberBack', isServing: true, awayMs: expect.closeTo(5_000 + ms, -3) },
+    ]);
+  },
+);
+
+it('tells a late member as silent, and corrects that when its end shows', async () => {
+  const { members, after } = watchMembers();
+  const told: unknown[] = [];
+  members.listen(
+    (facts) => facts.what === 'memberDown' && told.push([facts.condition?.reason, facts.isUnobserved]),
+  );
+  await after(0, 'memberUp');
+  await after(1_000, 'memberUnreachable', { state: 'silent', reason: 'late', sinceMs: null });
+  await after(2_000, 'memberDown', { state: 'down', reason: 'leftOut', sinceMs: null });
+  await after(2_000, 'memberDown');
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(told).toEqual([
+    ['late', undefined],
+    ['refused', undefined],
+  ]);
+});
+
+it('ends a lost quorum once there is a leader, and a fault that an earlier run has left open', async () => {
+  const { members, told, quorum, after } = watchMembers();
+  members.resume([{ atMs: 0, facts: { what: 'memberDown', name: 'zk-1', cause: null, reason: null } }]);
+  for (const kind of ['led', 'noQuorum', 'unknown'] as const) await quorum(kind, 5_000);
+  expect(told.map(([what]) => what)).toEqual(['quorumLost']);
+  await after(0, 'memberUp');
+  await quorum('led', 5_000);
+  expect(told.map(([what]) => what)).toEqual(['quorumLost', 'memberBack', 'quorumBack']);
 });
 
 it('reports neither a member that starts nor one that misses an answer for a moment', async () => {
@@ -193,6 +241,7 @@ it('reports a member as down if it refuses right after a broken connection', asy
     what: 'memberDown',
     name: 'zk-1',
     cause: 'refused',
+    condition: expect.objectContaining({ state: 'down', reason: 'refused' }),
     reason: null,
   });
 });

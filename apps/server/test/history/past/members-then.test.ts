@@ -4,17 +4,21 @@ import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/eve
 import { membersThen } from '../../../src/history/past/members-then.ts';
 
 const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ atMs, ...facts });
+const serves = (atMs: number, name: string, mode: 'leader' | 'follower' | 'observer'): LoggedEvent =>
+  event(atMs, { kind: 'state', name, state: 'serving', reason: 'answers', mode });
 const EVENTS = [
   event(1_000, { kind: 'leader', name: 'zk-1', epoch: 4 }),
-  event(5_000, {
-    kind: 'notice',
-    facts: { what: 'memberDown', name: 'zk-1', cause: null, reason: null },
-  }),
+  serves(1_000, 'zk-1', 'leader'),
+  serves(1_000, 'zk-2', 'follower'),
+  serves(1_000, 'zk-3', 'observer'),
+  event(5_000, { kind: 'state', name: 'zk-1', state: 'silent', reason: 'late' }),
+  event(5_000, { kind: 'state', name: 'zk-1', state: 'down', reason: 'refused' }),
   event(6_000, {
     kind: 'notice',
     facts: { what: 'elected', name: 'zk-2', epoch: 5, from: 'zk-1', gapMs: 200 },
   }),
-  event(9_000, { kind: 'notice', facts: { what: 'memberBack', name: 'zk-1', awayMs: 4_000 } }),
+  serves(9_000, 'zk-1', 'follower'),
+  event(20_000, { kind: 'statesEnd' }),
 ];
 const MEMBERS = [1, 2, 3].map((id) => ({
   ...unknownMember(id),
@@ -34,4 +38,9 @@ it('knows which member was the leader at a moment, and which did not answer', ()
 
 it('knows nothing of an epoch without a record', () => {
   expect(rolesAt(3, 500)).toEqual([null]);
+});
+
+it('assumes no role for a member before it was seen, or while Vivarium did not run', () => {
+  expect(rolesAt(4, 500)).toEqual(['zk-1', 'leader', 'unknown', 'unknown']);
+  expect(rolesAt(5, 30_000)).toEqual(['zk-2', 'unknown', 'leader', 'unknown']);
 });

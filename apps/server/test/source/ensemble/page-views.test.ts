@@ -23,7 +23,12 @@ describe('a failover as the page gets it', () => {
     expect(modelOf(timeline).view().failovers).toEqual([
       {
         id: 1,
-        cause: { kind: 'killed', member: 3, text: 'killed', absent: [{ member: 3, state: 'down', tMs: 0 }] },
+        cause: {
+          kind: 'killed',
+          member: 3,
+          text: 'killed',
+          absent: [{ member: 3, state: 'down', reason: 'killed', tMs: 0 }],
+        },
         state: 'ended',
         startedAtMs: 1_000_200,
         endedAtMs: 1_000_325,

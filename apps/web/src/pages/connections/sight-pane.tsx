@@ -1,12 +1,13 @@
 import { useLocation } from '@tanstack/react-router';
 import type { ConnectionView, Word } from '@vivarium/contract';
+import { isUnreachable } from '@vivarium/timeline';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { SourceSwitch } from '../../shared/connection/source-switch.tsx';
 import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { blockedIn, useBlocked, useIsWatchCountBlocked } from '../../shared/four-letter/use-blocked.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import { isUnobserved, isUnreachable } from '../../shared/member/appearance.ts';
+import { isUnobserved } from '../../shared/member/appearance.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { FoldedPane } from '../../shared/ui/folded-pane.tsx';

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { effectOf } from '../../shared/control/effect.ts';
 import { type ControlTranslate, useControlTexts } from '../../shared/control/en.ts';
 import { needsIntent, useControl } from '../../shared/control/use-control.ts';
-import { isInStep, leads } from '../../shared/member/appearance.ts';
+import { isInQuorum, leads } from '../../shared/member/appearance.ts';
 import { can } from '../../shared/stores/capabilities.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -66,7 +66,9 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
 
 /** Whether another voter is in sync, so that it can take over. */
 function hasSuccessor({ members, standing }: EnsembleView): boolean {
-  return members.some((each) => each.weight !== 0 && isInStep(each, standing) && !leads(each, standing));
+  return members.some(
+    (each) => each.weight !== 0 && isInQuorum(each, { members, standing }) && !leads(each, standing),
+  );
 }
 
 /** Whether the member is a Vivarium server, judging by its version. Only those can hand over leadership. */

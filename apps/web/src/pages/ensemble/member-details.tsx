@@ -1,9 +1,8 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isMute } from '@vivarium/timeline';
+import { isAnswering, isMute } from '@vivarium/timeline';
 import { useWordTexts } from '../../shared/four-letter/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { isSilent } from '../../shared/member/appearance.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { Choice } from '../../shared/ui/button.tsx';
 import { type MemberPanelName, PANELS } from '../../shared/url/page-search.ts';
@@ -47,7 +46,7 @@ export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetail
           <span className="mono">{address}</span>
           <span className="soft">
             <Age member={member} />
-            {isSilent(member) ? null : facts.map((fact) => ` · ${fact}`).join('')}
+            {!isAnswering(member) ? null : facts.map((fact) => ` · ${fact}`).join('')}
           </span>
         </div>
       )}

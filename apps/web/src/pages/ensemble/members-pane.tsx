@@ -1,12 +1,11 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isStoppedOnRequest, stopSafetyOf } from '@vivarium/timeline';
+import { isAnswering, isInSync, isStoppedOnRequest, isUnreachable, judgeStop } from '@vivarium/timeline';
 import { Check, ChevronDown, ChevronRight, CircleHelp, Copy, OctagonX, Vote } from 'lucide-react';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
-  isSilent,
   isUnobserved,
-  isUnreachable,
+  judgedEnsemble,
   lagText,
   leads,
   modeLine,
@@ -59,7 +58,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
   const { members, standing } = ensemble;
   const clients = useClientColumn(members);
   const isReplaced = (member: MemberView): boolean =>
-    member.mode === 'leader' && !isSilent(member) && glyphOf(member, standing) === 'unknown';
+    member.mode === 'leader' && isAnswering(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
     <span className={css.mode} data-testid="mode">
       <Glyph kind={glyphOf(member, standing)} size={18} />
@@ -165,7 +164,7 @@ function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProp
 function Zxid({ member }: MemberProps) {
   if (member.zxid === null) return <Unknown />;
   return (
-    <span className={css.zxid} data-figure="zxid" data-old={isSilent(member)}>
+    <span className={css.zxid} data-figure="zxid" data-old={!isAnswering(member)}>
       {member.zxid}
     </span>
   );
@@ -186,14 +185,9 @@ function Version({ member }: MemberProps) {
 /** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */
 function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
   const et = useEnsembleTexts();
-  const { members, standing } = ensemble;
-  const { cuts, verdict } = standing;
+
   const isLate = useLive(isBehind);
-  const leader = verdict.kind === 'led' ? verdict.leader : null;
-  const safety = stopSafetyOf(
-    { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' },
-    member.id,
-  );
+  const safety = judgeStop(judgedEnsemble(ensemble), member.id);
   if (safety === null || isUnreachable(member))
     return member.polledAtMs === null ? null : <Age member={member} />;
   const { after, needed } = safety;
@@ -214,14 +208,19 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
 
 function Lag({ member }: MemberProps) {
   const t = useTranslate();
-  if (member.lagTxns === null || isSilent(member) || member.condition?.reason === 'saysSo')
+  if (
+    member.lagTxns === null ||
+    !isAnswering(member) ||
+    (member.lagTxns === 0 && !isInSync(member)) ||
+    member.condition.reason === 'saysSo'
+  )
     return (
       <span className={css.lag}>
         <Unknown />
       </span>
     );
   return (
-    <span className={css.lag} data-figure="lag" data-far={member.lagTxns > 10}>
+    <span className={css.lag} data-figure="lag" data-far={member.lagTxns > 10 || !isInSync(member)}>
       {lagText(member.lagTxns, t)}
     </span>
   );

@@ -1,7 +1,7 @@
 import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
-import { isPartlySeen } from '@vivarium/timeline';
+import { isAnswering, isPartlySeen } from '@vivarium/timeline';
 import type { Explain } from '../../shared/i18n/language.ts';
-import { isSilent, nameOfMember } from '../../shared/member/appearance.ts';
+import { nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */
@@ -49,7 +49,7 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
   const sentences = members.flatMap((member): string[] => {
     const { name, phase } = member;
     // The row of a member that does not answer says so.
-    if (isSilent(member)) return [];
+    if (!isAnswering(member)) return [];
     if (member.isolated) return [et('reason.isolated', { name })];
     if (member.server === null && !member.isShared && member.mode !== 'standalone')
       return [et('reason.stray', { name })];

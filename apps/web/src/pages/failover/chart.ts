@@ -1,5 +1,12 @@
-import type { EnsembleView, FailoverView, MemberView, StandingView } from '@vivarium/contract';
+import type {
+  EnsembleView,
+  FailoverSummary,
+  FailoverView,
+  MemberView,
+  StandingView,
+} from '@vivarium/contract';
 import {
+  type DrawnLanes,
   type DrawnState,
   hasQuorum,
   isPartlySeen,
@@ -8,26 +15,28 @@ import {
   recordedLanes,
   stateAt,
   type WriteState,
+  withoutRepeats,
 } from '@vivarium/timeline';
 import { glyphOf } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
 import { diagramNames } from '../../shared/short-names.ts';
-import { ELECTION, type TimeAxis } from './time-axis.ts';
+import { type LiveAxis, liveAxis } from './live-axis.ts';
+import type { TimeAxis } from './time-axis.ts';
 
-/** How far the live part of a lane reaches back, ms: beside an election, and if it has the whole lane. */
-const WINDOW_MS = { beside: 30_000, alone: 120_000 };
+/** How far the live lanes reach back, ms. */
+const WINDOW_MS = 300_000;
 /** The members' first answers arrive within this time, which the lanes leave out, ms. */
 const FIRST_ANSWERS_MS = 1_000;
-/** Where the live part begins beside an election, as a share of the lane. */
-const LIVE_FROM = 0.8;
-/** Where the present is. The rest of the lane makes a state visible as soon as it begins. */
-const NOW = 0.985;
 
 /** A stretch of a lane. It ends where the next one begins. */
 export interface Band<State> {
   readonly state: State;
   /** From 0 to 1. */
   readonly from: number;
+  /** In the live lanes: its length once it has ended, unless it began before them. */
+  readonly forMs?: number | undefined;
+  /** In the lane of writes: the record that has measured this outage. */
+  readonly record?: FailoverSummary | undefined;
 }
 
 export interface Lane {
@@ -40,18 +49,11 @@ export interface Lane {
   readonly bands: readonly Band<DrawnState>[];
 }
 
-/** The part of the lanes that runs up to the present. Times are by the server's clock. */
-interface LivePart {
-  readonly sinceMs: number;
-  readonly nowMs: number;
-  readonly placeOf: (atMs: number) => number;
-}
-
 export interface Chart {
   readonly lanes: readonly Lane[];
   readonly writes: readonly Band<WriteState>[];
   readonly writeState: WriteState;
-  readonly live: LivePart | null;
+  readonly live: LiveAxis | null;
 }
 
 export interface ChartInput {
@@ -76,53 +78,91 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
     const name = names[at] ?? String(id);
     return { id, name, member: present[at], state: stateAt(changes, tMs), bands: placed(changes) };
   });
-  return { lanes, writes: placed(writes), writeState: stateAt(writes, tMs), live: null };
+  return {
+    lanes,
+    writes: withRecord(placed(writes), view.summary, 0, 1),
+    writeState: stateAt(writes, tMs),
+    live: null,
+  };
 }
 
 /**
- * Returns the lanes of the present members: the latest election, if there is one, and the server's changes since.
+ * Returns the lanes of the present members in the last minutes.
  * @param lostAtMs since when the page has had no news; null while it is connected
  */
-export function liveChart(input: ChartInput, nowMs: number, lostAtMs: number | null): Chart {
-  const { ensemble, view } = input;
-  const { standing } = ensemble;
-  const isRunning = view?.summary.state === 'running';
-  const live = livePart(input, nowMs);
-  const continued = <State>(
-    before: readonly Band<State>[],
-    changes: readonly LaneChange<State>[],
-    present: LaneChange<State>,
-  ): Band<State>[] => {
-    const since = [...changes.filter(({ tMs }) => tMs < present.tMs), present];
-    return joined([...before, ...since.map(({ state, tMs }) => ({ state, from: live.placeOf(tMs) }))]);
-  };
-  // The verdict and the cut links can say more about the present than the list of changes.
-  const presently = <State>(state: State, tMs = nowMs): LaneChange<State | 'unknown'> =>
-    lostAtMs === null ? { state, tMs } : { state: 'unknown', tMs: lostAtMs };
-  const recorded = recordedChart(input);
-  const history = liveLanes(ensemble.members);
+export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): Chart {
+  const drawn = lanesUntil(ensemble, nowMs, lostAtMs);
+  const live = liveAxis(drawn, startOf(ensemble, nowMs), nowMs);
+  const placed = <State>(changes: readonly LaneChange<State>[]): Band<State>[] =>
+    joined(
+      changes.map(({ state, tMs }, at) => {
+        const untilMs = changes[at + 1]?.tMs;
+        const forMs = untilMs === undefined || tMs <= live.sinceMs ? undefined : untilMs - tMs;
+        return { state, from: live.placeOf(tMs), forMs };
+      }),
+    );
   const names = diagramNames(ensemble.members.map(({ name }) => name));
   const lanes = ensemble.members.map((member, at): Lane => {
-    const { id, name } = member;
-    const before = recorded.lanes.find((lane) => lane.member === member)?.bands ?? [
-      { state: 'unknown', from: 0 },
-    ];
-    const present = presently<DrawnState>(glyphOf(member, standing));
-    const bands = continued(before, withoutPhases(history.members[at]?.changes ?? []), present);
-    return { id, name: names[at] ?? name, member, state: present.state, bands };
+    const changes = drawn.members[at]?.changes ?? [];
+    return {
+      id: member.id,
+      name: names[at] ?? member.name,
+      member,
+      state: stateAt(changes, Number.POSITIVE_INFINITY),
+      bands: placed(changes),
+    };
   });
-  // Voters that are not observed may be serving. Only a later epoch will prove this outage.
-  const isUnproven = isRunning && 'isPartial' in standing.verdict;
-  const known = recorded.writes.map(
-    (band): Band<WriteState> =>
-      isUnproven && band.state === 'blocked' ? { ...band, state: 'unknown' } : band,
-  );
+  const writes = ensemble.failovers.reduce((bands, record) => {
+    const { gapSinceMs, gapMs } = record;
+    return gapSinceMs === null || gapMs === null
+      ? bands
+      : withRecord(bands, record, live.placeOf(gapSinceMs), live.placeOf(gapSinceMs + gapMs));
+  }, placed(drawn.writes));
+  return { lanes, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };
+}
+
+/** Ends the lanes with the present, about which the verdict and the cut links can say more than the list of changes. */
+function lanesUntil(
+  { members, standing, failovers }: EnsembleView,
+  nowMs: number,
+  lostAtMs: number | null,
+): DrawnLanes {
+  const endedBy = <State>(
+    changes: readonly LaneChange<State>[],
+    state: State,
+    tMs = nowMs,
+  ): LaneChange<State | 'unknown'>[] => {
+    const present: LaneChange<State | 'unknown'> =
+      lostAtMs === null ? { state, tMs } : { state: 'unknown', tMs: lostAtMs };
+    return withoutRepeats([...changes.filter((each) => each.tMs < present.tMs), present]);
+  };
+  const history = liveLanes(members, failovers);
   const judged = writeStateOf(standing);
-  const present = presently(
-    judged === 'writable' ? stateAt(history.writes, Number.POSITIVE_INFINITY) : judged,
-    judged === 'blocked' ? (standing.gapSinceMs ?? nowMs) : nowMs,
+  return {
+    members: members.map((member, at) => ({
+      id: member.id,
+      changes: endedBy(withoutPhases(history.members[at]?.changes ?? []), glyphOf(member, standing)),
+    })),
+    writes: endedBy(
+      history.writes,
+      judged === 'writable' ? stateAt(history.writes, Number.POSITIVE_INFINITY) : judged,
+      judged === 'blocked' ? (standing.gapSinceMs ?? nowMs) : nowMs,
+    ),
+  };
+}
+
+/** Gives a record to the outage that has the most room between two places. */
+function withRecord(
+  bands: Band<WriteState>[],
+  record: FailoverSummary,
+  from: number,
+  to: number,
+): Band<WriteState>[] {
+  const widths = bands.map((band, at) =>
+    band.state === 'blocked' ? Math.min(to, bands[at + 1]?.from ?? 1) - Math.max(from, band.from) : 0,
   );
-  return { lanes, writes: continued(known, history.writes, present), writeState: present.state, live };
+  const widest = Math.max(...widths);
+  return bands.map((band, at) => (widest > 0 && at === widths.indexOf(widest) ? { ...band, record } : band));
 }
 
 function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
@@ -132,20 +172,12 @@ function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
   return verdict.kind === 'led' && isMinority(verdict) ? 'unknown' : 'writable';
 }
 
-function livePart({ ensemble, view }: ChartInput, nowMs: number): LivePart {
-  const known = ensemble.members.flatMap(
-    ({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? [],
-  );
-  const firstMs = Math.min(nowMs, ...known.map(({ sinceMs }) => sinceMs + FIRST_ANSWERS_MS));
-  const sinceMs =
-    view === undefined
-      ? Math.max(firstMs, nowMs - WINDOW_MS.alone)
-      : Math.max(view.summary.endedAtMs ?? nowMs, nowMs - WINDOW_MS.beside);
-  const from =
-    view === undefined ? 0 : view.summary.state === 'running' ? ELECTION.toWhileRunning : LIVE_FROM;
-  const placeOf = (atMs: number): number =>
-    from + (NOW - from) * Math.min(1, Math.max(0, atMs - sinceMs) / Math.max(1, nowMs - sinceMs));
-  return { sinceMs, nowMs, placeOf };
+/** The first election of members that Vivarium starts is no outage, so the lanes begin after it. */
+function startOf({ members, failovers }: EnsembleView, nowMs: number): number {
+  const known = members.flatMap(({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? []);
+  const firstMs = Math.min(...known.map(({ sinceMs }) => sinceMs + FIRST_ANSWERS_MS));
+  const startedMs = failovers.findLast(({ cause }) => cause.kind === 'started')?.endedAtMs ?? 0;
+  return Math.min(nowMs - 1, Math.max(firstMs, startedMs + 1, nowMs - WINDOW_MS));
 }
 
 /** Agreeing on the epoch is the first step of syncing. */

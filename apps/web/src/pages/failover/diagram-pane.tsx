@@ -5,7 +5,6 @@ import { controlText } from '../../shared/control/effect.ts';
 import { useControlTexts } from '../../shared/control/en.ts';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
 import { useControl } from '../../shared/control/use-control.ts';
-import { outageText } from '../../shared/failover/outage-text.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { can } from '../../shared/stores/capabilities.ts';
@@ -35,7 +34,7 @@ interface DiagramPaneProps {
   readonly chart: Chart;
   readonly axis: TimeAxis;
   readonly steps: readonly Step[];
-  readonly outage: string | null;
+
   readonly replay: Replay;
   readonly showsPhases: boolean;
   /** Whether no later election has been recorded. Only then do the members have buttons. */
@@ -47,7 +46,7 @@ interface DiagramPaneProps {
 
 /** Shows the ring beside the lanes, with each member's clients and the buttons that kill or start it. */
 export function DiagramPane(props: DiagramPaneProps) {
-  const { ensemble, view, other, chart, axis, steps, outage, replay, showsPhases, isLatest, onLive } = props;
+  const { ensemble, view, other, chart, axis, steps, replay, showsPhases, isLatest, onLive } = props;
   const t = useTranslate();
   const ft = useFailoverTexts();
   const { act, block, fault } = useControl(ensemble);
@@ -100,24 +99,23 @@ export function DiagramPane(props: DiagramPaneProps) {
           {hasMessages ? <MessageLegend /> : null}
         </div>
         <div className={css.charts} data-live={live !== null}>
-          <Lanes chart={chart} label={t('failover.lanes')} outage={outage} beside={beside}>
+          <Lanes chart={chart} label={t('failover.lanes')} beside={beside}>
             {isLatest ? (
               <p className={`label ${lanesCss.clientsHead}`} title={clients.hint} aria-hidden="true">
                 {clients.head}
               </p>
             ) : null}
             {view !== undefined && showsPhases ? <VoteArrows {...{ view, axis, replay }} /> : null}
-            {view === undefined ? (
-              live && <ClockAxis {...live} />
+            {live === null ? (
+              <ElectionAxis {...{ axis, steps, replay }} />
             ) : (
-              <ElectionAxis {...{ axis, live, steps, replay }} />
+              <ClockAxis live={live} records={ensemble.failovers} />
             )}
           </Lanes>
           {other === undefined ? null : (
             <Lanes
               chart={recordedChart({ ensemble, view: other, axis, showsPhases }, replay.tMs ?? undefined)}
               label={ft('compared')}
-              outage={outageText(other.summary, t)}
             >
               <p className={`label cut ${lanesCss.numbers}`}>{ft('compared')}</p>
               <VoteArrows view={other} axis={axis} />

@@ -48,14 +48,14 @@ export function ExplanationPane({ summary, steps, tMs, tools, children }: Explan
   );
 }
 
-/** Says how the outage was measured, with the bounds of an estimate. */
+/** Says how the outage was measured, with its bounds unless the lower one is next to nothing. */
 function Method({ summary: { gapBy, gapBoundsMs: bounds } }: { readonly summary: FailoverSummary }) {
   const t = useTranslate();
   if (gapBy === null) return null;
   return (
     <span className="label">
       {t(`failover.by.${gapBy}`)}
-      {bounds === undefined ? null : boundsText(bounds, t)}
+      {bounds === undefined || bounds.min < 100 ? null : boundsText(bounds, t)}
     </span>
   );
 }

@@ -1,5 +1,5 @@
 import type { FailoverView } from '@vivarium/contract';
-import { isElection, ledSince, recordedLanes } from '@vivarium/timeline';
+import { hasWaitedForSyncLimit, isElection, ledSince, recordedLanes } from '@vivarium/timeline';
 import {
   causeSentence,
   faultText,
@@ -9,7 +9,7 @@ import {
 } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
-import { formatTime, formatTook } from '../../shared/i18n/format.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import type { FailoverTranslate } from './en.ts';
 import { winningField } from './votes.ts';
@@ -21,6 +21,9 @@ export interface Step {
   readonly tMs?: number | undefined;
   readonly text: string;
 }
+
+/** A shorter outage cannot have expired a session, so an expiry during it is not part of its story, ms. */
+const EXPIRY_MIN_MS = 1_000;
 
 type RecordedLane = FailoverView['lanes'][number];
 
@@ -90,7 +93,7 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
 
 function winner(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
   const { summary, lanes } = view;
-  const { toLeader, toEpoch, electionMs, cause } = summary;
+  const { toLeader, toEpoch, cause } = summary;
   const nameOf = namesOf(view);
   if (toLeader === null && isStuck) return null;
   if (toLeader === null)
@@ -105,10 +108,10 @@ function winner(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
     .filter((lane) => hasReturned(lane) && lane.bands.at(-1)?.phase === 'broadcast')
     .map(({ member }) => member);
   const field = winningField(view);
-  const isTimed = electionMs !== null && back.length === 0;
+
   const sentences = [
     back.length === 0 ? [] : ft('step.back', { names: listNames(back, nameOf, t) }),
-    isTimed ? ft('step.wonIn', { name, took: formatTook(electionMs, t) }) : ft('step.won', { name }),
+    ft('step.won', { name }),
     field === null ? [] : ft(`step.by.${field}`),
   ];
   return { about: 'winner', tMs, text: sentences.flat().join(t('between.sentences')) };
@@ -124,8 +127,13 @@ function writes(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
     const key = summary.cause.kind === 'beforeStart' ? 'step.blockedBefore' : 'step.blocked';
     return { about: 'writes', text: ft(key, { time: formatTime(summary.gapSinceMs) }) };
   }
-  const n = marks.filter(({ kind }) => kind === 'sessionExpired').length;
-  const sentences = [ft('step.writes', { took }), n === 0 ? [] : ft('step.expired', { n })];
+  const mayExpire = (summary.gapMs ?? EXPIRY_MIN_MS) >= EXPIRY_MIN_MS;
+  const n = mayExpire ? marks.filter(({ kind }) => kind === 'sessionExpired').length : 0;
+  const sentences = [
+    ft('step.writes', { took }),
+    hasWaitedForSyncLimit(view) ? ft('step.syncLimit') : [],
+    n === 0 ? [] : ft('step.expired', { n }),
+  ];
   return {
     about: 'writes',
     tMs: recordedLanes(view).writes.findLast(({ state, tMs }) => state === 'writable' && Number.isFinite(tMs))

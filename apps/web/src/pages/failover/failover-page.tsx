@@ -16,7 +16,7 @@ const LIVE = { to: '/c/$conn/failover', params: { conn: here } } as const;
 const isEmpty = (search: FailoverSearch): boolean =>
   Object.values(search).every((each) => each === undefined);
 
-/** Shows the members live with their latest election, or the election that the address or a file names. */
+/** Shows the members in the last minutes, or the election that the address or a file names. */
 export function FailoverPage() {
   const t = useTranslate();
   usePageTitle(t('nav.failover'));
@@ -29,17 +29,19 @@ export function FailoverPage() {
   const id = params.id === undefined ? latest : Number(params.id);
   const { data, error, failureReason } = useFailover(id);
   const isListed = ensemble?.failovers.some((each) => each.id === id) === true;
-  // The latest election is live under its own address too, so the page goes on when it is succeeded or withdrawn.
-  const movesOn = file === null && (isEmpty(search) || !isListed);
+  // A replay that began on the live page returns to it.
+  const isFromLive = useRef(true);
+  if (isEmpty(search)) isFromLive.current = params.id === undefined;
+  const isWithdrawn = file === null && ensemble !== null && params.id !== undefined && !isListed;
   const lastLatest = useRef(latest);
   useEffect(() => {
-    if (movesOn && id === lastLatest.current && id !== latest) void navigate({ ...LIVE, replace: true });
+    if (isWithdrawn && id === lastLatest.current) void navigate({ ...LIVE, replace: true });
     lastLatest.current = latest;
-  }, [id, latest, movesOn, navigate]);
+  }, [id, latest, isWithdrawn, navigate]);
   if (ensemble === null) return <PageHeading caption={t('verdict.connecting')} />;
   const go = (next: FailoverSearch): void => {
     // A position belongs to one election. Without one, the page goes on to the next election.
-    const follows = id === null || (id === latest && isEmpty(next));
+    const follows = id === null || (id === latest && isEmpty(next) && isFromLive.current);
     if (file !== null) setFile({ ...file, search: next });
     else void navigate({ ...(follows ? LIVE : linkTo(id)), search: next, replace: true });
   };
@@ -54,6 +56,7 @@ export function FailoverPage() {
       error={file === null ? (error ?? failureReason) : null}
       fileName={file?.name}
       isLatest={file === null && (id === latest || !isListed)}
+      isChosen={params.id !== undefined}
       search={file === null ? search : (file.search ?? {})}
       onGo={go}
       onLive={goLive}

@@ -2,7 +2,7 @@ import type { EnsembleView, FailoverView as Recording } from '@vivarium/contract
 import { Download } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { inOrder, keyMarks, stepFrom } from '../../shared/failover/key-marks.ts';
-import { lastedText, outageText } from '../../shared/failover/outage-text.ts';
+import { lastedText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -41,8 +41,10 @@ interface FailoverViewProps {
   readonly error: Error | null;
   /** Set if the record comes from a file. */
   readonly fileName: string | undefined;
-  /** Whether the lanes continue to the present, because no later election has been recorded. */
+  /** Whether no later election has been recorded. */
   readonly isLatest: boolean;
+  /** Whether the address names the election, so that the lanes zoom into it. */
+  readonly isChosen: boolean;
   readonly search: FailoverSearch;
   readonly onGo: (next: FailoverSearch) => void;
   readonly onLive: () => void;
@@ -78,16 +80,18 @@ export function FailoverView(props: FailoverViewProps) {
   const lostAtMs = useLive(({ link, heardAtMs, skewMs }) =>
     link.state === 'live' ? null : (heardAtMs ?? 0) + skewMs,
   );
-  const isLive = view === undefined || (isLatest && tMs === null && !showsPhases);
+  const isLive = view === undefined || (isLatest && !props.isChosen && tMs === null && !showsPhases);
   const input = { ensemble, view, axis, showsPhases };
-  const chart = isLive ? liveChart(input, nowMs, lostAtMs) : recordedChart(input, tMs ?? undefined);
+  const chart = isLive ? liveChart(ensemble, nowMs, lostAtMs) : recordedChart(input, tMs ?? undefined);
   const { gapSinceMs } = ensemble.standing;
   const isStuck = useLive((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
   const steps = view === undefined ? [] : explain(view, { t, ft, isStuck });
   const blockedMs =
     isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
-  const soFar = blockedMs === null ? null : t('failover.gapRuns', { took: lastedText(blockedMs, t) });
-  const outage = summary === undefined ? null : outageText(summary, t);
+  const soFar =
+    blockedMs === null || blockedMs < 1_000
+      ? null
+      : t('failover.gapRuns', { took: lastedText(blockedMs, t) });
 
   const showsAll = search.votes === 'all';
   const marks = useMemo(
@@ -123,7 +127,7 @@ export function FailoverView(props: FailoverViewProps) {
     <>
       <Heading {...{ view, isLive, soFar }} />
       <div className={`page ${css.page}`} data-bare={view === undefined && ensemble.failovers.length === 0}>
-        <DiagramPane {...{ ...input, other, chart, steps, outage, replay, isLatest, onLive }}>
+        <DiagramPane {...{ ...input, other, chart, steps, replay, isLatest, onLive }}>
           <ReplayBar {...{ summary, fileName, isLive, axis, replay, onLive }} />
         </DiagramPane>
         {view === undefined ? (

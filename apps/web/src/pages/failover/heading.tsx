@@ -1,16 +1,18 @@
-import type { FailoverView } from '@vivarium/contract';
-import { MINUTE_MS } from '@vivarium/timeline';
+import type { EnsembleView, FailoverView } from '@vivarium/contract';
+import { hasQuorum, isInSync, MINUTE_MS } from '@vivarium/timeline';
 import { causeSentence, isSuperseded } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { hasFaultSince } from '../../shared/member/appearance.ts';
+import { isUnobserved } from '../../shared/member/appearance.ts';
 import {
   useAbsenceSentence,
   useHeadingTellsOutage,
   useOutageSentence,
 } from '../../shared/member/outage-sentence.ts';
 import { useServingSentence } from '../../shared/member/use-serving-sentence.ts';
+import { verdictSentence } from '../../shared/member/verdict.ts';
 import { useOfNow } from '../../shared/stores/clock.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useFailoverTexts } from './en.ts';
@@ -26,23 +28,29 @@ interface HeadingProps {
   readonly soFar: string | null;
 }
 
-/** Sums up the election in one line. The live page tells a present outage, and without a recent election who serves. */
+/** Sums up a chosen election. The live page tells the present, and a recent election only while all members serve. */
 export function Heading({ view, isLive, soFar }: HeadingProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
-  const serving = [useAbsenceSentence() ?? [], useServingSentence() ?? t('nav.failover')]
+  const unanswered = useLive(({ ensemble, link }) =>
+    link.state === 'live' && ensemble?.standing.verdict.kind === 'unreachable'
+      ? verdictSentence(ensemble.standing.verdict, t)
+      : t('nav.failover'),
+  );
+  const serving = [useAbsenceSentence() ?? [], useServingSentence() ?? unanswered]
     .flat()
     .join(t('between.sentences'));
   const present = useOutageSentence();
   const outage = isLive ? present : null;
   useHeadingTellsOutage(outage !== null);
   const isOld = useOfNow((nowMs) => nowMs - (view?.summary.endedAtMs ?? nowMs) > NEWS_MS);
-  const endedAtMs = view?.summary.endedAtMs ?? Number.POSITIVE_INFINITY;
-  const hasLaterFault = useLive(({ ensemble }) => hasFaultSince(ensemble?.members ?? [], endedAtMs));
+  const isWell = useLive(
+    ({ ensemble, link }) => link.state === 'live' && ensemble !== null && doAllServe(ensemble),
+  );
   const hasLaterElection = useLive(
     ({ ensemble }) => view !== undefined && isSuperseded(view.summary, ensemble?.standing.epoch ?? null),
   );
-  const isOutdated = isOld || hasLaterFault || hasLaterElection;
+  const isOutdated = isOld || !isWell || hasLaterElection;
   const told =
     outage !== null || (isLive && (isOutdated || view?.summary.cause.kind === 'started')) ? undefined : view;
   const what = told
@@ -52,9 +60,18 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   return (
     <div className={`heading ${css.heading}`}>
       <h1>
+        {told && isLive ? ft('heading.at', { time: formatTime(told.summary.startedAtMs) }) : null}
         <strong>{what}</strong>
         {took === null ? null : ft('heading.outage', { took })}
       </h1>
     </div>
+  );
+}
+
+/** Members that are not polled cannot be seen to serve, and so do not count. */
+function doAllServe({ members, standing }: EnsembleView): boolean {
+  return (
+    hasQuorum(standing.verdict) === true &&
+    members.every((each) => isUnobserved(each) || (isInSync(each) && !each.isolated))
   );
 }

@@ -1,11 +1,16 @@
+import { Link } from '@tanstack/react-router';
+import type { FailoverSummary } from '@vivarium/contract';
+import { ZoomIn } from 'lucide-react';
 import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type Chart, percent } from './chart.ts';
+import { percent } from './chart.ts';
+import { linkTo } from './election-list.tsx';
 import { useFailoverTexts } from './en.ts';
 import type { Step } from './explanation.ts';
 import css from './lanes.module.css';
+import type { LiveAxis } from './live-axis.ts';
 import { timeOf } from './mark-list.tsx';
-import { ELECTION, type TimeAxis } from './time-axis.ts';
+import type { TimeAxis } from './time-axis.ts';
 import type { Replay } from './use-replay.ts';
 
 /** Ticks further right would cover the word "now". */
@@ -15,18 +20,17 @@ const NUMBER_PX = 20;
 
 interface ElectionAxisProps {
   readonly axis: TimeAxis;
-  readonly live: Chart['live'];
+
   readonly steps: readonly Step[];
   readonly replay: Replay;
 }
 
 /** Draws the numbers of the steps above the lanes, the times below them, and the position of the replay. */
-export function ElectionAxis({ axis, live, steps, replay: { tMs, seek } }: ElectionAxisProps) {
+export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxisProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
   const place = tMs === null ? 1 : axis.placeOf(tMs);
-  const liveFrom = live?.placeOf(live.sinceMs) ?? 1;
-  const hasLivePart = live !== null && liveFrom < ELECTION.toWhileRunning;
+
   return (
     <>
       <StepNumbers steps={steps} axis={axis} />
@@ -46,8 +50,8 @@ export function ElectionAxis({ axis, live, steps, replay: { tMs, seek } }: Elect
         {axis.ticks.map((tick) => (
           <Tick key={tick} place={axis.placeOf(tick)} text={tickText(tick)} />
         ))}
-        {hasLivePart ? <i className={css.livePart} style={{ left: percent(liveFrom) }} /> : null}
-        <span className={css.last}>{ft(live === null ? 'axis.after' : 'axis.now')}</span>
+
+        <span className={css.last}>{ft('axis.after')}</span>
         <input
           type="range"
           aria-label={ft('position')}
@@ -85,18 +89,42 @@ function StepNumbers({ steps, axis }: Pick<ElectionAxisProps, 'steps' | 'axis'>)
   );
 }
 
-/** Draws the time of day below lanes that hold no election. */
-export function ClockAxis({ sinceMs, nowMs, placeOf }: NonNullable<Chart['live']>) {
+interface ClockAxisProps {
+  readonly live: LiveAxis;
+  readonly records: readonly FailoverSummary[];
+}
+
+/** Draws the time of day below the live lanes, and above them a link that zooms into each record. */
+export function ClockAxis({ live: { sinceMs, ticks, placeOf }, records }: ClockAxisProps) {
   const ft = useFailoverTexts();
-  const stepMs = [1_000, 5_000, 10_000].find((ms) => nowMs - sinceMs < 4 * ms) ?? 30_000;
-  const firstMs = Math.ceil(sinceMs / stepMs) * stepMs;
   return (
-    <div className={css.axis}>
-      {[0, 1, 2, 3].map((n) => (
-        <Tick key={n} place={placeOf(firstMs + n * stepMs)} text={formatTime(firstMs + n * stepMs)} />
-      ))}
-      <span className={css.last}>{ft('axis.now')}</span>
-    </div>
+    <>
+      <div className={css.numbers}>
+        {records
+          .filter(({ startedAtMs }) => startedAtMs > sinceMs)
+          .map(({ id, startedAtMs }) => {
+            const label = ft('zoom', { time: formatTime(startedAtMs) });
+            return (
+              <Link
+                key={id}
+                {...linkTo(id)}
+                className={css.election}
+                style={{ left: percent(placeOf(startedAtMs)) }}
+                title={label}
+                aria-label={label}
+              >
+                <ZoomIn size={16} />
+              </Link>
+            );
+          })}
+      </div>
+      <div className={`${css.axis} ${css.clock}`}>
+        {ticks.map((atMs) => (
+          <Tick key={atMs} place={placeOf(atMs)} text={formatTime(atMs)} />
+        ))}
+        <span className={css.last}>{ft('axis.now')}</span>
+      </div>
+    </>
   );
 }
 

@@ -1,19 +1,20 @@
 import type { DrawnState, WriteState } from '@vivarium/timeline';
 import { Ban, CircleHelp, PenLine } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
+import { lastedText, outageText } from '../../shared/failover/outage-text.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { type Band, type Chart, type Lane, percent } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 
+const TIMED: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable'];
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {
   readonly chart: Chart;
   readonly label: string;
-  /** Length of the election's write outage; null if it is unknown. */
-  readonly outage: string | null;
+
   /** Returns the cells to the right of a member's lane. */
   readonly beside?: (lane: Lane) => ReactNode;
   /** Further parts of the grid, such as the axis. */
@@ -21,20 +22,17 @@ interface LanesProps {
 }
 
 /** Draws one lane for each member in the colours of its modes, and one for the writes. Time runs from left to right. */
-export function Lanes({ chart: { lanes, writes, writeState }, label, outage, beside, children }: LanesProps) {
+export function Lanes({ chart: { lanes, writes, writeState }, label, beside, children }: LanesProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
   const wordFor = ({ member }: Lane, state: DrawnState): string =>
     member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
-  const widthOf = (band: Band<WriteState>): number =>
-    (writes[writes.indexOf(band) + 1]?.from ?? 1) - band.from;
-  const [measured] = writes
-    .filter(({ state }) => state === 'blocked')
-    .sort((a, b) => widthOf(b) - widthOf(a));
-  const writeText = (band: Band<WriteState>): string =>
-    band === measured && outage !== null
-      ? ft('writes.blockedFor', { took: outage })
-      : ft(`writes.${band.state}`);
+  const writeText = ({ state, record }: Band<WriteState>): string => {
+    const took = record === undefined ? null : outageText(record, t);
+    return took === null ? ft(`writes.${state}`) : ft('writes.blockedFor', { took });
+  };
+  const absence = ({ state, forMs = 0 }: Band<DrawnState>): string | undefined =>
+    TIMED.includes(state) && forMs >= 1_000 ? lastedText(1_000 * Math.round(forMs / 1_000), t) : undefined;
   const Icon = WRITE_ICONS[writeState];
   return (
     <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>
@@ -53,7 +51,7 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, outage, bes
             </b>
             <small>{wordFor(lane, lane.state)}</small>
           </p>
-          <Track bands={lane.bands} text={({ state }) => wordFor(lane, state)} />
+          <Track bands={lane.bands} text={({ state }) => wordFor(lane, state)} took={absence} />
           {beside?.(lane)}
         </div>
       ))}
@@ -73,9 +71,11 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, outage, bes
 interface TrackProps<State> {
   readonly bands: readonly Band<State>[];
   readonly text: (band: Band<State>) => string;
+  /** Returns the length to show beside the text, since the live axis is not linear. */
+  readonly took?: (band: Band<State>) => string | undefined;
 }
 
-function Track<State>({ bands, text }: TrackProps<State>) {
+function Track<State>({ bands, text, took }: TrackProps<State>) {
   return (
     <ol className={css.track}>
       {bands.map((band, at) => (
@@ -84,10 +84,10 @@ function Track<State>({ bands, text }: TrackProps<State>) {
           key={at}
           className={css.band}
           data-state={band.state}
-          title={text(band)}
+          title={[text(band), took?.(band) ?? []].flat().join(' · ')}
           style={{ left: percent(band.from), right: percent(1 - (bands[at + 1]?.from ?? 1)) }}
         >
-          <span className="cut">{text(band)}</span>
+          <span data-took={took?.(band)}>{text(band)}</span>
         </li>
       ))}
     </ol>

@@ -1,18 +1,11 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isPartlySeen, marginOf } from '@vivarium/timeline';
+import { isAnswering, isPartlySeen, marginOf } from '@vivarium/timeline';
 import { causeSentence, isSuperseded, recordedNames } from '../../shared/failover/cause-sentence.ts';
 import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import {
-  areVotersDisputed,
-  glyphOf,
-  isSilent,
-  lagText,
-  leads,
-  roleWord,
-} from '../../shared/member/appearance.ts';
+import { areVotersDisputed, glyphOf, lagText, leads, roleWord } from '../../shared/member/appearance.ts';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
@@ -61,7 +54,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const role = (member: MemberView) => (
     <>
       {roleWord(member, standing, t)}
-      {leads(member, standing) || isSilent(member) || !member.lagTxns ? null : (
+      {leads(member, standing) || !isAnswering(member) || !member.lagTxns ? null : (
         <small>{lagText(member.lagTxns, t)}</small>
       )}
     </>

@@ -1,5 +1,5 @@
+import { isAnswering } from '@vivarium/timeline';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { isSilent } from '../../shared/member/appearance.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -24,7 +24,7 @@ export function MemberConnections() {
             head: st('members.count'),
             look: 'number',
             cell: (member) =>
-              member.connections === null || isSilent(member) || member.mode === 'looking' ? (
+              member.connections === null || !isAnswering(member) || member.mode === 'looking' ? (
                 <Unknown />
               ) : (
                 formatCount(member.connections)

@@ -53,6 +53,7 @@ function signOf(entry: Single): [LucideIcon, string | undefined] {
     case 'unobserved':
       return [EyeOff, undefined];
     case 'memberBack':
+    case 'quorumBack':
       return [Plug, css.good];
     case 'quorumLost':
     case 'treeLost':

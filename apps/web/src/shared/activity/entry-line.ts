@@ -7,6 +7,7 @@ import {
   type NoticeFacts,
   type ZnodeEntry,
 } from '@vivarium/contract';
+import { stateName } from '@vivarium/timeline';
 import { actionSentence } from '../actions/action-sentence.ts';
 import type { ActionTranslate } from '../actions/en.ts';
 import { alertSentence } from '../alerts/alert-sentence.ts';
@@ -219,14 +220,21 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
     case 'memberDown': {
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatTook(awayMs, t) })];
-      const key = facts.isUnobserved ? 'event.memberUnreachable' : 'event.memberDown';
-      return memberLine(at(key), name, [explain(facts), ...back].filter(Boolean).join(' · '));
+      // Events of earlier releases say only whether the member may have served.
+      const state = stateName(facts.condition ?? { state: facts.isUnobserved ? 'unreachable' : 'silent' });
+      return memberLine(
+        t(`members.became.${state}`, { names: '\0', n: name.split(', ').length }),
+        name,
+        [explain(facts), ...back].filter(Boolean).join(' · '),
+      );
     }
     case 'memberBack':
       return memberLine(
-        at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
+        facts.isServing
+          ? t('members.became.serving', { names: '\0' })
+          : at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
         facts.name,
-        at('event.away', { took: formatTook(facts.awayMs, t) }),
+        facts.isUnobserved ? '' : at('event.away', { took: formatTook(facts.awayMs, t) }),
       );
     case 'suspended': {
       const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
@@ -252,7 +260,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
       return { text, name: visible(facts.about), look: 'plain', detail: '', ...done };
     }
     case 'quorumLost':
-      return plainLine(at('event.quorumLost'), '', at('ensemble'));
+    case 'quorumBack':
+      return plainLine(at(`event.${facts.what}`), '', at('ensemble'));
     default:
       return treeLine(facts, at);
   }

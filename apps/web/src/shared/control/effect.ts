@@ -1,5 +1,5 @@
 import type { ControlBody, EnsembleView } from '@vivarium/contract';
-import { type Consequence, type CutLink, consequenceOf, cutsAfter, stopSafetyOf } from '@vivarium/timeline';
+import { type Consequence, type CutLink, consequenceOf, cutsAfter, judgeStop } from '@vivarium/timeline';
 import { nameOfMember } from '../member/appearance.ts';
 import type { ControlTranslate } from './en.ts';
 
@@ -63,7 +63,7 @@ function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: Contro
   if (judged.action !== 'kill' && judged.action !== 'pause' && judged.action !== 'isolate')
     return consequence;
   // A running member counts towards a quorum only after it has synced with the leader.
-  const safety = stopSafetyOf({ members, cuts, leader }, judged.member);
+  const safety = judgeStop({ members, cuts, leader }, judged.member);
   return safety?.outcome === 'quorumLost'
     ? { ...consequence, outcome: 'notInSync', after: safety.after }
     : consequence;

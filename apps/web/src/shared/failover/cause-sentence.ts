@@ -1,5 +1,5 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
-import { isElection } from '@vivarium/timeline';
+import { isElection, stateName } from '@vivarium/timeline';
 import { formatTook } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import { shortNameIn } from '../short-names.ts';
@@ -10,7 +10,7 @@ type Absent = NonNullable<FailoverSummary['cause']['absent']>;
 
 /** A voter that left this long before an outage was already out, ms. Polls date a failure less exactly. */
 const ALREADY_MS = 2_000;
-const STATES = ['down', 'silent', 'notServing'] as const;
+const STATES = ['down', 'silent', 'paused', 'notServing'] as const;
 
 /** Names the members as they were recorded, because ids change when Vivarium finds further members. */
 export function recordedNames(summary: FailoverSummary, ensemble: Pick<EnsembleView, 'members'>): NameOf {
@@ -41,7 +41,7 @@ export function faultText(summary: FailoverSummary, nameOf: NameOf, t: Translate
     (kind === 'quorumLost' ? members.map((id) => ({ member: id, state: 'down', tMs: 0 })) : []);
   const clauses = (some: Absent, tense: 'became' | 'were'): string[] =>
     STATES.flatMap((state) => {
-      const ids = some.filter((each) => each.state === state).map((each) => each.member);
+      const ids = some.filter((each) => stateName(each) === state).map((each) => each.member);
       const names = listNames(ids, nameOf, t);
       return ids.length === 0 ? [] : t(`members.${tense}.${state}`, { names, n: ids.length });
     });

@@ -19,6 +19,8 @@ export function electedOutageText(
 
 export function estimateText({ kind, ms }: OutageEstimate, t: Translate): string {
   if (kind === 'exact') return formatTook(ms, t);
+  if (kind === 'about' && ms < 1_000 && ms % 100 !== 0 && Number.isInteger(ms))
+    return t('failover.gap.about', { took: formatTook(ms, t) });
   const round = { about: Math.round, atLeast: Math.floor, atMost: Math.ceil }[kind];
   return t(`failover.gap.${kind}`, { took: roundedText(ms, round, t) });
 }
@@ -39,5 +41,5 @@ export function lastedText(ms: number, t: Translate): string {
 function roundedText(ms: number, round: (n: number) => number, t: Translate): string {
   const unitMs = ms < 10 * MINUTE_MS ? 1_000 : MINUTE_MS;
   if (ms >= MINUTE_MS) return formatTook(round(ms / unitMs) * unitMs, t);
-  return t('took.s', { s: ms < 10_000 ? (round(ms / 100) / 10).toFixed(1) : round(ms / 1_000) });
+  return t('took.s', { s: ms < 10_000 ? round(ms / 100) / 10 : round(ms / 1_000) });
 }

@@ -28,7 +28,9 @@ export function useFailover(id: number | null) {
   }, [queries, id]);
   // A member's lane can change without a new event.
   const states = useLive(({ ensemble }) =>
-    summary?.state === 'running' ? ensemble?.members.map(({ state, mode }) => `${state} ${mode}`).join() : '',
+    summary?.state === 'running'
+      ? ensemble?.members.map(({ condition, mode }) => `${condition.reason} ${mode}`).join()
+      : '',
   );
   const stamp = JSON.stringify({ ...summary, marks: 0, states });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a changed summary means that the record has changed.

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { BlindSpot, ConnectionView, Word } from '@vivarium/contract';
+import { isAnswering } from '@vivarium/timeline';
 import { connectionQuery } from '../api/connection.ts';
 import { watchesQuery } from '../api/watches.ts';
 import { type Live, useLive } from '../stores/live.ts';
@@ -38,7 +39,7 @@ export function useBlocked() {
   const blocked = data === undefined ? [] : blockedIn(data);
   const blocks = (member: number, word: Word) =>
     blocked.some((each) => each.id === member && each.word === word);
-  const running = members?.filter(({ isPolled, state }) => isPolled !== false && state === 'up') ?? [];
+  const running = members?.filter((each) => each.isPolled !== false && isAnswering(each)) ?? [];
   const byAny = (word: Word): boolean => blocked.some((each) => each.word === word);
   return {
     connection: data,

@@ -1,4 +1,5 @@
 import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
+import { isAnswering } from '@vivarium/timeline';
 import { useMemo } from 'react';
 import { type Live, useLive } from '../stores/live.ts';
 
@@ -36,6 +37,6 @@ export function shownStateOf({ link, ensemble, guard, health }: Live): ShownStat
 
 function isIntact({ standing: { verdict, otherTree }, members, client }: EnsembleView): boolean {
   const isWhole = verdict.kind === 'led' ? verdict.inStep === verdict.voters : verdict.kind === 'standalone';
-  const isEachUp = members.every(({ state, thread }) => state === 'up' && thread !== 'killed');
+  const isEachUp = members.every(isAnswering);
   return isWhole && isEachUp && otherTree === undefined && client.state === 'connected';
 }

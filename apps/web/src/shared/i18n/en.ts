@@ -1,5 +1,7 @@
+import { enStates, stateClause } from '@vivarium/timeline';
 import type { Catalogue } from './message.ts';
 import { many } from './plural.ts';
+import { stateMessages } from './state-messages.ts';
 
 /**
  * English texts of the app shell and of components that all pages use. ZooKeeper's own terms stay English in every
@@ -122,20 +124,8 @@ export const en = {
   'outage.closed': 'Clients cannot read or write.',
   'outage.readOnly': 'Clients cannot write.',
   'outage.unavailable': 'Not available until ZooKeeper serves again.',
-  'members.are.down': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} down`,
-  'members.are.silent': ({ names, n }) => `${names} ${Number(n) === 1 ? 'does' : 'do'} not answer`,
-  'members.are.paused': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} paused`,
+  ...stateMessages(enStates),
   'members.are.isolated': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} isolated`,
-  'members.are.notServing': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} not serving`,
-  'members.are.standalone': ({ names, n }) => `${names} ${Number(n) === 1 ? 'runs' : 'run'} standalone`,
-  'members.are.unreachable': ({ names, n }) =>
-    `${names} ${Number(n) === 1 ? 'is' : 'are'} not reachable from here`,
-  'members.were.down': ({ names, n }) => `${names} ${Number(n) === 1 ? 'was' : 'were'} down`,
-  'members.were.silent': ({ names }) => `${names} did not answer`,
-  'members.were.notServing': ({ names, n }) => `${names} ${Number(n) === 1 ? 'was' : 'were'} not serving`,
-  'members.became.down': ({ names }) => `${names} went down`,
-  'members.became.silent': ({ names }) => `${names} stopped answering`,
-  'members.became.notServing': ({ names }) => `${names} stopped serving`,
 
   'tree.children': ({ n }) => many(n, 'child', 'children'),
 
@@ -209,18 +199,11 @@ export const en = {
   'glyph.leader': 'Leader',
   'glyph.follower': 'Follower',
   'glyph.observer': 'Observer',
-  'glyph.standalone': 'Standalone',
   'glyph.read-only': 'Read-only',
   'glyph.looking': 'Electing',
   'glyph.syncing': 'Syncing',
-  'glyph.paused': 'Paused',
   'glyph.isolated': 'Isolated',
-  'glyph.silent': 'No answer',
-  'glyph.down': 'Down',
-  'glyph.notServing': 'Not serving',
   'glyph.discovery': 'Discovery',
-  'glyph.unreachable': 'Not reachable from here',
-  'glyph.unknown': 'Not observed',
   'ring.epoch': 'epoch',
   'ring.thinned': ({ n }) => `showing 1 in ${n} messages`,
   'legend.label': 'Message types',
@@ -288,7 +271,7 @@ export const en = {
   'cause.linkCut': ({ name }) => (name ? `A link to ${name} was cut` : 'Links between members were cut'),
   'cause.restarted': ({ name }) => `${name} was restarted`,
   'cause.unseen': 'A leader that was not seen was lost',
-  'cause.leaderLost': ({ name }) => `${name} stopped answering`,
+  'cause.leaderLost': ({ name }) => stateClause(enStates, 'silent', 'became', String(name)),
   'cause.leaderDeposed': ({ name }) => `${name} lost its followers`,
   'cause.quorumLost': ({ what }) => (what ? `${what}, and the quorum was lost` : 'The quorum was lost'),
   'cause.while': ({ what, before }) => `${what} while ${before}`,

@@ -1,6 +1,8 @@
+import { stateClause, zhStates } from '@vivarium/timeline';
 import type { en } from './en.ts';
 import type { Message } from './message.ts';
 import { count } from './plural.ts';
+import { stateMessages } from './state-messages.ts';
 
 /** 简体中文。znode、zxid、leader、watch 等术语保留英文；session 为“会话”，ephemeral node 为“临时节点”。 */
 export const zh = {
@@ -117,19 +119,8 @@ export const zh = {
   'outage.closed': '客户端无法读写。',
   'outage.readOnly': '客户端无法写入。',
   'outage.unavailable': 'ZooKeeper 恢复服务后才可用。',
-  'members.are.down': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}已停止`,
-  'members.are.silent': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}无应答`,
-  'members.are.paused': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}已暂停`,
+  ...stateMessages(zhStates),
   'members.are.isolated': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}已隔离`,
-  'members.are.notServing': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}未提供服务`,
-  'members.are.standalone': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}以单机模式运行`,
-  'members.are.unreachable': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}无法从本机连接`,
-  'members.were.down': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}已停止`,
-  'members.were.silent': ({ names }) => `${names} 无应答`,
-  'members.were.notServing': ({ names, n }) => `${names} ${Number(n) === 1 ? '' : '均'}未提供服务`,
-  'members.became.down': ({ names }) => `${names} 停止运行`,
-  'members.became.silent': ({ names }) => `${names} 停止应答`,
-  'members.became.notServing': ({ names }) => `${names} 停止服务`,
 
   'tree.children': ({ n }) => `${count(n)} 个子节点`,
 
@@ -201,18 +192,11 @@ export const zh = {
   'glyph.leader': 'Leader',
   'glyph.follower': 'Follower',
   'glyph.observer': 'Observer',
-  'glyph.standalone': '单机',
   'glyph.read-only': '只读',
   'glyph.looking': '选举中',
   'glyph.syncing': '同步中',
-  'glyph.paused': '已暂停',
   'glyph.isolated': '已隔离',
-  'glyph.silent': '无应答',
-  'glyph.down': '已停止',
-  'glyph.notServing': '未提供服务',
   'glyph.discovery': '发现',
-  'glyph.unreachable': '无法从本机连接',
-  'glyph.unknown': '未观测',
   'ring.epoch': 'epoch',
   'ring.thinned': ({ n }) => `每 ${n} 条消息显示 1 条`,
   'legend.label': '消息类型',
@@ -278,7 +262,7 @@ export const zh = {
   'cause.linkCut': ({ name }) => (name ? `${name} 的一条链路被切断` : '成员之间的链路被切断'),
   'cause.restarted': ({ name }) => `${name} 被重启`,
   'cause.unseen': '未观测到的 leader 已失效',
-  'cause.leaderLost': ({ name }) => `${name} 停止应答`,
+  'cause.leaderLost': ({ name }) => stateClause(zhStates, 'silent', 'became', String(name)),
   'cause.leaderDeposed': ({ name }) => `${name} 与 follower 失联`,
   'cause.quorumLost': ({ what }) => (what ? `${what}，集群失去多数派` : '集群失去多数派'),
   'cause.while': ({ what, before }) => `${what}（当时 ${before}）`,

@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
-import { drawnState, type StateFacts } from '@vivarium/timeline';
+import { drawnState, isStale, votersInSync } from '@vivarium/timeline';
 import { formatCount } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
@@ -11,51 +11,21 @@ export function leads(member: MemberView, standing: StandingView): boolean {
   return standing.verdict.kind === 'led' && standing.leader === member.id;
 }
 
-/** Returns whether the member does not answer, so that its figures may be outdated. */
-export function isSilent(member: MemberView): boolean {
-  return member.state !== 'up' || member.thread === 'killed' || member.thread === 'paused';
-}
-
 /** Returns whether the member is known only from the configuration. */
-export function isUnobserved({ isPolled, state }: MemberView): boolean {
-  return isPolled === false && state === 'unknown';
-}
-
-/** Returns whether the member does not answer, while nothing shows that it is down. Its mode is the last known one. */
-export function isUnreachable({ unreachableSinceMs }: MemberView): boolean {
-  return unreachableSinceMs !== undefined;
-}
-
-/** Returns whether a member has gone down or fallen silent after `atMs`, and still is. */
-export function hasFaultSince(members: readonly MemberView[], atMs: number): boolean {
-  return members.some(
-    ({ condition }) =>
-      (condition?.state === 'down' || condition?.state === 'silent') && (condition.sinceMs ?? 0) > atMs,
-  );
-}
-
-/** Returns a member's named state. A view of the past has none, so it is read from the other fields. */
-function conditionOf(member: MemberView): Pick<StateFacts, 'state' | 'reason'> {
-  const { condition, thread, state, mode, phase } = member;
-  if (condition !== undefined) return condition;
-  if (thread === 'paused') return { state: 'silent', reason: 'paused' };
-  if (thread === 'killed' || state === 'down') return { state: 'down' };
-  if (isUnreachable(member)) return { state: 'unreachable' };
-  if (state === 'unknown' || mode === null) return { state: 'unknown' };
-  if (mode !== 'looking') return { state: 'serving' };
-  return { state: 'notServing', reason: phase === 'election' ? 'electing' : 'saysSo' };
+export function isUnobserved({ condition }: MemberView): boolean {
+  return condition.reason === 'notPolled';
 }
 
 /** Returns the state by which every page draws and names a member. */
 export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
-  const drawn = drawnState({ ...conditionOf(member), mode: member.mode, phase: member.phase });
+  const drawn = drawnState({ ...member.condition, mode: member.mode, phase: member.phase });
   const { kind } = standing.verdict;
   if (member.isolated && drawn !== 'down' && drawn !== 'paused') return 'isolated';
   // A leader with leaderServes=no answers like a member that does not serve.
   if (drawn === 'notServing' && member.phase === null && kind === 'leaderUnseen') return 'unknown';
   // A leader without a quorum reports its old mode until the next tick.
   if (drawn === 'leader' && !leads(member, standing) && kind !== 'split')
-    return member.isStale ? 'unknown' : 'notServing';
+    return isStale(member) ? 'unknown' : 'notServing';
   return drawn === 'discovery' ? 'syncing' : drawn;
 }
 
@@ -66,7 +36,7 @@ export function lagText(lagTxns: number, t: Translate): string {
 
 /** Returns the last line that `zkServer.sh status` would print (`Mode: …`), or the state in which there is none. */
 export function modeLine(member: MemberView, t: Translate): string {
-  const drawn = drawnState({ ...conditionOf(member), mode: member.mode, phase: member.phase });
+  const drawn = drawnState({ ...member.condition, mode: member.mode, phase: member.phase });
   if (drawn === 'unknown' && !isUnobserved(member)) return t('member.noMode');
   if (drawn === member.mode && drawn !== 'looking')
     return member.isShared ? t('member.shared') : `Mode: ${drawn}`;
@@ -80,11 +50,25 @@ export function roleWord(member: MemberView, standing: StandingView, t: Translat
   return t(`glyph.${kind}`);
 }
 
-/** Returns whether the member is a responsive voter that leads, or that follows and has finished syncing. */
-export function isInStep(member: MemberView, standing: StandingView): boolean {
-  if (member.role === 'observer' || isSilent(member) || member.isolated) return false;
-  if (leads(member, standing)) return true;
-  return member.mode === 'follower' && (member.phase === null || member.phase === 'broadcast');
+/** Returns the members and their leader, as the judgements of a stop and of who is in sync take them. */
+export function judgedEnsemble({
+  members,
+  standing: { verdict, cuts },
+}: Pick<EnsembleView, 'members' | 'standing'>): Parameters<typeof votersInSync>[0] {
+  return {
+    members,
+    cuts,
+    leader: verdict.kind === 'led' ? verdict.leader : null,
+    isLeaderUnseen: verdict.kind === 'leaderUnseen',
+  };
+}
+
+/** Returns whether the member is one of the voters that the verdict counts as in sync. */
+export function isInQuorum(
+  member: MemberView,
+  ensemble: Pick<EnsembleView, 'members' | 'standing'>,
+): boolean {
+  return votersInSync(judgedEnsemble(ensemble)).some(({ id }) => id === member.id);
 }
 
 export function ringMember(member: MemberView, ensemble: EnsembleView, t: Translate): DrawnMember {
@@ -95,7 +79,7 @@ export function ringMember(member: MemberView, ensemble: EnsembleView, t: Transl
     id: member.id,
     isVoter: member.role !== 'observer' && member.server !== null,
     leads: leads(member, standing),
-    inStep: isInStep(member, standing),
+    inStep: isInQuorum(member, ensemble),
     name: diagramNameOf(ensemble, member.id),
     role: roleWord(member, standing, t),
     glyph,

@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isVoter } from '@vivarium/timeline';
+import { isVoter, type StateName, stateName } from '@vivarium/timeline';
 import { useLayoutEffect } from 'react';
 import { listNames } from '../failover/cause-sentence.ts';
 import { lastedText } from '../failover/outage-text.ts';
@@ -11,15 +11,23 @@ import { glyphOf, nameOfMember } from './appearance.ts';
 
 const ABSENT = ['down', 'silent', 'paused', 'isolated', 'unreachable', 'standalone'] as const;
 
+/** The verdict and the cut links can say more about a member than its own state. */
+function toldState(member: MemberView, { standing }: EnsembleView): StateName | 'isolated' {
+  const glyph = glyphOf(member, standing);
+  return glyph === 'isolated' || glyph === 'unknown' || glyph === 'notServing'
+    ? glyph
+    : stateName(member.condition);
+}
+
 /** Names the members that are in one of `states`: "zk1 and zk2 are down, zk3 does not answer". Empty if there is none. */
 function absenceText(
   ensemble: EnsembleView,
   members: readonly MemberView[],
-  states: readonly ((typeof ABSENT)[number] | 'notServing')[],
+  states: readonly ((typeof ABSENT)[number] | 'notServing' | 'behind')[],
   t: Translate,
 ): string {
   const clauses = states.flatMap((state) => {
-    const ids = members.filter((each) => glyphOf(each, ensemble.standing) === state).map(({ id }) => id);
+    const ids = members.filter((each) => toldState(each, ensemble) === state).map(({ id }) => id);
     const names = listNames(ids, (id) => nameOfMember(ensemble, id), t);
     return ids.length === 0 ? [] : t(`members.are.${state}`, { names, n: ids.length });
   });
@@ -32,7 +40,7 @@ export function useAbsenceSentence(): string | null {
   return useLive(({ ensemble, link }) => {
     if (ensemble === null || link.state !== 'live' || ensemble.members.length < 2) return null;
     if (!('inStep' in ensemble.standing.verdict)) return null;
-    const what = absenceText(ensemble, ensemble.members, [...ABSENT, 'notServing'], t);
+    const what = absenceText(ensemble, ensemble.members, [...ABSENT, 'notServing', 'behind'], t);
     return what === '' ? null : t('failover.heading', { what });
   });
 }

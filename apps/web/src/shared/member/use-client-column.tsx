@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { MANY_SESSIONS, type MemberView } from '@vivarium/contract';
+import { isAnswering } from '@vivarium/timeline';
 import { type ReactNode, useState } from 'react';
 import { sessionCountsQuery } from '../api/sessions.ts';
 import { formatCount } from '../i18n/format.ts';
@@ -7,7 +8,6 @@ import { useCan } from '../stores/capabilities.ts';
 import { useOfNow } from '../stores/clock.ts';
 import { live } from '../stores/live.ts';
 import { type Column, Unknown } from '../ui/table/table.tsx';
-import { isSilent } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
 
 const EVERY_MS = { free: 15_000, costly: 60_000, moving: 2_000 };
@@ -22,7 +22,11 @@ export function useClientColumn(members: readonly MemberView[]): ClientColumn {
   const counts = useClientCounts(members);
   const cell = (member: MemberView): ReactNode => {
     const count = counts === null ? member.connections : (counts.get(member.id) ?? null);
-    return count === null || isSilent(member) || member.mode === 'looking' ? <Unknown /> : formatCount(count);
+    return count === null || !isAnswering(member) || member.mode === 'looking' ? (
+      <Unknown />
+    ) : (
+      formatCount(count)
+    );
   };
   return counts === null
     ? { head: mt('connections'), hint: mt('connections.hint'), cell, look: 'number' }

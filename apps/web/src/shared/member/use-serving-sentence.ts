@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { hasQuorum } from '@vivarium/timeline';
+import { hasQuorum, isInDoubt } from '@vivarium/timeline';
 import { useTranslate } from '../i18n/language.ts';
 import { useLive } from '../stores/live.ts';
 import { glyphOf, nameOfMember } from './appearance.ts';
@@ -19,7 +19,7 @@ export function useServingSentence(): string | null {
     const serves = (member: MemberView): boolean =>
       ['leader', 'follower', 'observer'].includes(glyphOf(member, standing));
     const [n, all] = [members.filter(serves).length, members.length];
-    const isPartial = all === 1 || members.some(({ state }) => state === 'unknown');
+    const isPartial = all === 1 || members.some(isInDoubt);
     const count = mt(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
     // A silent leader keeps its title until a request to it times out.
     if (members.some((each) => each.id === standing.leader && !serves(each)))

@@ -19,7 +19,6 @@ export const en = {
   'after.none': 'No later change is recorded at or below this path',
   'members.epoch': ({ epoch }) => `epoch ${epoch} at that time`,
   'members.unknown': 'Not known: Vivarium has no record of the leader at that time.',
-  'members.down': 'unreachable',
   live: 'Back to live',
   reading: 'Reading the past state…',
   'early.title': ({ day, time }) => `The recorded history starts on ${day} at ${time}`,

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { PastMembers as Members } from '@vivarium/contract';
+import { drawnState } from '@vivarium/timeline';
 import { pastMembersQuery } from '../api/past.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useShorten } from '../stores/member-names.ts';
@@ -33,13 +34,16 @@ function Roles({ members }: { readonly members: Members['members'] }) {
   if (members.length === 0) return <p className="note">{pt('members.unknown')}</p>;
   return (
     <ul>
-      {members.map(({ name, role }) => (
-        <li key={name} data-role={role}>
-          <Glyph kind={role} size={14} />
-          <span className="mono">{shorten(name)}</span>
-          <span>{role === 'down' ? pt('members.down') : t(`glyph.${role}`)}</span>
-        </li>
-      ))}
+      {members.map(({ name, role, condition }) => {
+        const kind = condition === undefined || condition.state === 'serving' ? role : drawnState(condition);
+        return (
+          <li key={name} data-role={role}>
+            <Glyph kind={kind} size={14} />
+            <span className="mono">{shorten(name)}</span>
+            <span>{t(`glyph.${kind}`)}</span>
+          </li>
+        );
+      })}
     </ul>
   );
 }

@@ -19,7 +19,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'after.none': '此路径及其下级没有更晚的更改记录',
   'members.epoch': ({ epoch }) => `当时的 epoch 为 ${epoch}`,
   'members.unknown': '未知：Vivarium 没有当时由谁担任 leader 的记录。',
-  'members.down': '无应答',
   live: '返回实时',
   reading: '正在读取历史状态…',
   'early.title': ({ day, time }) => `Vivarium 对此集群的记录始于 ${day} ${time}`,

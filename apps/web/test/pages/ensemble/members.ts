@@ -1,7 +1,7 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 
 export function member(id: number, facts: Partial<MemberView> = {}): MemberView {
-  return {
+  const fields: Omit<MemberView, 'condition'> = {
     id,
     name: `zk-${id}`,
     address: `127.0.0.1:218${id}`,
@@ -32,6 +32,24 @@ export function member(id: number, facts: Partial<MemberView> = {}): MemberView 
     pausedUntilMs: null,
     isolated: false,
     ...facts,
+  };
+  return { condition: { ...conditionOf(fields), sinceMs: null }, ...fields };
+}
+
+/** Returns the condition from which the server would have derived these fields. */
+function conditionOf(fields: Omit<MemberView, 'condition'>): Omit<MemberView['condition'], 'sinceMs'> {
+  const { thread, state, mode, phase } = fields;
+  if (thread === 'paused') return { state: 'silent', reason: 'paused' };
+  if (thread === 'killed' || state === 'down') return { state: 'down', reason: 'refused' };
+  if (fields.unreachableSinceMs !== undefined) return { state: 'unreachable', reason: 'noWitness' };
+  if (state === 'unknown') return { state, reason: fields.isPolled === false ? 'notPolled' : 'notAsked' };
+  if (mode === null) return { state: 'unknown', reason: 'statusBlocked' };
+  if (phase === 'discovery' || phase === 'synchronization') return { state: 'notServing', reason: 'syncing' };
+  if (mode === 'looking')
+    return { state: 'notServing', reason: phase === 'election' ? 'electing' : 'saysSo' };
+  return {
+    state: mode === 'standalone' ? mode : 'serving',
+    reason: fields.isStale ? 'sessionBroke' : 'answers',
   };
 }
 

@@ -54,23 +54,39 @@ describe('the lanes of an election', () => {
     expect(statesOf(recordedChart(inputOf({ ...whole, lanes })))[0]).toBe('leader unknown down');
   });
 
-  it('continue with the server’s changes after it', () => {
-    const serving = { state: 'serving', reason: 'answers', phase: 'broadcast' } as const;
-    const down = { state: 'down', reason: 'killed', phase: 'down', sinceMs: 10_000 } as const;
-    const members = [
-      member(1, { changes: [down, { ...serving, mode: 'follower', sinceMs: 14_000 }] }),
-      member(2, { mode: 'leader', changes: [{ ...serving, mode: 'leader', sinceMs: 10_310 }] }),
-      member(3, { changes: [{ ...serving, mode: 'follower', sinceMs: 10_320 }] }),
-    ];
-    const input = { ...inputOf(whole), ensemble: ensemble({ members }) };
-    expect(statesOf(liveChart(input, 15_000, null))).toEqual([
-      'leader down follower',
-      'follower looking syncing leader',
-      'follower looking syncing follower',
-      'writable blocked writable',
-    ]);
-    expect(statesOf(liveChart(input, 15_000, 12_000))[0]).toBe('leader down unknown');
-  });
+  it.each([5_000, 20_000, 90_000])(
+    'are live with room for each label of a rolling restart, %i ms apart',
+    (apartMs) => {
+      const serving = { state: 'serving', reason: 'answers', phase: 'broadcast' } as const;
+      const members = [1, 2, 3].map((id) => {
+        const [mode, atMs] = [id === 2 ? 'leader' : 'follower', id * apartMs] as const;
+        return member(id, {
+          mode,
+          changes: [
+            { ...serving, mode, sinceMs: 0 },
+            { state: 'down', reason: 'refused', phase: 'down', sinceMs: atMs },
+            { ...serving, mode, sinceMs: atMs + 2_000 },
+          ],
+        });
+      });
+      const chart = liveChart(ensemble({ members }), 4 * apartMs, null);
+      expect(statesOf(chart)).toEqual([
+        'follower down follower',
+        'leader down leader',
+        'follower down follower',
+        'writable blocked writable',
+      ]);
+      for (const {
+        bands: [, down, back],
+      } of chart.lanes) {
+        expect(back!.from - down!.from).toBeGreaterThan(0.1);
+        expect(down!.forMs).toBe(2_000);
+      }
+      expect(statesOf(liveChart(ensemble({ members }), 4 * apartMs, apartMs + 1_000))[0]).toBe(
+        'follower down unknown',
+      );
+    },
+  );
 
   it('leave out the votes that members repeat during a long outage', () => {
     const repeated = Array.from({ length: 20 }, (_, at) => ({
@@ -91,7 +107,7 @@ describe('the sentences about an election', () => {
     expect(told(whole)).toEqual([
       'zk-1 (the leader) was killed.',
       'zk-2 and zk-3 noticed it, stopped serving and began an election.',
-      'zk-2 won, and was the leader after 301 ms. It had the newest data (the highest zxid).',
+      'zk-2 won the election and became the leader. It had the newest data (the highest zxid).',
       'Writes worked again after 412 ms.',
     ]);
   });
@@ -125,7 +141,11 @@ describe('the sentences about an election', () => {
     [{ toEpoch: 7, fromLeader: 2 }, '1 stopped answering, 1 became leader', 'zk-1 won'],
   ])('say only what epochs prove if the lost member leads in the end: %j', (facts, heading, winner) => {
     const shown = changed({
-      cause: { ...summary.cause, kind: 'leaderLost' },
+      cause: {
+        ...summary.cause,
+        kind: 'leaderLost',
+        absent: [{ member: 1, state: 'down', reason: 'leftOut', tMs: 0 }],
+      },
       toLeader: 1,
       toEpoch: null,
       ...facts,

@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
+
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary, VerdictView } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
+import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { pauseMotion } from '../../../src/shared/stores/motion.ts';
 import { PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
-import { ensemble, lost } from '../ensemble/members.ts';
+import { ensemble, lost, member } from '../ensemble/members.ts';
 import { summary, view, whole } from './failovers.ts';
 
 /** In failover N, zk-N is killed and the next member wins after N01 ms. Writes stop for N50 ms. */
@@ -83,7 +85,7 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
   it('is the heading and the open record of the page Failover', async () => {
     await openPage(shown);
     expect(document.querySelector('h1')?.textContent).toBe(
-      `${sentenceOf(id)}. Writes stopped for ${id}50 ms.`,
+      `At ${formatTime(10_000)}: ${sentenceOf(id)}. Writes stopped for ${id}50 ms.`,
     );
     expect(textOf('failover-numbers')).toMatch(RegExp(`after ${id}01 ms.*after ${id}50 ms`));
   });
@@ -197,7 +199,9 @@ describe('the page Failover', () => {
   });
 
   it.each([
-    ['failover/2', 3, 'Live', 3],
+    ['failover', 3, 'Live', 3],
+    ['failover/2', 2, 'Record', 2],
+    ['failover/2', 3, 'Record', 2],
     ['failover/2?t=5', 3, 'Replay', 2],
     ['failover/1', 3, 'Record', 1],
     ['failover/2?t=5', 1, 'Live', 1],
@@ -208,6 +212,18 @@ describe('the page Failover', () => {
     report({ ensemble: ensemble({ failovers: FAILOVERS.slice(0, latest) }) });
     await settle();
     expect([textOf('shows'), screen.getByTestId('failover-numbers').dataset.id]).toEqual([shows, String(id)]);
+  });
+
+  it.each([
+    ['down', 'refused', 'zk-1 is down.'],
+    ['down', 'leftOut', 'zk-1 does not answer.'],
+    ['notServing', 'saysSo', 'zk-1 is not serving.'],
+    ['unreachable', 'noWitness', 'zk-1 is not reachable from here.'],
+    ['serving', 'stalled', 'zk-1 is behind the leader.'],
+  ] as const)('is headed by the present while a member is %s (%s)', async (state, reason, sentence) => {
+    const members = ensemble().members.with(0, member(1, { condition: { state, reason, sinceMs: 0 } }));
+    await openPage(ensemble({ members, failovers: FAILOVERS }));
+    expect(document.querySelector('h1')?.textContent?.slice(0, sentence.length)).toBe(sentence);
   });
 
   it('does not say that writes have stopped if unobserved voters may serve', async () => {
@@ -222,7 +238,7 @@ describe('the page Failover', () => {
     await openPage(
       ensemble({ standing: { ...lost().standing, verdict, gapSinceMs: 10_000 }, failovers: [RUNNING] }),
     );
-    expect(statesIn('[data-testid=writes] li', 'data-state')).toEqual(['writable', 'unknown']);
+    expect(statesIn('[data-testid=writes] li', 'data-state')).toEqual(['unknown']);
     expect(rowsOf('Elections')[0]).not.toContain('unavailable');
   });
 

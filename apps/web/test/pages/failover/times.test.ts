@@ -25,8 +25,7 @@ it('the axis of a running election reaches the present', () => {
 it('the live chart blocks writes without a quorum and during an outage, and knows nothing without news', () => {
   const stalled = ensemble({ standing: { ...ensemble().standing, gapSinceMs: 5 } });
   for (const shown of [lost(), stalled]) {
-    const input = { ensemble: shown, view: undefined, axis: timeAxis([], false, 9), showsPhases: false };
-    expect([null, 7].map((lostAtMs) => liveChart(input, 9, lostAtMs).writeState)).toEqual([
+    expect([null, 7].map((lostAtMs) => liveChart(shown, 9, lostAtMs).writeState)).toEqual([
       'blocked',
       'unknown',
     ]);

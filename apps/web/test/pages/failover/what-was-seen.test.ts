@@ -37,7 +37,7 @@ it.each<[string, Partial<FailoverSummary>]>([
     },
   ],
   [
-    'zk-1 did not answer for about 8.0 s, and nothing was committed',
+    'zk-1 did not answer for about 8 s, and nothing was committed',
     {
       cause: { ...summary.cause, kind: 'silent' },
       toLeader: 1,
@@ -65,9 +65,10 @@ it.each<[string, Partial<FailoverSummary>]>([
 });
 
 it.each([
-  ['412 ms', 412, 380, 444],
-  ['about 6.0 s', 6_000, 5_600, 6_400],
-  ['about 1.2 s', 1_178, 118, 1_800],
+  ['about 410 ms', 412, 380, 444],
+  ['about 6 s', 6_000, 5_600, 6_400],
+  ['at most 0.3 s', 113, 0, 220],
+  ['about 1 s', 1_178, 118, 1_800],
   ['about 12 s', 12_000, 9_664, 14_610],
   ['at most 2.4 s', 0, 0, 2_360],
   ['at most 1 h 0 min', 1_800_000, 200, 3_600_000],

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Translate } from '../../../src/shared/i18n/language.ts';
-import {
-  glyphOf,
-  hasFaultSince,
-  isInStep,
-  leads,
-  modeLine,
-  statusText,
-} from '../../../src/shared/member/appearance.ts';
+import { glyphOf, isInQuorum, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
 import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
 import { hasConnectionProblem, type Live } from '../../../src/shared/stores/live.ts';
 import { english } from '../../english.ts';
@@ -65,7 +58,14 @@ describe('member appearance', () => {
       member(1, { phase: 'synchronization' }),
       member(1, { thread: 'paused' }),
     ];
-    expect(voters.map((each) => isInStep(each, standing))).toEqual([true, true, false, false, false, false]);
+    expect(
+      voters.map((each) =>
+        isInQuorum(each, {
+          members: [each, member(2, { mode: 'leader' })],
+          standing: { ...standing, cuts: each.isolated ? [{ a: 1, b: 2 }] : [] },
+        }),
+      ),
+    ).toEqual([true, true, false, false, false, false]);
   });
 
   it('includes a status text of all members for copying', () => {
@@ -78,9 +78,13 @@ it('speaks of no voters while a single server loads its data', () => {
   expect(outageSentence({ ...lost(), members }, null, english)).toMatch(/^No service: \S+ is not serving\./);
 });
 
-it('tells a fault that began after an incident from one that belongs to it', () => {
-  const members = [member(1, { condition: { state: 'down', reason: 'refused', sinceMs: 5_000 } })];
-  expect([4_000, 6_000].map((atMs) => hasFaultSince(members, atMs))).toEqual([true, false]);
+it.each([
+  ['refused', 'is down'],
+  ['closed', 'is down'],
+  ['leftOut', 'does not answer'],
+] as const)('says of a member that is out as %s that it %s', (reason, words) => {
+  const members = [member(1, { condition: { state: 'down', reason, sinceMs: 5_000 } }), member(2)];
+  expect(outageSentence({ ...lost(), members }, null, english)).toContain(`zk-1 ${words}.`);
 });
 
 it('drops the diagnosis that a server does not serve once that server serves', () => {

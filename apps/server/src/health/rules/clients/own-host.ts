@@ -1,5 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
-import { closesAtOnce, isSilent, type StatusFact } from '../../facts/status.ts';
+import { isSilent } from '@vivarium/timeline';
+import { closesAtOnce, type StatusFact } from '../../facts/status.ts';
 import { hasLogs, isRecent, type LogFacts, type Logged, logged } from '../logs/logged.ts';
 
 export const WINDOW_MS = 60_000;

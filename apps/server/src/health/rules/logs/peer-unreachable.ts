@@ -1,8 +1,9 @@
 import type { MemberView } from '@vivarium/contract';
+import { isSilent } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isServing, isSilent, status } from '../../facts/status.ts';
+import { isServing, status } from '../../facts/status.ts';
 import { aboutWriters, distinct, type LogFacts, type Logged, logged, outcome, unresolved } from './logged.ts';
 import { say } from './say.ts';
 

@@ -1,5 +1,5 @@
 import { count, many, span, type Wording } from '@vivarium/base';
-import { neededOf } from '@vivarium/timeline';
+import { enStates, neededOf, type SeenCause, type StateName, stateClause } from '@vivarium/timeline';
 import type { Stall } from '../../facts/stalls.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 
@@ -31,6 +31,34 @@ const STALLS = {
   pause: ['A pause of', 'mntr (jvm_pause_time_ms)', PAUSED.fix],
   request: ['A request to', 'srvr (latency)', CHECK_DISKS],
 } as const;
+
+type CountedCause = Exclude<SeenCause, 'deliberate'>;
+export type CauseCount = readonly [cause: CountedCause, times: number];
+export type CauseTexts = Record<CountedCause, { readonly seen: string; readonly fix: string }>;
+
+const ELECTION_CAUSES: CauseTexts = {
+  ended: {
+    seen: stateClause(enStates, 'down', 'became', 'The leader'),
+    fix: 'A leader that went down was stopped or has crashed. If that was not planned, its log says why.',
+  },
+  silent: {
+    seen: stateClause(enStates, 'silent', 'became', 'The leader'),
+    fix: 'Where a leader stopped answering, look for a pause of its process, or a failure of its host or network.',
+  },
+  deposed: {
+    seen: 'The leader lost its followers',
+    fix: 'Where a leader kept running, the logs of its followers say why they left it.',
+  },
+  quorumLost: {
+    seen: 'The quorum was lost',
+    fix: 'The page Failover names the voters that were out when the quorum was lost.',
+  },
+  handedOver: { seen: 'The leader handed over', fix: 'A hand-over needs no action.' },
+  unseen: {
+    seen: 'The cause was not seen',
+    fix: 'The logs of the members have the causes that were not seen from here.',
+  },
+};
 
 export const en = {
   embedded:
@@ -101,8 +129,8 @@ export const en = {
   },
   memberSilent: {
     title: 'All members answer',
-    found: (v: { name: string; isDown: boolean; why: string | null; losable: number | null }): Wording => ({
-      text: `${v.name} ${v.isDown ? 'is down' : 'does not answer'}`,
+    found: (v: { name: string; state: StateName; why: string | null; losable: number | null }): Wording => ({
+      text: stateClause(enStates, v.state, 'are', v.name),
       evidence: v.why === null ? 'It was stopped.' : `The last poll failed: ${v.why}.`,
       source: 'srvr',
       consequence:
@@ -113,8 +141,7 @@ export const en = {
             : `Writes still work, but they stop if ${v.losable + 1} more voters fail.`,
       fix: 'It should run, and be reachable from here. If it has stopped, its log says why. Do not start it on its old files if another member has lost its own meanwhile.',
     }),
-    unreachable: (name: string, isCounted: boolean) => ({
-      text: `${name} is not reachable from here`,
+    unreachable: (isCounted: boolean) => ({
       consequence: isCounted
         ? 'At the last check the other members had not lost it, so the fault is probably between this machine and the member.'
         : 'It is not known whether it serves its clients and counts towards the quorum.',
@@ -157,12 +184,12 @@ export const en = {
   leaderChanges: {
     title: 'Leader changes',
     summary: (n: number, ms: number) => `${n} in ${span(ms, 'en')}`,
-    found: (n: number, limit: number): Wording => ({
-      text: `${many(n, 'leader change')} in 10 minutes`,
-      evidence: `The limit is ${limit}.`,
+    found: (n: number, limit: number, causes: readonly CauseCount[]): Wording => ({
+      text: `${many(n, 'election')} in 10 minutes`,
+      evidence: `${causes.map(([cause, times]) => `${ELECTION_CAUSES[cause].seen} ${times === 1 ? 'once' : `${times} times`}.`).join(' ')} The limit is ${limit}.`,
       source: 'recorded elections',
-      consequence: 'Each change interrupts all writes, and clients reconnect.',
-      fix: 'Look for pauses, a slow disk or lost packets on the former leaders.',
+      consequence: 'Each election interrupts all writes, and clients reconnect.',
+      fix: causes.map(([cause]) => ELECTION_CAUSES[cause].fix).join(' '),
     }),
   },
   lag: {

@@ -1,21 +1,20 @@
 import type { FailoverCause } from '@vivarium/contract';
-import { isElection } from '@vivarium/timeline';
+import { isElection, isSilent, seenCause, stateName } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { isSilent, status, unanswered } from '../../facts/status.ts';
+import { status, unanswered } from '../../facts/status.ts';
+import type { CauseCount } from './en.ts';
 import { say } from './say.ts';
 
 /** Time in which leader changes are counted, ms. */
 const WINDOW_MS = 600_000;
-/** Faults that a person caused through Vivarium. They say nothing about the stability of the ensemble. */
-const DELIBERATE: readonly FailoverCause['kind'][] = ['killed', 'paused', 'isolated', 'linkCut', 'restarted'];
 
 export const leaderChanges = defineRule({
   id: 'leader-changes',
   level: 'now',
   title: say((t) => t.leaderChanges.title),
-  when: 'more leader changes in 10 min than the limit, apart from those caused through Vivarium',
+  when: 'more leader changes in 10 min than the limit, apart from those caused through Vivarium; only soon if members that were stopped explain them',
   limit: 2,
   alert: { forMs: 0, calmMs: 60_000 },
   command: LAST_ERRORS,
@@ -27,7 +26,13 @@ export const leaderChanges = defineRule({
         each.cause.kind !== 'started' && hasResult && isElection(each) && nowMs - each.startedAtMs < WINDOW_MS
       );
     });
-    const value = changes.filter(({ cause }) => !DELIBERATE.includes(cause.kind)).length;
+    // What a person did through Vivarium says nothing about the stability of the ensemble.
+    const causes = changes.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
+    const counts = [...new Set(causes)].map(
+      (cause): CauseCount => [cause, causes.filter((each) => each === cause).length],
+    );
+    const value = causes.length;
+    const unplanned = changes.filter(({ cause }) => !mayBePlanned(cause));
     if (value > limit)
       return {
         found: [
@@ -35,7 +40,8 @@ export const leaderChanges = defineRule({
             ...aboutEnsemble(members),
             link: { page: 'failover', search: {} },
             value,
-            words: say((t) => t.leaderChanges.found(value, limit)),
+            level: unplanned.length > limit ? 'now' : 'soon',
+            words: say((t) => t.leaderChanges.found(value, limit, counts)),
           },
         ],
       };
@@ -43,3 +49,10 @@ export const leaderChanges = defineRule({
     return { summary: say((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS))) };
   },
 });
+
+/** Whether an election looks like one of a restart or an upgrade. */
+function mayBePlanned(cause: FailoverCause): boolean {
+  const seen = seenCause(cause);
+  if (seen === 'quorumLost') return cause.absent?.every((each) => stateName(each) === 'down') === true;
+  return seen === 'ended' || seen === 'handedOver' || seen === 'deliberate';
+}

@@ -1,6 +1,14 @@
 import { plain, reasonText } from '@vivarium/base';
 import { hostOf, type MemberView } from '@vivarium/contract';
-import { isStoppedOnRequest, isVoter, marginOf } from '@vivarium/timeline';
+import {
+  isAnswering,
+  isSilent,
+  isStoppedOnRequest,
+  isUnreachable,
+  isVoter,
+  marginOf,
+  stateName,
+} from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
@@ -8,8 +16,6 @@ import { serverLogs } from '../../facts/server-logs.ts';
 import {
   isAwaited,
   isServing,
-  isSilent,
-  isUnreachable,
   isUnresolved,
   isUnseen,
   missedUnseen,
@@ -37,7 +43,7 @@ export const memberSilent = defineRule({
   uses: { serverLogs },
   check({ status: fact, serverLogs: logs }) {
     const { members } = fact;
-    const unknown = members.filter((each) => each.state === 'unknown' && !isSilent(each));
+    const unknown = members.filter((each) => !isAnswering(each) && !isSilent(each));
     return {
       found: [
         ...members.filter(isSilent).map((each) => silence(each, fact, mayBeAtLimit(each, fact, logs))),
@@ -55,12 +61,13 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   const losable = marginOf(standing.verdict);
   const isUnobserved = isUnreachable(member);
   const isCounted = isUnobserved && isCountedByOthers(member, fact);
+  const state = stateName(member.condition);
   const words = say((t, language) => {
     const why = reason === null || isStoppedOnRequest(reason) ? null : reasonText(reason)[language];
-    const found = t.memberSilent.found({ name, isDown: member.condition?.state === 'down', why, losable });
+    const found = t.memberSilent.found({ name, state, why, losable });
     return {
       ...found,
-      ...(isUnobserved ? t.memberSilent.unreachable(name, isCounted) : {}),
+      ...(isUnobserved ? t.memberSilent.unreachable(isCounted) : {}),
       ...(isUnresolved(member) ? t.memberSilent.unresolved(hostOf(member.address)) : {}),
       ...(isUnobserved && isLimitLikely ? { fix: t.maybeAtLimit.fix } : {}),
       ...(member.embedded ? { fix: t.embedded } : {}),
@@ -79,7 +86,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
 function isCountedByOthers(member: MemberView, fact: StatusFact): boolean {
   // Followers notice a dead leader only after syncLimit ticks. Until then the verdict is uncertain.
   if (!isVoter(member) || 'isUncertain' in fact.standing.verdict) return false;
-  if (fact.standing.verdict.kind !== 'leaderUnseen') return member.isCounted === true;
+  if (fact.standing.verdict.kind !== 'leaderUnseen') return member.condition.reason === 'countedByLeader';
   const others = fact.members.filter((each) => each !== member && isVoter(each));
   return others.every((each) => isServing(each) && each.mode === 'follower');
 }

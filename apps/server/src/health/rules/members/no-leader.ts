@@ -1,12 +1,12 @@
 import { reasonText } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { isPartlySeen, isStoppedOnRequest } from '@vivarium/timeline';
+import { isPartlySeen, isSilent, isStoppedOnRequest } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
-import { acceptsWrites, isSilent, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
+import { acceptsWrites, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
 import { mayBeAtLimit } from '../clients/own-host.ts';
 import { say } from './say.ts';
 

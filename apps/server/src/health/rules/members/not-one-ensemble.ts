@@ -1,7 +1,8 @@
+import { isSilent } from '@vivarium/timeline';
 import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
-import { isSilent, status, unanswered } from '../../facts/status.ts';
+import { status, unanswered } from '../../facts/status.ts';
 import { say } from './say.ts';
 
 export const notOneEnsemble = defineRule({

@@ -1,9 +1,10 @@
+import { isSilent } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
-import { isSilent, status } from '../../facts/status.ts';
+import { status } from '../../facts/status.ts';
 import { hasLogs } from '../logs/logged.ts';
 import { say } from './say.ts';
 

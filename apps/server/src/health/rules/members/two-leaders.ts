@@ -1,3 +1,4 @@
+import { isAnswering } from '@vivarium/timeline';
 import { SERVER_LINES } from '../../engine/look.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
@@ -17,7 +18,7 @@ export const twoLeaders = defineRule({
   needs: { status },
   check({ status: { members } }) {
     const leaders = members.filter(
-      ({ state, mode, thread }) => state === 'up' && mode === 'leader' && (thread ?? 'running') === 'running',
+      (each) => isAnswering(each) && each.mode === 'leader' && (each.thread ?? 'running') === 'running',
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
     const words = say((t) => t.twoLeaders.found(namesOf(leaders)));

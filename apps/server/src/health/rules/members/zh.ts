@@ -1,6 +1,6 @@
 import { count, span } from '@vivarium/base';
-import { neededOf } from '@vivarium/timeline';
-import type { en, Silence } from './en.ts';
+import { neededOf, stateClause, zhStates } from '@vivarium/timeline';
+import type { CauseTexts, en, Silence } from './en.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 
 const STATUS = '各成员的 srvr';
@@ -24,6 +24,21 @@ const STALLS = {
   pause: ['停顿', 'mntr（jvm_pause_time_ms）', PAUSED.fix],
   request: ['请求', 'srvr（延迟）', CHECK_DISKS],
 } as const;
+
+const ELECTION_CAUSES: CauseTexts = {
+  ended: {
+    seen: stateClause(zhStates, 'down', 'became', 'leader'),
+    fix: '停止运行的 leader 是被停止或崩溃了；如果不是计划内操作，原因见其日志。',
+  },
+  silent: {
+    seen: stateClause(zhStates, 'silent', 'became', 'leader'),
+    fix: '对于停止应答的 leader，请检查进程是否停顿、主机或网络是否故障。',
+  },
+  deposed: { seen: 'leader 与 follower 失联', fix: '如果 leader 一直在运行，失联的原因见 follower 的日志。' },
+  quorumLost: { seen: '失去多数派', fix: '“故障切换”页面列出了失去多数派时缺席的投票成员。' },
+  handedOver: { seen: 'leader 主动移交', fix: '主动移交无需处理。' },
+  unseen: { seen: '未观测到原因', fix: '未观测到的原因请查看各成员的日志。' },
+};
 
 export const zh: typeof en = {
   embedded: '所有成员都应在运行，且链路未被切断。这些成员由 Vivarium 运行，可在“集群”页面操作。',
@@ -90,7 +105,7 @@ export const zh: typeof en = {
   memberSilent: {
     title: '所有成员都有应答',
     found: (v) => ({
-      text: `${v.name} ${v.isDown ? '已停止' : '无应答'}`,
+      text: stateClause(zhStates, v.state, 'are', v.name),
       evidence: v.why === null ? '它已被停止。' : `最近一次轮询失败：${v.why}。`,
       source: 'srvr',
       consequence:
@@ -101,8 +116,7 @@ export const zh: typeof en = {
             : `目前仍可写入；再有 ${v.losable + 1} 个投票成员故障，写入就会中断。`,
       fix: '该成员应在运行，且能从本机连通。如果已停止，原因见其日志。若其间有其他成员丢过文件，不要用原有文件启动它。',
     }),
-    unreachable: (name, isCounted) => ({
-      text: `从本机连接不到 ${name}`,
+    unreachable: (isCounted) => ({
       consequence: isCounted
         ? '上次检查时，其他成员与它的连接仍在，问题很可能出在本机与该成员之间。'
         : '无法得知它是否仍在为客户端服务、是否计入多数派。',
@@ -145,12 +159,12 @@ export const zh: typeof en = {
   leaderChanges: {
     title: 'leader 稳定',
     summary: (n, ms) => `${span(ms, 'zh')}内 ${n} 次`,
-    found: (n, limit) => ({
-      text: `10 分钟内 leader 变更 ${n} 次`,
-      evidence: `上限为 ${limit} 次。`,
+    found: (n, limit, causes) => ({
+      text: `10 分钟内发生了 ${n} 次选举`,
+      evidence: `${causes.map(([cause, times]) => `${ELECTION_CAUSES[cause].seen} ${times} 次`).join('，')}。上限为 ${limit} 次。`,
       source: '选举记录',
-      consequence: '每次变更都会中断所有写入，客户端需要重连。',
-      fix: '请检查前几任 leader 是否有停顿、磁盘缓慢或丢包。',
+      consequence: '每次选举都会中断所有写入，客户端需要重连。',
+      fix: causes.map(([cause]) => ELECTION_CAUSES[cause].fix).join(''),
     }),
   },
   lag: {

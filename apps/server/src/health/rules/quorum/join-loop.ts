@@ -1,4 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
+import { isSilent } from '@vivarium/timeline';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { Gap } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
@@ -9,7 +10,7 @@ import { type JoinAttempts, joinAttempts } from '../../facts/join-attempts.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isServing, isSilent, status } from '../../facts/status.ts';
+import { isAwaited, isServing, status } from '../../facts/status.ts';
 import type { JoinFailure } from './en.ts';
 import { say } from './say.ts';
 

@@ -1,12 +1,13 @@
 import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
+import { isSilent } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { Gap } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
-import { isAwaited, isServing, isSilent, isUnseen, status, unanswered } from '../../facts/status.ts';
+import { isAwaited, isServing, isUnseen, status, unanswered } from '../../facts/status.ts';
 import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { say } from './say.ts';

@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
-import { isVoter } from '@vivarium/timeline';
+import { isUnreachable, isVoter } from '@vivarium/timeline';
 import { type MemberLogFact, newestLogOf } from '../../facts/server-logs.ts';
-import { isUnreachable, isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
+import { isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
 
 /** Returns the members that are not polled, unless the leader's count of followers shows that they serve. */
 export function possiblyOut(fact: StatusFact): MemberView[] {

@@ -8,8 +8,6 @@ export const USUAL_TIMEOUT_MS = 40_000;
 export const EXPIRY_LATE_MS = 5_000;
 /** Members pass through a shorter time without a quorum in any election, ms. */
 const NO_QUORUM_MIN_MS = 2_000;
-/** A cut link first looks like a missing answer. The next attempt to connect fails within this time, ms. */
-const CUT_NOTICED_MS = 10_000;
 
 /** What ZooKeeper did before a moment. It is stored with the changes of applications. */
 export interface EnsembleAt extends Omit<EnsembleAtChange, 'text'> {
@@ -30,9 +28,7 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
     each.fromMs <= atMs && (each.toMs ?? atMs) >= fromMs;
   const lengthOf = (each: Pick<Spell, 'fromMs' | 'toMs'>): number =>
     Math.min(each.toMs ?? atMs, atMs) - each.fromMs;
-  const spells = past.spells
-    .filter((each) => overlaps(each) && !isOfStart(each, past))
-    .map((each): Spell => (isLostSight(each, past) ? { ...each, kind: 'unobserved' } : each));
+  const spells = past.spells.filter((each) => overlaps(each) && !isOfStart(each, past));
   const longest = (kind: Spell['kind']): Spell | undefined =>
     spells.filter((each) => each.kind === kind).sort((a, b) => lengthOf(b) - lengthOf(a))[0];
   // The first leader of an ensemble that starts replaces nobody.
@@ -54,8 +50,7 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
   if (election !== undefined) return found('election', election);
   const pause = longest('pause') ?? recorded.findLast(isStall);
   if (pause !== undefined) return found('pause', pause);
-  const leaderless = longest('electing') ?? lost;
-  if (leaderless !== undefined) return found('election', leaderless);
+
   const isSeen = past.fromMs <= fromMs && longest('unobserved') === undefined && failover === null;
   return { state: isSeen ? 'led' : 'unobserved', failover, member: null, forMs: atMs - fromMs, beforeMs: 0 };
 }
@@ -63,18 +58,6 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
 function isOfStart({ fromMs }: Spell, { elections }: EnsemblePast): boolean {
   return elections.some(
     ({ cause, startedAtMs, endedAtMs }) => cause.kind === 'started' && fromMs <= (endedAtMs ?? startedAtMs),
-  );
-}
-
-/** Whether a member seemed to pause while Vivarium was cut off from it. */
-function isLostSight({ kind, member, fromMs, toMs }: Spell, { spells }: EnsemblePast): boolean {
-  if (kind !== 'pause') return false;
-  return spells.some(
-    (each) =>
-      each.kind === 'cutOff' &&
-      (each.member ?? member) === member &&
-      each.fromMs - CUT_NOTICED_MS <= (toMs ?? Infinity) &&
-      (each.toMs ?? Infinity) >= fromMs,
   );
 }
 

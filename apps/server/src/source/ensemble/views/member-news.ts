@@ -1,10 +1,13 @@
 import {
+  changesOf,
   type EnsembleView,
   isSilent,
   isUnreachable,
   LATE_MS,
   type MemberView,
   type Mode,
+  type StateName,
+  stateName,
 } from '@vivarium/timeline';
 import type { Hub } from '../../../stream/hub.ts';
 
@@ -12,6 +15,7 @@ interface Known {
   readonly name: string;
   readonly what: 'memberUp' | 'memberDown' | 'memberUnreachable';
   readonly mode: Mode | null;
+  readonly state: StateName;
 }
 
 /** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
@@ -24,11 +28,12 @@ export class MemberNews {
   }
 
   /** Reports each member whose state or mode has changed. A silent member's state changes with the others' answers. */
-  update({ members }: EnsembleView): void {
-    for (const member of members) if (member.mode !== null || member.failure !== null) this.#report(member);
+  update(view: EnsembleView): void {
+    for (const member of view.members)
+      if (member.mode !== null || member.failure !== null) this.#report(member, view);
   }
 
-  #report(member: MemberView): void {
+  #report(member: MemberView, view: EnsembleView): void {
     const { mode, name, condition } = member;
     const known = this.#known.get(member.id);
     // An id moves to another name when further members are found.
@@ -36,13 +41,15 @@ export class MemberNews {
     const isLate = condition.reason === 'late' && this.#hub.nowMs - (condition.sinceMs ?? 0) >= LATE_MS;
     const isUp = !isSilent(member) && !isLate;
     const what = isUp ? 'memberUp' : isLate || isUnreachable(member) ? 'memberUnreachable' : 'memberDown';
-    if (before?.what === what && (before.mode === mode || !isUp)) return;
-    this.#known.set(member.id, { name, what, mode });
+    const state = stateName(condition);
+    if (before?.what === what && (isUp ? before.mode === mode : before.state === state)) return;
+    this.#known.set(member.id, { name, what, mode, state });
     if (!isUp) {
       const { failure } = member;
       const why = failure === null ? {} : { detail: failure.cause, reason: failure.reason };
-      const since = condition.sinceMs === null ? {} : { sinceMs: condition.sinceMs };
-      this.#hub.addEvent(what, { member: name, ...why, ...since });
+      const sinceMs = changesOf(view, member.id).at(-1)?.sinceMs;
+      const since = sinceMs === undefined ? {} : { sinceMs };
+      this.#hub.addEvent(what, { member: name, condition, ...why, ...since });
       return;
     }
     if (before?.what !== what) this.#hub.addEvent(what, { member: name });

@@ -1,5 +1,6 @@
 import type { EnsembleView, MembersView, MemberView } from '@vivarium/contract';
-import { isInStep, isSilent, isUnreachable } from '../../../shared/member/appearance.ts';
+import { isAnswering, isUnreachable } from '@vivarium/timeline';
+import { isInQuorum } from '../../../shared/member/appearance.ts';
 import { type Configuration, readConfiguration, votersOf } from './plan.ts';
 
 /** The configured members with their observed state, by server id. */
@@ -21,7 +22,7 @@ export function memberStates({ members, standing }: EnsembleView, view: MembersV
     return seen === undefined || seen.isShared || isUnreachable(seen) ? [] : [[server, seen] as const];
   });
   const isServing = (each: MemberView): boolean =>
-    isInStep(each, standing) || (each.mode === 'observer' && !isSilent(each));
+    isInQuorum(each, { members, standing }) || (each.mode === 'observer' && isAnswering(each));
   const configuration = readConfiguration(view);
   const views = new Map(found);
   const { verdict } = standing;

@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isPartlySeen, isVoter, Quorum } from '@vivarium/timeline';
+import { isAnswering, isOut, isPartlySeen, isVoter, Quorum } from '@vivarium/timeline';
 import type { Translate } from '../../../shared/i18n/language.ts';
 import type { AttentionTranslate } from './en.ts';
 
@@ -7,7 +7,7 @@ import type { AttentionTranslate } from './en.ts';
 export function lacksVoters(ensemble: EnsembleView | null): boolean {
   if (ensemble === null || isPartlySeen(ensemble.standing.verdict)) return false;
   const { members } = ensemble;
-  return !new Quorum(members).holds(members.filter(({ state }) => state !== 'down'));
+  return !new Quorum(members).holds(members.filter((each) => !isOut(each)));
 }
 
 /** The voters of an ensemble that has lost its quorum. */
@@ -51,8 +51,8 @@ export function weightedAdvice(
   t: Translate,
 ): ReturnType<typeof startAdvice> {
   const quorum = new Quorum(members);
-  const up = members.filter(({ state }) => state === 'up');
-  const down = members.filter((each) => each.state === 'down' && isVoter(each));
+  const up = members.filter(isAnswering);
+  const down = members.filter((each) => isOut(each) && isVoter(each));
   if (down.length === 0 || quorum.holds(up)) return null;
   const enough = down.filter((each) => quorum.holds([...up, each]));
   const names = (enough.length > 0 ? enough : down).map(({ name }) => name);

@@ -1,4 +1,5 @@
 import type { MemberView, NodeView } from '@vivarium/contract';
+import { isOut } from '@vivarium/timeline';
 import type { ReactNode } from 'react';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -83,9 +84,7 @@ export function NodeFacts({ node, namesSource = false }: NodeFactsProps) {
 function mayBeBehind(member: MemberView | undefined): boolean {
   if (member === undefined) return false;
   const isVoting = member.mode === 'leader' || member.mode === 'follower' || member.mode === 'standalone';
-  return (
-    member.state === 'down' || (member.mode !== null && !isVoting) || (member.lagTxns ?? 0) > USUAL_LAG_TXNS
-  );
+  return isOut(member) || (member.mode !== null && !isVoting) || (member.lagTxns ?? 0) > USUAL_LAG_TXNS;
 }
 
 function ReadFrom({ node: { readFrom, server }, namesSource }: NodeFactsProps) {

@@ -1,0 +1,61 @@
+import type { DrawnLanes, DrawnState } from '@vivarium/timeline';
+import { stateAt } from '@vivarium/timeline';
+import { scaleLinear } from 'd3-scale';
+
+/** Where the present is. The rest of the lane makes a state visible as soon as it begins. */
+const NOW = 0.985;
+/** Periods up to about this length are drawn in proportion, and longer ones ever shorter, ms. */
+const LINEAR_MS = 400;
+/** A period in which all is well gets this share of the room of an equally long fault. */
+const CALM_SHARE = 0.5;
+/** Least distance between two labelled times, as a share of the lane. */
+const TICK_GAP = 0.12;
+const CLOCK_STEPS_MS = [1_000, 5_000, 10_000, 30_000];
+const CALM: readonly DrawnState[] = ['leader', 'follower', 'observer', 'standalone', 'unknown'];
+
+/** Maps the last minutes to places on the lanes, from 0 to 1. Times are by the server's clock. */
+export interface LiveAxis {
+  readonly sinceMs: number;
+  readonly placeOf: (atMs: number) => number;
+  readonly ticks: readonly number[];
+}
+
+/**
+ * Creates an axis on which the room between two changes grows with the logarithm of their distance. On a linear one,
+ * a restart of three seconds would be too narrow for its label. The ticks are the times of the changes.
+ */
+export function liveAxis({ members, writes }: DrawnLanes, sinceMs: number, nowMs: number): LiveAxis {
+  const times = [...members.flatMap(({ changes }) => changes), ...writes].map(({ tMs }) => tMs);
+  const inner = [...new Set(times.filter((tMs) => tMs > sinceMs && tMs < nowMs))].sort((a, b) => a - b);
+  const knots = [sinceMs, ...inner, Math.max(nowMs, sinceMs + 1)];
+  const isCalm = (tMs: number): boolean =>
+    stateAt(writes, tMs) === 'writable' &&
+    members.every(({ changes }) => CALM.includes(stateAt(changes, tMs)));
+  let total = 0;
+  const ends = knots.map((toMs, at) => {
+    const fromMs = knots[at - 1] ?? toMs;
+    total += Math.log1p((toMs - fromMs) / LINEAR_MS) * (isCalm(fromMs) ? CALM_SHARE : 1);
+    return total;
+  });
+  const placeOf = scaleLinear(
+    knots,
+    ends.map((end) => (NOW * end) / total),
+  ).clamp(true);
+  // The start and the end of a fault come before its steps.
+  const edges = inner.filter((tMs, at) => isCalm(tMs) !== isCalm(knots[at] ?? sinceMs));
+  const wanted = inner.length === 0 ? roundTimes(sinceMs, nowMs) : [...edges, ...inner];
+  const ticks: number[] = [];
+  for (const tMs of wanted)
+    if (
+      ticks.every(
+        (each) => Math.abs(placeOf(each) - placeOf(tMs)) >= TICK_GAP && Math.abs(each - tMs) >= 1_000,
+      )
+    )
+      ticks.push(tMs);
+  return { sinceMs, placeOf, ticks: ticks.sort((a, b) => a - b) };
+}
+
+function roundTimes(sinceMs: number, nowMs: number): number[] {
+  const stepMs = CLOCK_STEPS_MS.find((ms) => nowMs - sinceMs < 4 * ms) ?? 60_000;
+  return [0, 1, 2, 3, 4].map((n) => (Math.ceil(sinceMs / stepMs) + n) * stepMs);
+}

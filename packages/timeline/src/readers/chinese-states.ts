@@ -1,0 +1,43 @@
+import type { StateWords } from './state-words.ts';
+
+export const zhStates: StateWords = {
+  serving: {
+    label: '服务中',
+    are: ['在提供服务', '均在提供服务'],
+    were: ['在提供服务', '均在提供服务'],
+    became: ['恢复服务'],
+  },
+  behind: {
+    label: '落后',
+    are: ['落后于 leader', '均落后于 leader'],
+    were: ['落后于 leader', '均落后于 leader'],
+    became: ['开始落后于 leader'],
+  },
+  notServing: {
+    label: '未提供服务',
+    are: ['未提供服务', '均未提供服务'],
+    were: ['未提供服务', '均未提供服务'],
+    became: ['停止服务'],
+  },
+  standalone: {
+    label: '单机',
+    are: ['以单机模式运行', '均以单机模式运行'],
+    were: ['以单机模式运行', '均以单机模式运行'],
+    became: ['以单机模式恢复服务'],
+  },
+  silent: { label: '无应答', are: ['无应答', '均无应答'], were: ['无应答'], became: ['停止应答'] },
+  paused: { label: '已暂停', are: ['已暂停', '均已暂停'], were: ['已暂停', '均已暂停'], became: ['被暂停'] },
+  down: { label: '已停止', are: ['已停止', '均已停止'], were: ['已停止', '均已停止'], became: ['停止运行'] },
+  unreachable: {
+    label: '无法从本机连接',
+    are: ['无法从本机连接', '均无法从本机连接'],
+    were: ['无法从本机连接', '均无法从本机连接'],
+    became: ['无法从本机连接'],
+  },
+  unknown: {
+    label: '未观测',
+    are: ['未被观测', '均未被观测'],
+    were: ['未被观测', '均未被观测'],
+    became: ['脱离观测'],
+  },
+};

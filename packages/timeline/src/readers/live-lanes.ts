@@ -1,0 +1,50 @@
+import type { Seat } from '../model/quorum.ts';
+import {
+  BEFORE,
+  type DrawnLanes,
+  type LaneChange,
+  type MemberLane,
+  possibleWrites,
+  stateAt,
+  type WriteState,
+  withoutRepeats,
+} from './drawn-lanes.ts';
+import { countedState, drawnState, type StateFacts } from './drawn-state.ts';
+import { type LaneRecord, measuredWrites } from './recorded-lanes.ts';
+
+type ChangingSeat = Seat & { readonly changes?: readonly (StateFacts & { readonly sinceMs: number })[] };
+
+/** Returns the lanes of the members' latest changes, by the wall clock. Outages are drawn as `records` measured them. */
+export function liveLanes(
+  seats: readonly ChangingSeat[],
+  records: readonly LaneRecord['summary'][] = [],
+): DrawnLanes {
+  const lanesBy = (draw: typeof drawnState): MemberLane[] =>
+    seats.map(({ id, changes = [] }) => ({
+      id,
+      changes: [
+        { tMs: BEFORE, state: 'unknown' },
+        ...changes.map((each) => ({ tMs: each.sinceMs, state: draw(each) })),
+      ],
+    }));
+  const writes = records.reduce(withMeasured, possibleWrites(lanesBy(countedState), seats));
+  return { members: lanesBy(drawnState), writes };
+}
+
+function withMeasured(
+  writes: LaneChange<WriteState>[],
+  summary: LaneRecord['summary'],
+): LaneChange<WriteState>[] {
+  const outage = (measuredWrites({ summary, lanes: [], marks: [] }) ?? [])
+    .slice(1)
+    .map(({ tMs, state }) => ({ tMs: summary.startedAtMs + tMs, state }));
+  const [end, start] = [outage.pop(), outage[0]];
+  if (start === undefined || end === undefined) return writes;
+  const after = { tMs: end.tMs, state: stateAt(writes, end.tMs) };
+  return withoutRepeats([
+    ...writes.filter(({ tMs }) => tMs < start.tMs),
+    ...outage,
+    after,
+    ...writes.filter(({ tMs }) => tMs > end.tMs),
+  ]);
+}

@@ -1,0 +1,58 @@
+import { stateName } from '../model/condition.ts';
+import type { FailoverCause } from '../model/failover.ts';
+import { PROMPT_MS } from '../model/waiting-times.ts';
+import { type LaneRecord, recordedLanes } from './recorded-lanes.ts';
+
+/** What was seen to cause an election. `deliberate` is what a person did through Vivarium. */
+export type SeenCause =
+  | 'ended'
+  | 'silent'
+  | 'deposed'
+  | 'quorumLost'
+  | 'handedOver'
+  | 'deliberate'
+  | 'unseen';
+
+/** Returns the recorded cause of an election, without any guess. */
+export function seenCause({ kind, member, absent = [] }: FailoverCause): SeenCause {
+  switch (kind) {
+    case 'leaderLost': {
+      const leader = absent.find((each) => each.member === member);
+      const name = leader && stateName(leader);
+      return name === 'down' ? 'ended' : name === 'silent' ? 'silent' : 'unseen';
+    }
+    case 'leaderDeposed':
+      return 'deposed';
+    case 'silent':
+    case 'quorumLost':
+    case 'handedOver':
+      return kind;
+    case 'killed':
+    case 'paused':
+    case 'isolated':
+    case 'linkCut':
+    case 'restarted':
+      return 'deliberate';
+    case 'started':
+    case 'suspended':
+    case 'beforeStart':
+      return 'unseen';
+  }
+}
+
+/** Whether followers stayed with a leader that they could not hear for most of an outage, as they do for syncLimit ticks. */
+export function hasWaitedForSyncLimit(record: LaneRecord): boolean {
+  const { cause, gapMs, gapSinceMs, startedAtMs, fromLeader } = record.summary;
+  const isUnheard =
+    ['paused', 'isolated', 'leaderDeposed'].includes(cause.kind) || seenCause(cause) === 'silent';
+  if (!isUnheard || gapMs === null || gapSinceMs === null) return false;
+  const leftTMs = recordedLanes(record).members.flatMap(({ id, changes }) => {
+    const left = changes.find(
+      ({ state }, at) =>
+        changes[at - 1]?.state === 'follower' && ['notServing', 'looking', 'leader'].includes(state),
+    );
+    return id === fromLeader || left === undefined ? [] : [left.tMs];
+  });
+  const waitedMs = startedAtMs + Math.min(...leftTMs) - gapSinceMs;
+  return leftTMs.length > 0 && waitedMs > Math.max(PROMPT_MS, gapMs / 2);
+}

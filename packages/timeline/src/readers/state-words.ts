@@ -1,0 +1,24 @@
+import type { StateName } from '../model/condition.ts';
+
+/** Whether a state lasts, lasted at some time, or began then. */
+export type Tense = 'are' | 'were' | 'became';
+
+/** What follows the name of one member, and the names of several if that differs. */
+type Predicate = readonly [one: string, several?: string];
+
+/** The words for each state in one language. Headings, lanes, events, stories, findings and `status` all use them. */
+export type StateWords = Readonly<
+  Record<StateName, { readonly label: string } & Readonly<Record<Tense, Predicate>>>
+>;
+
+/** Returns a clause such as "zk1 and zk2 are down". `names` are those of `count` members. */
+export function stateClause(
+  words: StateWords,
+  name: StateName,
+  tense: Tense,
+  names: string,
+  count = 1,
+): string {
+  const [one, several = one] = words[name][tense];
+  return `${names} ${count === 1 ? one : several}`;
+}

@@ -1,0 +1,91 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { drawnState, estimateOutage, hasWaitedForSyncLimit, seenCause, stateName } from '../src/index.ts';
+import { FIVE, THREE, Watched, zxidIn } from './watched.ts';
+
+describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters', ({ seats }) => {
+  const ids = seats.map((_, at) => at + 1);
+  const others = ids.slice(1);
+  const answer = (watched: Watched, some: readonly number[], leader: number, zxid: number): Watched =>
+    some.reduce((all, id) => all.says(id, id === leader ? 'leader' : 'follower', zxid), watched);
+  const atRest = (): Watched =>
+    answer(answer(new Watched(seats, ids), ids, 1, zxidIn(1)).wait(40_000), ids, 1, zxidIn(1));
+
+  /** Lets the followers elect member 2, and the request to member 1 time out. */
+  function replaced(watched: Watched, isElectionSeen: boolean) {
+    for (const id of others) watched.fold(id, { type: 'sessionSilent', isClosed: true });
+    for (const id of isElectionSeen ? others : []) watched.fails(id, 'not-serving');
+    answer(answer(watched, others, 2, zxidIn(2)).wait(5_500), others, 2, zxidIn(2));
+    const { members, failovers } = answer(watched.fails(1, 'timeout').wait(200), others, 2, zxidIn(2)).view;
+    expect(failovers).toMatchObject([{ state: 'ended', toLeader: 2 }]);
+    const record = failovers[0]!;
+    const hasWaited = hasWaitedForSyncLimit({
+      ...record,
+      summary: { ...record, startedAtMs: record.startedMs },
+    });
+    return { record, told: [drawnState(members[0]!.condition), seenCause(record.cause), hasWaited] };
+  }
+
+  it.each([true, false])(
+    'a leader whose connections all close went down, although its address is gone (%s)',
+    (isSeen) => {
+      const { record, told } = replaced(atRest().fold(1, { type: 'sessionSilent', isClosed: true }), isSeen);
+      expect(told).toEqual(['down', 'ended', false]);
+      expect(record.gapMs).toBeGreaterThan(0);
+      expect(record.gapBoundsMs?.max).toBeLessThan(1_000);
+    },
+  );
+
+  it.each([{}, { isClosed: true as const }])(
+    'a leader that its followers leave only after syncLimit stopped answering (%o)',
+    (end) => {
+      const watched = atRest().fold(1, { type: 'sessionSilent', ...end });
+      answer(
+        answer(watched.wait(1_000), others, 1, zxidIn(1)).wait(4_000).fails(1, 'timeout'),
+        others,
+        1,
+        zxidIn(1),
+      );
+      expect(replaced(watched.wait(4_000), true).told).toEqual(['silent', 'silent', true]);
+    },
+  );
+
+  it('followers whose zxid stands still are not in sync, so that no other is safe to stop', () => {
+    const moving = ids.slice(0, Math.ceil(ids.length / 2));
+    const watched = atRest();
+    for (const count of [2, 3, 4])
+      answer(
+        answer(watched.wait(1_000), moving, 1, zxidIn(1, count)),
+        ids.slice(moving.length),
+        1,
+        zxidIn(1),
+      );
+    expect(stateName(watched.view.members.at(-1)!.condition)).toBe('behind');
+    expect(watched.view.verdict).toMatchObject({ inStep: moving.length });
+    expect(watched.stops).toEqual(ids.map((id) => (moving.includes(id) ? 'quorumLost' : 'safe')));
+    expect(answer(watched, ids, 1, zxidIn(1, 4)).stops).toEqual(['newElection', ...others.map(() => 'safe')]);
+  });
+
+  it.each([
+    ['trail a busy leader', (n: number) => [zxidIn(1, 10 * n + 5), zxidIn(1, 10 * n)]],
+    ['have the last zxid before an empty epoch', () => [zxidIn(2, 0), zxidIn(1)]],
+  ])('followers that %s are in sync', (_, zxidsAt) => {
+    const watched = new Watched(seats, ids);
+    for (let n = 1; n < 6; n++)
+      answer(watched.wait(1_000).says(1, 'leader', zxidsAt(n)[0]), others, 1, zxidsAt(n)[1]!);
+    expect(watched.view.verdict).toMatchObject({ inStep: ids.length });
+  });
+});
+
+it('tells no length as 0, outside its bounds, or with a digit that they do not bear', () => {
+  const length = fc.oneof(fc.nat(300), fc.nat(60_000));
+  const property = fc.property(length, length, length, (min, below, above) => {
+    const max = min + below + above;
+    const { kind, ms } = estimateOutage({ gapMs: min + below, gapBoundsMs: { min, max } })!;
+    expect(kind).not.toBe('exact');
+    expect(ms).toBeGreaterThanOrEqual(Math.max(1, kind === 'atMost' ? max : min));
+    if (kind !== 'atMost') expect(ms).toBeLessThanOrEqual(kind === 'atLeast' ? min : max);
+    if (kind === 'about') expect(ms % 10 ** (String(max - min).length - 1)).toBe(0);
+  });
+  fc.assert(property, { seed: 1, numRuns: 300 });
+});
