@@ -1,126 +1,172 @@
-import { APACHE_VERSIONS, NEWEST_KIND } from '../../../harness/apache-versions.ts';
-import type { EnsembleOptions, ServerKind } from '../../../harness/index.ts';
-import { isRelease } from '../../form.ts';
-import { subject } from '../../subject.ts';
-import { behindBalancer } from './balancer.ts';
-import { pageOf } from './page.ts';
-import { probeAndTap } from './probe-and-tap.ts';
-import { recordsWith } from './records.ts';
-import type { Rules } from './truth.ts';
-import type { OpenWatcher } from './watcher.ts';
+import { NEWEST_APACHE } from '../../../harness/index.ts';
+import { BITNAMI, CLIENT_PORT, type Layout } from '../../../harness/stateful-set.ts';
+import type { Deployment } from './cluster.ts';
+import type { EventName } from './events.ts';
+import type { Way } from './ways.ts';
 
-/** One ensemble with three voters, which serves all its watchers at once. By default any two of them are a quorum. */
-export interface SetUp extends Partial<Rules> {
+/** One ensemble. Each pair of a way and an event is a cell of the table. */
+export interface SetUp extends Deployment {
   readonly name: string;
-  /** Default: Apache's newest release. */
-  readonly kind?: ServerKind;
-  readonly options?: Partial<EnsembleOptions>;
-  /** Number of further kills, whose outage the suite measures itself. Only `recordsWith` can watch them. */
-  readonly measuredKills?: number;
-  /** Server id of a member that is a quorum by itself; it is left alone in a third stage. */
-  readonly servesAlone?: number;
-  readonly watchers: readonly OpenWatcher[];
+  readonly ways: readonly Way[];
+  readonly events: readonly EventName[];
 }
 
-const allowing = (commands: string): Partial<EnsembleOptions> => ({
-  config: { '4lw.commands.whitelist': commands },
-});
-/** Apache's default, so the members must be found without `conf`. ZooKeeper 3.4 ignores the key. */
-const ONLY_SRVR = allowing('srvr');
-/** The probe needs the server ids, which only `conf` shows if all members are on one host. */
-const WITH_IDS = allowing('srvr,conf');
-const PAGE_OF_ALL = pageOf({ name: 'all members', given: ({ all }) => all });
+type Named = Omit<SetUp, 'ways' | 'events'>;
 
-const STOCK: SetUp = {
-  name: 'stock',
-  options: ONLY_SRVR,
-  watchers: [
-    PAGE_OF_ALL,
-    pageOf({
-      name: 'one follower',
-      given: ({ followers }) => followers.slice(0, 1),
-      withoutAdvice: ['at rest', 'with the leader killed'],
-    }),
-    recordsWith(),
+/** The configuration of Apache's tutorial, whose server lines have no client port. */
+function machines(count: number, observer?: number): Layout {
+  return {
+    names: Array.from({ length: count }, (_, at) => `zk${at + 1}`),
+    linesOf: (own, pods) => [
+      `clientPort=${CLIENT_PORT}`,
+      ...(own.sid === observer ? ['peerType=observer'] : []),
+      ...pods.map(({ sid, name }) => `server.${sid}=${name}:2888:3888${sid === observer ? ':observer' : ''}`),
+    ],
+  };
+}
+
+const STOCK = { version: NEWEST_APACHE, settings: [] } as const;
+const VMS: Named = { ...STOCK, name: 'VMs 3.10', layout: machines(3) };
+const OLD_VMS: Named = { ...VMS, name: 'VMs 3.4', version: '3.4.14' };
+const CHART: Named = {
+  ...STOCK,
+  name: 'Bitnami',
+  layout: BITNAMI,
+  settings: ['4lw.commands.whitelist=srvr, mntr, ruok'],
+  hasContainers: true,
+};
+/** The compose file of the official image, with that image's defaults. */
+const COMPOSE: Named = {
+  ...STOCK,
+  name: 'compose',
+  layout: {
+    names: ['zoo1', 'zoo2', 'zoo3'],
+    linesOf: (_, pods) => pods.map(({ sid, name }) => `server.${sid}=${name}:2888:3888;${CLIENT_PORT}`),
+  },
+  settings: ['initLimit=5', 'syncLimit=2'],
+  hasContainers: true,
+};
+const ONE_HOST: Layout = {
+  ...machines(3),
+  isOneHost: true,
+  linesOf: (own, pods) => [
+    `clientPort=${own.clientPort}`,
+    ...pods.map(({ sid }) => `server.${sid}=127.0.0.1:${2887 + sid}:${3887 + sid}`),
   ],
 };
 
+/** On a busy machine, members with the image's short limits would give up their leader by themselves. */
 export const SHORT_FORM: readonly SetUp[] = [
-  STOCK,
-  { name: 'quorum ports', options: WITH_IDS, watchers: [recordsWith('--probe', '--tap')] },
+  {
+    ...COMPOSE,
+    settings: ['syncLimit=10'],
+    ways: ['published ports'],
+    events: ['leader stopped', 'quorum lost'],
+  },
 ];
 
-export const SET_UPS: readonly SetUp[] = [
-  ...SHORT_FORM,
+/** The longest come first, so that the lanes end together. */
+export const COMMON_SET_UPS: readonly SetUp[] = [
   {
-    name: 'two addresses',
-    options: ONLY_SRVR,
-    watchers: [
-      pageOf({
-        name: 'two followers',
-        given: ({ followers }) => followers,
-        // Followers answer for a while after their leader has hung, so an unseen leader proves no margin.
-        withoutAdvice: ['at rest', 'with the leader killed'],
-      }),
-      pageOf({
-        name: 'the leader and a follower',
-        given: ({ leader, followers }) => [leader, ...followers.slice(0, 1)],
-        withoutAdvice: ['at rest'],
-      }),
+    ...COMPOSE,
+    ways: ['published ports'],
+    events: [
+      'rest',
+      'leader stopped',
+      'leader killed',
+      'leader frozen',
+      'rolling restart',
+      'dashboard restarted',
+      'quorum lost',
+      'all restarted',
     ],
   },
-  { name: 'tap without server ids', options: ONLY_SRVR, watchers: [recordsWith('--tap')] },
   {
-    name: 'load balancers',
-    options: allowing('srvr,mntr,conf'),
-    watchers: [behindBalancer('round robin'), behindBalancer('sticky')],
-  },
-  ...(['apache', subject] as const).map((kind) => ({
-    name: `replica of ${kind}`,
-    kind,
-    options: allowing('srvr,conf,hash,mntr'),
-    watchers: [probeAndTap],
-  })),
-  ...APACHE_VERSIONS.map((version) => ({
-    name: `version ${version}`,
-    kind: `apache-${version}` as const,
-    options: ONLY_SRVR,
-    watchers: [recordsWith()],
-  })),
-  ...[[], ['--probe'], ['--tap'], ['--probe', '--tap']].map((flags) => ({
-    name: ['many kills', ...flags].join(' '),
-    kind: 'apache' as const,
-    options: flags.length === 0 ? ONLY_SRVR : WITH_IDS,
-    measuredKills: isRelease ? 20 : 3,
-    watchers: [recordsWith(...flags)],
-  })),
-  {
-    name: 'leaderServes=no',
-    options: { config: { leaderServes: 'no' } },
-    isLeaderSeen: false,
-    watchers: [pageOf({ name: 'all members', given: ({ all }) => all, withoutAdvice: ['at rest'] })],
+    ...CHART,
+    ways: ['headless name'],
+    events: [
+      'rest',
+      'leader stopped',
+      'leader killed',
+      'rolling restart',
+      'dashboard restarted',
+      'quorum lost',
+      'partition',
+    ],
   },
   {
-    name: 'weights',
-    options: { config: { 'group.1': '1:2:3', 'weight.1': '1', 'weight.2': '1', 'weight.3': '3' } },
-    isQuorum: (sids) => sids.includes(3),
-    servesAlone: 3,
-    watchers: [PAGE_OF_ALL],
+    ...VMS,
+    ways: ['one address'],
+    events: [
+      'rest',
+      'given member stopped',
+      'partition',
+      'leader frozen',
+      'rolling restart',
+      'all restarted',
+    ],
   },
   {
-    name: 'groups',
-    options: { config: { 'group.1': '1:2', 'group.2': '3' } },
-    isQuorum: (sids) => sids.length === 3,
-    watchers: [PAGE_OF_ALL],
+    ...OLD_VMS,
+    ways: ['all names'],
+    events: ['rest', 'leader stopped', 'follower restarted', 'leader powered off', 'quorum lost', 'sleep'],
   },
   {
-    name: 'several addresses',
-    options: {
-      observers: [NEWEST_KIND],
-      hasTwoAddresses: true,
-      jvmFlags:
-        '-Dzookeeper.multiAddress.enabled=true -Dzookeeper.multiAddress.reachabilityCheckEnabled=false',
-    },
-    watchers: [PAGE_OF_ALL],
+    ...VMS,
+    name: 'five and an observer',
+    layout: machines(6, 6),
+    observer: 6,
+    ways: ['all names'],
+    events: ['rest', 'leader killed', 'observer stopped', 'quorum lost'],
+  },
+  { ...VMS, ways: ['round trip of 300 ms'], events: ['rest', 'leader killed', 'leader frozen'] },
+  { ...CHART, ways: ['port-forward'], events: ['rest', 'leader stopped', 'link ends'] },
+  { ...VMS, ways: ['ssh -D'], events: ['leader killed', 'link ends'] },
+  { ...VMS, ways: ['HAProxy and members', 'HAProxy alone'], events: ['rest', 'leader killed'] },
+  {
+    ...STOCK,
+    name: "Kafka's standalone",
+    layout: { names: ['kafka'], linesOf: () => [`clientPort=${CLIENT_PORT}`, 'maxClientCnxns=0'] },
+    ways: ['localhost'],
+    events: ['rest', 'given member stopped'],
+  },
+  {
+    ...COMPOSE,
+    name: "Docker's standalone",
+    layout: { names: ['zoo'], linesOf: () => [`server.1=localhost:2888:3888;${CLIENT_PORT}`] },
+    ways: ['published ports'],
+    events: ['rest', 'given member stopped'],
+  },
+  { ...STOCK, name: 'one host', layout: ONE_HOST, ways: ['published ports'], events: ['link ends'] },
+  { ...OLD_VMS, ways: ['one address'], events: ['rest'] },
+];
+
+const PODS: SetUp = {
+  ...CHART,
+  name: 'srvr',
+  settings: [],
+  ways: ['all names', 'headless name', 'service address', 'port-forward to the leader'],
+  events: [
+    'leader crashed',
+    'leader killed',
+    'rolling restart',
+    'cut off from the leader',
+    'cut off from all',
+    'DNS down',
+    'doctor',
+  ],
+};
+
+export const POD_SET_UPS: readonly SetUp[] = [
+  PODS,
+  { ...PODS, name: 'mntr', settings: CHART.settings },
+  { ...PODS, name: 'reconfig', settings: ['reconfigEnabled=true'], events: ['leader killed', 'doctor'] },
+];
+
+export const SHORT_FORM_OF_PODS: readonly SetUp[] = [
+  {
+    ...PODS,
+    ways: ['headless name', 'port-forward to the leader'],
+    events: ['cut off from the leader', 'leader killed'],
   },
 ];

@@ -4,7 +4,7 @@ import { type EnsembleView, type Gap, isEmbedded } from '../model/ensemble-view.
 import { clamp, type DatedEvent } from '../model/event-times.ts';
 import type { FailoverRecord, LanePhase } from '../model/failover.ts';
 import { Quorum } from '../model/quorum.ts';
-import { BLIP_MS, CANARY_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, CANARY_MS, READ_MS } from '../model/waiting-times.ts';
 import { changesIn } from './failover-lanes.ts';
 import { addMark } from './failover-marks.ts';
 import { boundsOf, closedPortMs, stalledSinceMs } from './fold-outage-bounds.ts';
@@ -150,7 +150,7 @@ export function withLateRefusal(record: FailoverRecord, view: EnsembleView): Fai
     return record;
   // Measure back from the end: a leader that hung before it was killed may have lost its followers even earlier.
   const aliveMs = closedPortMs(view, gapSinceMs + gapMs);
-  if (aliveMs > gapSinceMs) return record;
+  if (aliveMs > gapSinceMs + READ_MS) return record;
   const max = clamp(servedMs - aliveMs, gapMs, gapBoundsMs.max);
   return { ...record, gapBoundsMs: { ...gapBoundsMs, max } };
 }

@@ -4,7 +4,7 @@ import { epochOf } from '../model/epoch-of.ts';
 import { clamp, type DatedEvent } from '../model/event-times.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { hasQuorum, isPartlySeen } from '../model/verdict.ts';
-import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS, RESIGNED_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS, READ_MS, RESIGNED_MS } from '../model/waiting-times.ts';
 import { changesOf } from './state-changes.ts';
 
 /**
@@ -124,9 +124,12 @@ function beginningOf(event: DatedEvent, lastWriteAtMs: number | null): Gap {
 export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: DatedEvent): Gap {
   if (view.evidence === undefined) return gap;
   const { leaderSilentMs, writableMs } = view.evidence;
-  const silentMs = Math.min(leaderSilentMs ?? gap.sinceMs, followersSilentMs(view, wallMs));
-  const hasHung = gap.sinceMs - silentMs <= HUNG_MS;
-  const sinceMs = clamp(hasHung ? Math.min(silentMs, gap.sinceMs) : gap.sinceMs, writableMs, wallMs);
+  // The leader is read more often than its followers, so the end of its connection dates theirs more closely.
+  const ledUntilMs = view.round?.contacts[view.evidence.leader ?? 0]?.ledUntilMs ?? 0;
+  const noticedMs = ledUntilMs - gap.sinceMs <= READ_MS ? Math.max(gap.sinceMs, ledUntilMs) : gap.sinceMs;
+  const silentMs = Math.min(leaderSilentMs ?? noticedMs, followersSilentMs(view, wallMs));
+  const hasHung = noticedMs - silentMs <= HUNG_MS;
+  const sinceMs = clamp(hasHung ? Math.min(silentMs, noticedMs) : noticedMs, writableMs, wallMs);
   return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
 }
 

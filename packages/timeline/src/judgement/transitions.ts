@@ -80,6 +80,12 @@ const TRANSITIONS: readonly Transition[] = [
   { from: 'silent', when: all(isUnanswered, isStillWatched), to: { state: 'silent', reason: 'noAnswer' } },
   { when: isUnanswered, to: { state: 'unreachable', reason: 'noWitness' } },
 
+  // A former leader whose mode was forgotten has been asked, and has not answered yet.
+  {
+    when: all(({ mode, failure }) => mode === null && failure === null, isLate),
+    to: { state: 'silent', reason: 'late' },
+  },
+
   // It has not said what it does.
   { when: isUnobserved, to: { state: 'unknown', reason: 'notPolled' } },
   {
