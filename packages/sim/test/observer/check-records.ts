@@ -1,4 +1,11 @@
-import { type EnsembleView, type FailoverRecord, gapBoundsOf, isElection, isVague } from '@vivarium/timeline';
+import {
+  type EnsembleView,
+  estimateOutage,
+  type FailoverRecord,
+  gapBoundsOf,
+  isElection,
+  isVague,
+} from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
 import type { SetUp } from './set-up.ts';
 import type { Outage, Truth } from './truth.ts';
@@ -80,7 +87,10 @@ function checkOutage(
   const longestMs = trueMs + idleMs + setUp.pauseMs;
   if (!isRelated || longestMs < bounds.min - SLACK_MS || trueMs > bounds.max + SLACK_MS)
     report('O3', `writes stopped for ${trueMs} ms, not ${bounds.min} to ${bounds.max}`);
-  const printedMs = isVague(bounds) ? null : record.gapMs;
+  const told = estimateOutage(record);
+  if (told !== null && (told.ms < 1 || told.kind === 'exact' || record.gapMs === 0))
+    report('O14', `an outage of ${bounds.min} to ${bounds.max} ms is told as ${told.kind} ${told.ms}`);
+  const printedMs = isVague(bounds) ? null : told?.kind === 'about' ? told.ms : record.gapMs;
   const errorMs = printedMs === null ? 0 : Math.max(trueMs - printedMs, printedMs - longestMs);
   if (errorMs > Math.max(1_500, trueMs / 3))
     report('O14', `writes stopped for ${trueMs} ms, not about ${printedMs}`);
@@ -88,7 +98,10 @@ function checkOutage(
 
 /**
  * Returns when the winner began to serve, if its followers were killed between their acknowledgement and their first
- * request. The rest of that outage belongs to the next record.
+ * request. The rest of that outage belongs to the next record. A counter-example to comparing with the whole outage:
+ * 1. A quorum acknowledges the new leader, which answers `srvr` as the leader of the new epoch.
+ * 2. Its followers are killed before they serve, so by the truth the outage goes on.
+ * 3. If they were killed a few ms later, the truth would have two outages, and every poll the same answer.
  */
 function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefined {
   const atMs = truth.epochs.get(toEpoch ?? 0)?.atMs ?? 0;
@@ -98,7 +111,13 @@ function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefine
   return lastMs > atMs + 1_000 && (running.at(-1) ?? 0) < (running[0] ?? 0) ? atMs : undefined;
 }
 
-/** Returns the outage at a time, together with the next if the record goes on and no poll fitted between both. */
+/**
+ * Returns the outage at a time, together with the next if the record goes on and no poll fitted between both. A
+ * counter-example to comparing with the first alone:
+ * 1. A poll finds that no member serves.
+ * 2. A leader is elected, and is killed 100 ms later, before the next poll.
+ * 3. That poll again finds that no member serves. The skipped epoch proves nothing, because a failed attempt uses one too.
+ */
 function outageAt(
   atMs: number,
   { gapSinceMs, gapMs }: FailoverRecord,

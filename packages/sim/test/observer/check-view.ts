@@ -4,6 +4,7 @@ import {
   isInferred,
   isVoter,
   type MemberView,
+  stateName,
   stateOf,
 } from '@vivarium/timeline';
 import type { Report } from './invariants.ts';
@@ -47,7 +48,14 @@ export function checkStatements(
       !was(failure.sinceMs, ({ isInTouch }) => isInTouch)
     )
       report('O8', `member ${id} is lost, and the leader is said to count it`);
-    if (state === 'up' && !was(sinceMs, (real) => real.mode === mode))
+    if (
+      stateName(condition) === 'down' &&
+      !was(downSinceMs, (real) => real.mode === 'killed' || real.mode === 'off')
+    )
+      report('O22', `the process of member ${id} runs, and is called down (${condition.reason})`);
+    if (stateName(condition) === 'behind' && !was(sinceMs, ({ isInTouch }) => !isInTouch))
+      report('O22', `member ${id} follows its leader, and is called behind`);
+    if (state === 'up' && mode !== null && !was(sinceMs, (real) => real.mode === mode))
       report('O8', `member ${id} is still shown as ${mode}`);
   }
   const { kind } = view.verdict;

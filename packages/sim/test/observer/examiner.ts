@@ -2,6 +2,7 @@ import type { EnsembleObserver } from '@vivarium/observe';
 import type { EnsembleView, FailoverRecord } from '@vivarium/timeline';
 import { checkAdvice } from './check-advice.ts';
 import { checkCausesAndLanes } from './check-causes.ts';
+import { checkReaders } from './check-readers.ts';
 import { checkEpochs, checkPrecision, checkRecord, checkSpans } from './check-records.ts';
 import { checkKilled, checkStatements, checkSteadyView, STALE_MS } from './check-view.ts';
 import type { Faults, Stage } from './faults.ts';
@@ -37,14 +38,20 @@ export class Examiner {
     this.#stage = stage;
     this.#faults = faults;
     this.#observer = observer;
-    let { verdict } = observer.view;
+    let { verdict, changes, failovers } = observer.view;
+    let states = '';
     observer.subscribe(({ event }, view) => {
       this.#firstEpoch ??= view.epoch;
       for (const { startedMs } of view.failovers)
         if (!this.#noticedMs.has(startedMs)) this.#noticedMs.set(startedMs, event.wallMs);
+      const isSame = view.verdict === verdict && view.changes === changes && view.failovers === failovers;
+      const described = describe(view);
+      // The readers depend on nothing else, so an event that changes none of this cannot divide them.
+      if (!isSame || described !== states) checkReaders(view, this.#report);
+      [changes, failovers, states] = [view.changes, view.failovers, described];
       if (view.verdict === verdict) return;
       ({ verdict } = view);
-      stage.log(`  seen ${describe(view)}`);
+      stage.log(`  seen ${described}`);
       this.#checkStatements(withoutStrays(view));
     });
   }
@@ -153,7 +160,12 @@ export class Examiner {
   }
 }
 
-/** Without writes, a cut from the leader looks like its pause. A record may then state the silence, and no more. */
+/**
+ * A fault of sight may leave a record that states a silence, and no more. A counter-example to "no record":
+ * 1. Nobody writes, and the way to the leader loses all packets for 6 s, while the followers answer.
+ * 2. In another run, the leader is paused for the same 6 s, which is less than syncLimit ticks.
+ * 3. Both runs give the same answers at the same times, and O18 demands a record of the second.
+ */
 function isIdleSilence({ cause, gapMs, startedMs, endedMs }: FailoverRecord, truth: Truth): boolean {
   const isIdle = truth.lastCommitMs((endedMs ?? 0) - UNREAD_MS) < startedMs + UNREAD_MS;
   return cause.kind === 'silent' && gapMs === null && isIdle;

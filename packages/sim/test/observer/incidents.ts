@@ -1,9 +1,10 @@
 import type { MemberHost } from '../../src/host/member-host.ts';
 import type { Prng } from '../../src/prng/prng.ts';
+import { NOWHERE } from './dashboard-network.ts';
 import type { Stage } from './faults.ts';
 
 /** An action of an incident on one member. */
-export type Act = 'kill' | 'start' | 'pause' | 'resume' | 'cutOff' | 'rejoin';
+export type Act = 'kill' | 'vanish' | 'start' | 'pause' | 'resume' | 'cutOff' | 'rejoin';
 
 /** An act, its victim, and its time in seconds after the incident began. */
 type Step = readonly [seconds: number, act: Act, victim: MemberHost];
@@ -49,6 +50,8 @@ export const INCIDENTS = {
   twoKills: ({ leader, others }, prng) => killing([leader], others, prng.pick([0.01, 0.15, 0.6])),
   /** The connect string also has an address that is no member. */
   wrongAddress: ({ leader }) => killing([leader], [], 0),
+  /** The leader's address vanishes with its process, so that its port never refuses. */
+  stoppedContainer: ({ leader }) => [[0, 'vanish', leader], ...killing([leader], [], 0)],
   /** The dashboard starts 5 s into this outage. */
   startInOutage: ({ leader, first, others }, prng) =>
     killing(
@@ -84,8 +87,10 @@ export function stageIncident(
     });
 }
 
-function perform(act: Act, host: MemberHost, { world: { hosts, network } }: Stage): void {
-  if (act === 'kill') host.crash('signal');
+function perform(act: Act, host: MemberHost, { world: { hosts, network }, way }: Stage): void {
+  if (act === 'start') way.wrongNames.delete(host.node);
+  if (act === 'vanish') way.wrongNames.set(host.node, NOWHERE);
+  else if (act === 'kill') host.crash('signal');
   else if (act !== 'cutOff' && act !== 'rejoin') host[act]();
   else
     for (const { node } of hosts.filter((other) => other !== host)) {

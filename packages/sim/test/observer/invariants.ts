@@ -20,6 +20,8 @@ export const OBSERVER_INVARIANTS = {
   O18: 'every outage in sight has a record, in which writes are not shown as working',
   O19: 'the cause of an outage names every voter that was not serving, and no other',
   O20: 'no member is drawn as electing while it serves',
+  O21: 'all readers tell the same state of a member, after every event',
+  O22: 'a member is said to be down only if its process has ended, and behind only if it is',
 } as const;
 export type ObserverInvariant = keyof typeof OBSERVER_INVARIANTS;
 

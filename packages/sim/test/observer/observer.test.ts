@@ -1,7 +1,7 @@
 // @module-tag ci
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.ts';
-import { INCIDENT_CASES, simulateIncident } from './simulate-incident.ts';
+import { INCIDENT_CASES, type IncidentCase, simulateIncident } from './simulate-incident.ts';
 import { simulateObserver } from './simulate-observer.ts';
 
 const SAMPLE = Array.from({ length: 3 }, (_, index) => 1 + index);
@@ -10,7 +10,15 @@ const PINNED = [
   11, 30, 44, 81, 164, 189, 280, 465, 599, 600, 893, 1097, 1777, 1922, 808700131, 808700178, 1030647098,
   1030647200, 1058670896, 1058670927,
 ];
-const PINNED_INCIDENTS = [91, 112, 120, 194, 259, 271, 1189];
+const PINNED_INCIDENTS = new Map<number, IncidentCase>([
+  [91, ['pausedFollowers', 'external']],
+  [112, ['wrongAddress', 'external']],
+  [120, ['twoKills', 'external']],
+  [194, ['startInOutage', 'external']],
+  [259, ['stuckMember', 'embedded']],
+  [271, ['pausedFollowers', 'external']],
+  [1189, ['pausedFollowers', 'external']],
+]);
 
 async function expectNothingFalse(seed: number): Promise<void> {
   const { violations, faults } = await simulateObserver(seed);
@@ -23,10 +31,10 @@ describe('the observer in the simulator', { timeout: 300_000 }, () => {
 
   it.each(PINNED)('says nothing false in the pinned run %i', { tags: ['release'] }, expectNothingFalse);
 
-  it.each([...Array.from({ length: INCIDENT_CASES }, (_, index) => 1 + index), ...PINNED_INCIDENTS])(
+  it.each([...Array.from({ length: INCIDENT_CASES }, (_, index) => 1 + index), ...PINNED_INCIDENTS.keys()])(
     'tells the incident of seed %i truly',
     async (seed) => {
-      const { violations, records } = await simulateIncident(seed);
+      const { violations, records } = await simulateIncident(seed, {}, PINNED_INCIDENTS.get(seed));
       expect([...violations]).toEqual([]);
       expect(records).not.toEqual([]);
     },

@@ -1,5 +1,5 @@
 import { EnsembleObserver } from '@vivarium/observe';
-import type { EnsembleView } from '@vivarium/timeline';
+import { type EnsembleView, seenCause } from '@vivarium/timeline';
 import { Prng } from '../../src/prng/prng.ts';
 import { checkDrawing } from './check-drawing.ts';
 import { checkSentences } from './check-sentences.ts';
@@ -18,8 +18,10 @@ const SECOND_US = 1_000_000;
 const [OBSERVER_FROM, INCIDENT_FROM, END] = [5, 13, 50];
 const STRAY_ID = 99;
 
+export type IncidentCase = readonly [Incident, 'external' | 'embedded'];
+
 /** Consecutive seeds take these in turn. Embedded members have no addresses, and start with the dashboard. */
-const CASES: readonly (readonly [Incident, 'external' | 'embedded'])[] = [
+const CASES: readonly IncidentCase[] = [
   ...(Object.keys(INCIDENTS) as Incident[]).map((each) => [each, 'external'] as const),
   ['twoKills', 'embedded'],
   ['stuckMember', 'embedded'],
@@ -31,9 +33,10 @@ export const INCIDENT_CASES = CASES.length;
 export async function simulateIncident(
   seed: number,
   { log }: Pick<ObserverRunOptions, 'log'> = {},
+  [incident, place]: IncidentCase = CASES[seed % CASES.length] as IncidentCase,
 ): Promise<ObserverRun> {
   const prng = new Prng(seed);
-  const [incident, place] = CASES[seed % CASES.length] as (typeof CASES)[number];
+
   log?.(`incident ${incident}, ${place}`);
   const stage = startEnsemble(seed, prng, inFullSight(chooseSetUp(prng), incident), log);
   const violations = new Map<ObserverInvariant, string>();
@@ -45,6 +48,8 @@ export async function simulateIncident(
   const report: Report = (invariant, message) => {
     if (!violations.has(invariant)) violations.set(invariant, `${incident}, ${place}: ${message}`);
   };
+  const causes = view.failovers.map(({ cause }) => seenCause(cause));
+  if (incident === 'stoppedContainer' && causes[0] !== 'ended') report('O19', `the cause is ${causes}`);
   checkSentences(view, stage.truth, sight, report);
   checkDrawing(view, stage.truth, sight, END * 1_000, report);
   return { violations, records: view.failovers, faults: 1 };

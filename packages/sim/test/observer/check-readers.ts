@@ -1,0 +1,62 @@
+import {
+  asStoppable,
+  changesOf,
+  drawnState,
+  type EnsembleView,
+  isAnswering,
+  isInSync,
+  isSilent,
+  isStale,
+  isVoter,
+  judgeStop,
+  type MemberView,
+  stateName,
+  stopSafetyOf,
+} from '@vivarium/timeline';
+import type { Report } from './invariants.ts';
+
+/** Checks that the lanes, the verdict, the advice, the running record and the API's flags agree with each state. */
+export function checkReaders(view: EnsembleView, report: Report): void {
+  const { members, verdict, cuts } = view;
+  const leader = verdict.kind === 'led' ? verdict.leader : null;
+  const ensemble = { members, cuts, leader, isLeaderUnseen: verdict.kind === 'leaderUnseen' };
+  const flagged = { ...ensemble, members: members.map(asStoppable) };
+  const inSync = members.filter(
+    (each) => isVoter(each) && isInSync(each) && (each.mode === 'follower' || each.id === leader),
+  );
+  if ('inStep' in verdict && verdict.inStep !== inSync.length)
+    report('O21', `${inSync.length} voters are in sync, and the verdict counts ${verdict.inStep}`);
+  for (const member of members) {
+    const { id, condition } = member;
+    const differs = (reader: string): void =>
+      report('O21', `member ${id} is ${condition.state}/${condition.reason}, but not for ${reader}`);
+    const advice = judgeStop(ensemble, id);
+    if ('silent' in verdict && verdict.silent.some((each) => each.id === id) !== isSilent(member))
+      differs('the verdict');
+    if (
+      advice === null ? isAnswering(member) : advice.inStep > inSync.filter((each) => !isStale(each)).length
+    )
+      differs('the advice');
+    if (advice?.outcome !== stopSafetyOf(flagged, id)?.outcome) differs('the flags of the API');
+    for (const reader of differingHistories(member, view)) differs(reader);
+  }
+}
+
+function* differingHistories({ id, condition, mode }: MemberView, view: EnsembleView): Iterable<string> {
+  // A member that is listed anew keeps its lane until it is asked.
+  if (condition.reason === 'notAsked') return;
+  const isAlike = (told: Parameters<typeof drawnState>[0]): boolean =>
+    condition.state === 'serving'
+      ? told.state === 'serving' && told.mode === mode
+      : stateName(told) === stateName(condition);
+  const change = changesOf(view, id).at(-1);
+  if (change === undefined || !isAlike(change)) yield 'its live lane';
+  const record = view.failovers.findLast(({ state }) => state === 'running');
+  const bands = record?.lanes
+    .find(({ member }) => member === id)
+    ?.bands.map((band) => ({ state: 'unknown' as const, ...band }));
+  if (bands === undefined) return;
+  if (!bands.slice(-1).every(isAlike)) yield 'its lane in the record';
+  const blamed = record?.cause.absent?.find(({ member }) => member === id);
+  if (blamed !== undefined && !bands.some((band) => stateName(band) === stateName(blamed))) yield 'the cause';
+}
