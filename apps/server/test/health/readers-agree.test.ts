@@ -1,0 +1,67 @@
+import { drawnState, enStates, isSilent, stateClause, stateName } from '@vivarium/timeline';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { THREE, Watched } from '../../../../packages/timeline/test/watched.ts';
+import { modeCell, statusReportOf } from '../../src/health/report/status-report.ts';
+import { leaderChanges } from '../../src/health/rules/members/leader-changes.ts';
+import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
+import type { LoggedEvent } from '../../src/history/activity/event-log.ts';
+import { StateLog } from '../../src/history/activity/state-log.ts';
+import { membersThen } from '../../src/history/past/members-then.ts';
+import { MemberNews } from '../../src/source/ensemble/views/member-news.ts';
+import { memberForPage } from '../../src/source/ensemble/views/member-views.ts';
+import type { Hub } from '../../src/stream/hub.ts';
+import { judge, statusOf } from './rule-bench.ts';
+
+const step = fc.tuple(
+  fc.constantFrom(1, 2, 3),
+  fc.constantFrom('serves', 'not-serving', 'refused', 'timeout'),
+  fc.constantFrom(0, 500, 6_000),
+);
+
+it('lanes, events, findings, status and the past view tell a silent member alike after any answers', () => {
+  const property = fc.property(fc.array(step, { minLength: 12 }), (steps) => {
+    const watched = new Watched(THREE, [1, 2, 3]);
+    const logged: LoggedEvent[] = [{ kind: 'leader', name: 'another', epoch: 0, atMs: 0 }];
+    const states = new StateLog({
+      lastStoredMs: null,
+      add: (facts, atMs = 0) => void logged.push({ ...facts, atMs }),
+    });
+    const events = new Map<unknown, unknown>();
+    const addEvent: Hub['addEvent'] = (_, { member, condition } = {}) =>
+      void events.set(member, condition && stateName(condition));
+    const news = new MemberNews({ addEvent, nowMs: 0 } as Hub);
+    for (const [id, answer, ms] of steps) {
+      const { view } =
+        answer === 'serves'
+          ? watched.wait(ms).says(id, id === 1 ? 'leader' : 'follower')
+          : watched.wait(ms).fails(id, answer);
+      states.update(view);
+      news.update(view);
+      const members = view.members.map((each) => memberForPage(each, view, false));
+      const { findings } = judge(memberSilent, { status: statusOf(members) });
+      const past = membersThen({ zxid: 0, timeMs: Number.POSITIVE_INFINITY }, logged, view.members).members;
+      for (const { id, name, condition, changes } of members.filter(isSilent)) {
+        const state = stateName(condition);
+        const clause = stateClause(enStates, state, 'are', name);
+        expect([drawnState(changes!.at(-1)!), events.get(name), stateName(past[id - 1]!.condition!)]).toEqual(
+          [state, state, state],
+        );
+        expect(findings.map(({ text }) => text.en)).toContain(clause);
+        expect(clause).toContain(modeCell(statusReportOf(view).members[id - 1]!));
+      }
+    }
+  });
+  fc.assert(property, { seed: 1, numRuns: 30 });
+});
+
+it.each([
+  ['refused', 'soon', 'The leader went down 3 times.', /^A leader that went down was stopped or has crashed/],
+  ['leftOut', 'now', 'The leader stopped answering 3 times.', /^Where a leader stopped answering/],
+])('the finding about many elections says only the recorded cause (%s)', (reason, level, evidence, fix) => {
+  const cause = { kind: 'leaderLost', member: 1, absent: [{ member: 1, state: 'down', reason }] };
+  const failovers = [2, 3, 4].map((toEpoch) => ({ cause, toEpoch, startedAtMs: 0 }));
+  expect(judge(leaderChanges, { status: statusOf(undefined, { failovers }) }).findings).toMatchObject([
+    { level, evidence: { en: expect.stringContaining(evidence) }, fix: { en: expect.stringMatching(fix) } },
+  ]);
+});
