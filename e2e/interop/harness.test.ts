@@ -4,9 +4,9 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Relay } from '../harness/relay.ts';
-import { LAG_MS, SLOW_LAG_MS } from './suites/deployments/pace.ts';
-import { flawsOf, wrong } from './suites/deployments/reading.ts';
-import type { Truth } from './suites/deployments/truth.ts';
+import { LAG_MS, SLOW_LAG_MS } from './suites/failover/pace.ts';
+import { flawsOf, wrong } from './suites/failover/reading.ts';
+import type { Truth } from './suites/failover/truth.ts';
 
 it.each([LAG_MS, SLOW_LAG_MS])(
   'a lag of %i ms excuses no reading that is a minute late or early',

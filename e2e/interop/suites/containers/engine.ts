@@ -39,7 +39,7 @@ network_config_dir = "/run/networks"
 `;
 const SOCKET = 'unix:///run/engine.sock';
 // The default runtime, crun, refuses hybrid cgroups.
-const PODMAN = `podman --root '${HOME}/storage' --runtime runc`;
+const PODMAN = `podman --root "$ENGINE_STORAGE" --runtime runc`;
 /** Gives Podman an empty /run, except for a resolv.conf that lies there, and then waits. */
 const PRIVATE_STATE = `resolver=$(readlink -f /etc/resolv.conf); exec 3<"$resolver"
   mount -t tmpfs none /run
@@ -52,7 +52,8 @@ const PRIVATE_STATE = `resolver=$(readlink -f /etc/resolv.conf); exec 3<"$resolv
  * containers end with the suite. Their network has no route outside, and the ports of the manual are free in it.
  */
 export class Engine {
-  readonly #host: NetworkHost;
+  /** The machine on whose network the containers are. */
+  readonly host: NetworkHost;
   readonly #folder = freshDirectory('engine');
   readonly #holder = spawnGroup('unshare', [
     '--pid',
@@ -62,28 +63,31 @@ export class Engine {
     '-ec',
     PRIVATE_STATE,
   ]);
-  readonly #options: RunOptions = {
-    leavesServer: true,
-    timeoutMs: 300_000,
-    env: {
-      PATH: `${HOME}:${process.env.PATH}`,
-      CONTAINERS_CONF: join(this.#folder, 'containers.conf'),
-      CONTAINER_HOST: undefined,
-      DOCKER_CONFIG: this.#folder,
-      DOCKER_CONTEXT: undefined,
-      DOCKER_HOST: SOCKET,
-      COMPOSE_PROJECT_NAME: 'vivarium',
-    },
-  };
+  readonly #options: RunOptions;
 
-  private constructor(host: NetworkHost) {
-    this.#host = host;
+  private constructor(host: NetworkHost, storage: string) {
+    this.host = host;
+    this.#options = {
+      leavesServer: true,
+      timeoutMs: 300_000,
+      env: {
+        PATH: `${HOME}:${process.env.PATH}`,
+        CONTAINERS_CONF: join(this.#folder, 'containers.conf'),
+        CONTAINER_HOST: undefined,
+        DOCKER_CONFIG: this.#folder,
+        DOCKER_CONTEXT: undefined,
+        DOCKER_HOST: SOCKET,
+        COMPOSE_PROJECT_NAME: 'vivarium',
+        ENGINE_STORAGE: storage,
+      },
+    };
   }
 
-  static async start(): Promise<Engine> {
+  /** Engines that run at the same time each need their own `storage` for images and containers. */
+  static async start(storage: string = join(HOME, 'storage')): Promise<Engine> {
     await requirePackages(PACKAGES);
     writeDockerCommand(await condaProgram('docker-compose', 'docker-compose'));
-    const engine = new Engine(await NetworkHost.isolated());
+    const engine = new Engine(await NetworkHost.isolated(), storage);
     await once(engine.#holder.stdout!, 'data', { signal: AbortSignal.timeout(60_000) });
     writeFileSync(join(engine.#folder, 'containers.conf'), SETTINGS);
     writeFileSync(join(engine.#folder, 'config.json'), '{}');
@@ -96,7 +100,7 @@ export class Engine {
 
   /** Runs lines of shell in the checkout, and resolves whatever their exit code. */
   run(script: string): Promise<Finished> {
-    return this.#host.run('nsenter', this.#inside(script), this.#options);
+    return this.host.run('nsenter', this.#inside(script), this.#options);
   }
 
   /** Runs lines of shell, and returns what they printed. Rejects if one fails. */
@@ -120,7 +124,7 @@ export class Engine {
     const rules: string[] = [];
     for (const port of ports) {
       const local = await freePort();
-      forward({ port: local }, { host: this.#host, port });
+      forward({ port: local }, { host: this.host, port });
       rules.push(`MAP *:${port} 127.0.0.1:${local}`);
     }
     return `--host-resolver-rules=${rules.join()}`;

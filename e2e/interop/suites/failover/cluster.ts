@@ -2,45 +2,40 @@ import type { ChildProcess } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type APACHE_VERSIONS } from '../../../harness/apache-versions.ts';
 import { installApacheVersion, type NEWEST_APACHE } from '../../../harness/index.ts';
+import { type NetworkHost } from '../../../harness/network.ts';
 import { type Layout, type Pod, StatefulSet } from '../../../harness/stateful-set.ts';
 import { until } from '../../../harness/until.ts';
 import { terminate } from '../../../harness/vivarium-up.ts';
 import { type Answer, acceptsWrites, type Fault, isSettled, leads, type Term, type Truth } from './truth.ts';
+import { type Strike, Witnessed, type WitnessOptions } from './witnessed.ts';
+
+const SHUTDOWN_MS = 3_000;
 
 /** How an ensemble is deployed. */
-export interface Deployment {
-  readonly version: typeof NEWEST_APACHE | '3.4.14';
+export interface Deployment extends WitnessOptions {
+  readonly version: (typeof APACHE_VERSIONS)[number];
   readonly layout: Layout;
   readonly settings: readonly string[];
   /** Set if a member's address and name vanish when it stops. */
   readonly hasContainers?: true;
-  /** Server id of the member that does not vote. */
-  readonly observer?: number;
 }
 
-type WitnessLine = { readonly atMs: number } & (
-  | { readonly wroteIn: number }
-  | { readonly sid: number; readonly answer: Answer; readonly epoch?: number }
-);
-
-/** Apache's members, the faults done to them, and what `witness.py` sees of them. Emits `change` when the truth does. */
-export class Cluster extends EventEmitter<{ change: [] }> {
+/** Apache's members in network namespaces. */
+export class Cluster extends Witnessed {
   readonly set: StatefulSet;
   readonly deployment: Deployment;
-  readonly terms: Term[] = [];
-  readonly #witness: ChildProcess;
-  readonly #answers = new Map<number, Answer>();
-  readonly #faults = new Map<number, Fault>();
+
   /** The server id behind each IP address that a member has had. */
   readonly #addresses = new Map<string, number>();
 
-  private constructor(set: StatefulSet, deployment: Deployment, witness: ChildProcess) {
-    super();
+  private constructor(set: StatefulSet, deployment: Deployment, host: NetworkHost) {
+    super(host, deployment);
     this.set = set;
     this.deployment = deployment;
-    this.#witness = witness;
-    createInterface({ input: witness.stdout! }).on('line', (line) => this.#note(JSON.parse(line)));
+
     for (const pod of set.pods) this.#announce(pod);
   }
 
@@ -48,25 +43,7 @@ export class Cluster extends EventEmitter<{ change: [] }> {
     const { version, settings, layout } = deployment;
     await installApacheVersion(version);
     const set = await StatefulSet.start(`apache-${version}`, settings, layout);
-    const host = await set.addOutsider();
-    const script = join(import.meta.dirname, 'witness.py');
-    return new Cluster(
-      set,
-      deployment,
-      host.spawn('/usr/bin/python3', [script], { stdio: ['pipe', 'pipe', 'inherit'] }),
-    );
-  }
-
-  /** The truth for somebody who can reach every member. */
-  get truth(): Truth {
-    const members = this.set.pods.map(({ sid }) => ({
-      sid,
-      isVoter: sid !== this.deployment.observer,
-      answer: this.#answers.get(sid) ?? 'none',
-      fault: this.#faults.get(sid) ?? null,
-      isInSight: true,
-    }));
-    return { atMs: Date.now(), members, isBalanced: false };
+    return new Cluster(set, deployment, await set.addOutsider());
   }
 
   get leader(): Pod {
@@ -76,7 +53,7 @@ export class Cluster extends EventEmitter<{ change: [] }> {
   }
 
   get followers(): Pod[] {
-    return this.set.pods.filter(({ sid }) => this.#answers.get(sid) === 'follower');
+    return this.set.pods.filter(({ sid }) => this.answers.get(sid) === 'follower');
   }
 
   /** Returns the server id of the member with this name or IP address. */
@@ -84,19 +61,27 @@ export class Cluster extends EventEmitter<{ change: [] }> {
     return this.#addresses.get(host) ?? this.set.pods.find(({ name }) => name === host)?.sid;
   }
 
-  async untilSettled(): Promise<void> {
-    const sinceMs = Date.now();
-    const hasWritten = (): boolean => (this.terms.at(-1)?.lastWriteMs ?? 0) > sinceMs;
-    await until(
-      'the members settle',
-      () => isSettled(this.truth) && (!acceptsWrites(this.truth) || hasWritten()),
-    );
+  override async untilSettled(): Promise<void> {
+    await super.untilSettled();
     await this.set.routeService();
+  }
+
+  async strike(sid: number, how: Strike): Promise<void> {
+    const pod = this.set.pods[sid - 1]!;
+    if (how === 'freeze') return this.freeze(pod);
+    if (how !== 'power off') await this.stop(pod, how === 'kill' ? 'SIGKILL' : 'SIGTERM');
+    // A host that shuts down stops its services before its network.
+    if (how === 'reboot') await delay(SHUTDOWN_MS);
+    if (how === 'power off' || how === 'reboot') await this.powerOff(pod);
+  }
+
+  end(): Promise<void> {
+    return this.set.end();
   }
 
   /** Ends a member's process, and its container with it. */
   async stop(pod: Pod, signal: 'SIGTERM' | 'SIGKILL' = 'SIGTERM'): Promise<void> {
-    this.#setFault(pod, 'stopped');
+    this.setFault(pod.sid, 'stopped');
     if (signal === 'SIGTERM') await terminate(pod.server!);
     await this.crash(pod);
     if (this.deployment.hasContainers) await this.set.delete(pod);
@@ -104,74 +89,42 @@ export class Cluster extends EventEmitter<{ change: [] }> {
 
   /** Kills a member's process. Its address and name stay. */
   async crash(pod: Pod): Promise<void> {
-    this.#setFault(pod, 'stopped');
+    this.setFault(pod.sid, 'stopped');
     await this.set.killServer(pod);
-    this.#answers.delete(pod.sid);
+    this.answers.delete(pod.sid);
     this.emit('change');
   }
 
   async freeze(pod: Pod): Promise<void> {
-    this.#setFault(pod, 'frozen');
+    this.setFault(pod.sid, 'frozen');
     pod.server!.kill('SIGSTOP');
   }
 
   async powerOff(pod: Pod): Promise<void> {
-    this.#setFault(pod, 'powered off');
+    this.setFault(pod.sid, 'powered off');
     await pod.host!.shell('ip link set eth0 down');
     await this.set.killServer(pod);
   }
 
   async partition(pod: Pod): Promise<void> {
-    this.#setFault(pod, 'partitioned');
+    this.setFault(pod.sid, 'partitioned');
     await pod.host!.cutFrom(this.set.pods.filter((each) => each !== pod).map(({ host }) => host!));
   }
 
-  /** Undoes all faults. */
   async mend(): Promise<void> {
     for (const pod of this.set.pods) {
-      const fault = this.#faults.get(pod.sid);
+      const fault = this.faults.get(pod.sid);
       if (fault === 'frozen') pod.server!.kill('SIGCONT');
       if (fault === 'partitioned') await pod.host!.cutFrom([]);
       if (fault === 'powered off') await pod.host!.shell('ip link set eth0 up');
       if (pod.server === null) await this.set.startServer(pod);
-      if (this.#faults.delete(pod.sid)) this.#announce(pod);
+      if (this.faults.delete(pod.sid)) this.#announce(pod);
       this.emit('change');
     }
-  }
-
-  #setFault({ sid }: Pod, fault: Fault): void {
-    this.#faults.set(sid, fault);
-    this.emit('change');
   }
 
   #announce({ sid, host, clientPort }: Pod): void {
     this.#addresses.set(host!.address, sid);
-    this.#witness.stdin!.write(`${sid} ${host!.address} ${clientPort}\n`);
-  }
-
-  #note(line: WitnessLine): void {
-    if ('wroteIn' in line) {
-      const term = this.#termOf(line.wroteIn, line.atMs);
-      term.firstWriteMs ??= line.atMs;
-      term.lastWriteMs = line.atMs;
-      return;
-    }
-    const { sid, answer, epoch, atMs } = line;
-    if (answer === 'leader' && epoch !== undefined) this.#termOf(epoch, atMs).leader ??= sid;
-    if (answer === (this.#answers.get(sid) ?? 'none')) return;
-    // A member does not serve just before it takes a role, even if that fits between two polls.
-    for (const each of epoch === undefined ? [answer] : (['not serving', answer] as const)) {
-      this.#answers.set(sid, each);
-      this.emit('change');
-    }
-  }
-
-  #termOf(epoch: number, sinceMs: number): Term {
-    const known = this.terms.find((term) => term.epoch === epoch);
-    if (known !== undefined) return known;
-    const term = { epoch, sinceMs, leader: null, firstWriteMs: null, lastWriteMs: null };
-    this.terms.push(term);
-    this.terms.sort((a, b) => a.epoch - b.epoch);
-    return term;
+    this.locate(sid, host!.address, clientPort);
   }
 }

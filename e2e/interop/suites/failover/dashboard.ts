@@ -21,6 +21,21 @@ export function commandOver({ connect, flags = [] }: Link, ...args: readonly str
   return [...vivariumCommand.args, ...args, '--connect', connect, ...flags];
 }
 
+/** Starts `vivarium up` on the machine of a link, and forwards its port to this one. */
+export async function upOver(
+  link: Link,
+  folder: string,
+  flags: readonly string[],
+): Promise<{ vivarium: Vivarium; endForward: () => Promise<void> }> {
+  const [port, data] = [await freePort(), join(folder, 'data')];
+  const endForward = forward({ port }, { host: link.host, port });
+  const args = commandOver(link, 'up', '--port', String(port), '--data', data, ...flags);
+  const child = link.host.spawn(vivariumCommand.file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const vivarium = await Vivarium.of(child, data, '');
+  await until('the forward to the dashboard', () => fetch(vivarium.origin).catch(() => null));
+  return { vivarium, endForward };
+}
+
 /** A process of `vivarium up` with an open page. It reads each view of the stream, and all else once a second. */
 export class Dashboard {
   readonly api: DashboardClient;
@@ -47,14 +62,9 @@ export class Dashboard {
     folder: string,
     note: (reading: Reading) => void,
   ): Promise<Dashboard> {
-    const { link } = viewpoint;
-    const [port, data, alerts] = [await freePort(), join(folder, 'data'), join(folder, 'alerts.yaml')];
+    const alerts = join(folder, 'alerts.yaml');
     writeFileSync(alerts, ALERTS_YAML);
-    const endForward = forward({ port }, { host: link.host, port });
-    const args = commandOver(link, 'up', '--port', String(port), '--data', data, '--alerts', alerts);
-    const child = link.host.spawn(vivariumCommand.file, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-    const vivarium = await Vivarium.of(child, data, '');
-    await until('the forward to the dashboard', () => fetch(vivarium.origin).catch(() => null));
+    const { vivarium, endForward } = await upOver(viewpoint.link, folder, ['--alerts', alerts]);
     const api = await DashboardClient.enter(vivarium);
     const dashboard = new Dashboard(vivarium, api, await api.view(), endForward);
     dashboard.#read(viewpoint, note);

@@ -17,3 +17,6 @@ export const OUTAGE_ERROR_MS = isRelease ? 3_000 : 15_000;
 export const HOLD_MS = isRelease ? 13_000 : 0;
 /** Longer than the dashboard's timeouts and its session. */
 export const LASTING_MS = isRelease ? 40_000 : 0;
+
+/** Chooses the victims, the order of the events and their timing. */
+export const SEED = Number(process.env.VIVARIUM_KILL_SEED ?? 1);

@@ -14,7 +14,7 @@ export interface SetUp extends Deployment {
 type Named = Omit<SetUp, 'ways' | 'events'>;
 
 /** The configuration of Apache's tutorial, whose server lines have no client port. */
-function machines(count: number, observer?: number): Layout {
+export function machines(count: number, observer?: number): Layout {
   return {
     names: Array.from({ length: count }, (_, at) => `zk${at + 1}`),
     linesOf: (own, pods) => [
@@ -26,9 +26,9 @@ function machines(count: number, observer?: number): Layout {
 }
 
 const STOCK = { version: NEWEST_APACHE, settings: [] } as const;
-const VMS: Named = { ...STOCK, name: 'VMs 3.10', layout: machines(3) };
-const OLD_VMS: Named = { ...VMS, name: 'VMs 3.4', version: '3.4.14' };
-const CHART: Named = {
+export const VMS: Named = { ...STOCK, name: 'VMs 3.10', layout: machines(3) };
+export const OLD_VMS: Named = { ...VMS, name: 'VMs 3.4', version: '3.4.14' };
+export const CHART: Named = {
   ...STOCK,
   name: 'Bitnami',
   layout: BITNAMI,
@@ -36,7 +36,7 @@ const CHART: Named = {
   hasContainers: true,
 };
 /** The compose file of the official image, with that image's defaults. */
-const COMPOSE: Named = {
+export const COMPOSE: Named = {
   ...STOCK,
   name: 'compose',
   layout: {

@@ -1,10 +1,25 @@
+import { startChromium } from '../../../harness/chromium.ts';
 import { whyNoNamespaces } from '../../../harness/network.ts';
 import { isRelease } from '../../form.ts';
 import type { Suite } from '../../report.ts';
+import { runKills } from './kills/run-kills.ts';
+import { sentenceRows } from './sentences/rows.ts';
 import { COMMON_SET_UPS, POD_SET_UPS, SHORT_FORM, SHORT_FORM_OF_PODS } from './set-ups.ts';
-import { runTable } from './table.ts';
+import { runRows, runTable } from './table.ts';
 
-/** Grades what people read on the deployments that most of them have, by an independent poller and writer. */
+/** Causes faults on Apache's members, and compares what Vivarium says with what they do. */
+export const failoverSuite: Suite = {
+  name: 'failover',
+  obstacle: async () => (isRelease ? whyNoNamespaces() : null),
+  async run(report) {
+    const browser = await startChromium();
+    if (isRelease) await runRows(report, sentenceRows(browser), 0);
+    await runKills(report, browser);
+    await browser.close();
+  },
+};
+
+/** The part of `failover` that grades what people read on the deployments  that most of them have. */
 export const commonSetUpsSuite: Suite = {
   name: 'common set-ups',
   obstacle: whyNoNamespaces,

@@ -9,23 +9,36 @@ import { Watcher } from './watcher.ts';
 import { WAYS } from './ways.ts';
 
 /** Set-ups that run at once. They wait most of the time. */
-const LANES = 4;
-const LOGS = join(import.meta.dirname, '../../../../test-results/cells');
+const LANES = Number(process.env.VIVARIUM_LANES ?? 4);
+export const LOGS = join(import.meta.dirname, '../../../../test-results/cells');
 
 const nameOf = (setUp: SetUp, way: string, event: string): string => `${setUp.name}, ${way}: ${event}`;
 
-/** Grades the cells of these set-ups and prints them. Fails for any false statement, and for too many unknowns. */
-export async function runTable(
+/** One ensemble, on which cells are run one after the other. */
+export interface Row {
+  readonly name: string;
+  run(): AsyncIterable<Cell>;
+}
+
+export function runTable(report: SuiteReport, setUps: readonly SetUp[], unknownsMax: number): Promise<void> {
+  const rows = setUps
+    .flatMap(chosenPart)
+    .map((setUp) => ({ name: [setUp.name, ...setUp.ways].join(', '), run: () => cellsOf(setUp) }));
+  return runRows(report, rows, unknownsMax);
+}
+
+/** Grades the cells of these rows and prints them. Fails for any false statement, and for too many unknowns. */
+export async function runRows(
   report: SuiteReport,
-  setUps: readonly SetUp[],
+  given: readonly Row[],
   unknownsMax: number,
 ): Promise<void> {
-  const rows = setUps.flatMap(chosenPart).map((setUp) => ({ setUp, cells: [] as Cell[] }));
+  const rows = given.map((row) => ({ ...row, cells: [] as Cell[] }));
   const waiting = rows.values();
   const lane = async (): Promise<void> => {
-    for (const { setUp, cells } of waiting)
-      await report.check(nameOf(setUp, setUp.ways.join(', '), 'all events take place'), async () => {
-        for await (const cell of cellsOf(setUp)) {
+    for (const { name, run, cells } of waiting)
+      await report.check(`${name}: all events take place`, async () => {
+        for await (const cell of run()) {
           cells.push(cell);
           report.note([`${cell.name}: ${cell.grade}`, ...cell.reasons].join('\n    '));
         }

@@ -1,6 +1,7 @@
 """Polls each member with srvr and writes through each with kazoo. It shares no code with Vivarium.
 
 Reads lines of "SID HOST PORT" that say where a member is. Prints one JSON line for each answer and acknowledged write.
+With the argument "idle", it only polls.
 """
 
 import json
@@ -70,4 +71,5 @@ for line in sys.stdin:
     retry = KazooRetry(max_tries=-1, delay=0.2, backoff=1, max_delay=0.2)
     clients[sid] = KazooClient(f'{host}:{port}', timeout=4, connection_retry=retry)
     threading.Thread(target=poll, args=[sid], daemon=True).start()
-    threading.Thread(target=write, args=[clients[sid]], daemon=True).start()
+    if 'idle' not in sys.argv:
+        threading.Thread(target=write, args=[clients[sid]], daemon=True).start()

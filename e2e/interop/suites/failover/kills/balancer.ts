@@ -2,12 +2,12 @@ import { ok, deepStrictEqual as same } from 'node:assert/strict';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EnsembleView } from '@vivarium/contract';
 import { stopSafetyOf } from '@vivarium/timeline';
-import { type Balancing, startBalancer } from '../../../harness/balancer.ts';
-import { DashboardClient } from '../../../harness/dashboard-client.ts';
-import type { EnsembleMember } from '../../../harness/index.ts';
-import type { Relay } from '../../../harness/relay.ts';
-import { Vivarium } from '../../../harness/vivarium-up.ts';
-import { createOnceConnected } from '../dashboard-waits.ts';
+import { type Balancing, startBalancer } from '../../../../harness/balancer.ts';
+import { DashboardClient } from '../../../../harness/dashboard-client.ts';
+import type { EnsembleMember } from '../../../../harness/index.ts';
+import type { Relay } from '../../../../harness/relay.ts';
+import { Vivarium } from '../../../../harness/vivarium-up.ts';
+import { createOnceConnected } from '../../dashboard-waits.ts';
 import type { OpenWatcher } from './watcher.ts';
 
 /** Longer than the poll interval, so that the dashboard polls at rest. */

@@ -1,15 +1,15 @@
 import type { Browser } from '@playwright/test';
-import { expectAllInView } from '../../../browser/failover-page.ts';
-import { LAPTOP } from '../../../browser/page-checks.ts';
+import { expectAllInView } from '../../../../browser/failover-page.ts';
+import { LAPTOP } from '../../../../browser/page-checks.ts';
 import {
   type EnsembleMember,
   installApacheVersion,
   NEWEST_APACHE,
   NEWEST_KIND,
   startEnsemble,
-} from '../../../harness/index.ts';
-import { expect, newPage } from '../../../harness/page.ts';
-import { Vivarium } from '../../../harness/vivarium-up.ts';
+} from '../../../../harness/index.ts';
+import { expect, newPage } from '../../../../harness/page.ts';
+import { Vivarium } from '../../../../harness/vivarium-up.ts';
 
 /** Kills the leader of stock Apache members and starts it again, under a page Failover that nobody touches. */
 export async function watchJourney(browser: Browser): Promise<void> {

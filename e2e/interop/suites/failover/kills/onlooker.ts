@@ -1,12 +1,12 @@
 import type { DataTree } from '@vivarium/engine';
 import type { EnsembleView, MemberView } from '@vivarium/timeline';
-import type { WatchedEnsemble } from '../../../../apps/server/src/source/ensemble/settings/watched-ensemble.ts';
+import type { WatchedEnsemble } from '../../../../../apps/server/src/source/ensemble/settings/watched-ensemble.ts';
 import {
   type EnsembleWatch,
   watchEnsemble,
-} from '../../../../apps/server/src/source/ensemble/watch-ensemble.ts';
-import { Hub } from '../../../../apps/server/src/stream/hub.ts';
-import { fourLetterWord } from '../../../harness/index.ts';
+} from '../../../../../apps/server/src/source/ensemble/watch-ensemble.ts';
+import { Hub } from '../../../../../apps/server/src/stream/hub.ts';
+import { fourLetterWord } from '../../../../harness/index.ts';
 
 const patienceMs = 60_000;
 const pollMs = 20;

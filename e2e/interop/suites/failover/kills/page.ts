@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import type { FailoverSummary } from '@vivarium/contract';
-import { DashboardClient } from '../../../harness/dashboard-client.ts';
-import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
-import { expect, newPage, PATIENCE_MS } from '../../../harness/page.ts';
-import { Vivarium } from '../../../harness/vivarium-up.ts';
+import { DashboardClient } from '../../../../harness/dashboard-client.ts';
+import type { Ensemble, EnsembleMember } from '../../../../harness/index.ts';
+import { expect, newPage, PATIENCE_MS } from '../../../../harness/page.ts';
+import { Vivarium } from '../../../../harness/vivarium-up.ts';
 import type { Truth } from './truth.ts';
 import type { Moment, OpenWatcher, Stage, Watcher } from './watcher.ts';
 

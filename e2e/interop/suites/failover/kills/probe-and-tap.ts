@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Ensemble, freshDirectory } from '../../../harness/index.ts';
-import { isRelease } from '../../form.ts';
-import { statusModes } from '../status-modes.ts';
+import { type Ensemble, freshDirectory } from '../../../../harness/index.ts';
+import { isRelease } from '../../../form.ts';
+import { statusModes } from '../../status-modes.ts';
 import { Onlooker } from './onlooker.ts';
 import { compareReplica, makeTree } from './replica.ts';
 import type { Kill, Moment, OpenWatcher } from './watcher.ts';

@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test';
 import type { FailoverSummary } from '@vivarium/contract';
-import { DashboardClient } from '../../../harness/dashboard-client.ts';
-import { Vivarium } from '../../../harness/vivarium-up.ts';
-import { isRelease } from '../../form.ts';
-import { createOnceConnected, untilSource } from '../dashboard-waits.ts';
+import { DashboardClient } from '../../../../harness/dashboard-client.ts';
+import { Vivarium } from '../../../../harness/vivarium-up.ts';
+import { isRelease } from '../../../form.ts';
+import { createOnceConnected, untilSource } from '../../dashboard-waits.ts';
 import type { Truth } from './truth.ts';
 import type { Kill, Moment, OpenWatcher } from './watcher.ts';
 

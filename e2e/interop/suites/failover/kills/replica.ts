@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import { treeDigest } from '@vivarium/engine';
-import { type Ensemble, fourLetterWord } from '../../../harness/index.ts';
+import { type Ensemble, fourLetterWord } from '../../../../harness/index.ts';
 import type { Onlooker } from './onlooker.ts';
 
 /** Members record a tree digest at every zxid that is a multiple of this number. */

@@ -1,35 +1,34 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser } from '@playwright/test';
-import { Random } from '../../../../packages/engine/test/fuzz/random.ts';
-import { startChromium } from '../../../harness/chromium.ts';
-import { type Ensemble, installApacheVersion, NEWEST_KIND, prepareEnsemble } from '../../../harness/index.ts';
-import { LeaderMeter } from '../../../harness/leader-meter.ts';
-import { isRelease } from '../../form.ts';
-import type { Suite, SuiteReport } from '../../report.ts';
+import { Random } from '../../../../../packages/engine/test/fuzz/random.ts';
+import {
+  type Ensemble,
+  installApacheVersion,
+  NEWEST_KIND,
+  prepareEnsemble,
+} from '../../../../harness/index.ts';
+import { LeaderMeter } from '../../../../harness/leader-meter.ts';
+import { isRelease } from '../../../form.ts';
+import type { SuiteReport } from '../../../report.ts';
+import { SEED } from '../pace.ts';
 import { watchJourney } from './journey.ts';
 import { SET_UPS, type SetUp, SHORT_FORM } from './set-ups.ts';
 import { type Truth, truthOf } from './truth.ts';
 import type { Kill, Moment, Stage, Watcher } from './watcher.ts';
 
-const SEED = Number(process.env.VIVARIUM_KILL_SEED ?? 1);
 const PAUSE_MAX_MS = 2_500;
 /** Longest time between resuming a paused member and the kill. */
 const AFTER_PAUSE_MAX_MS = 300;
 
 /** Kills the leaders of real ensembles, and compares what each way of observing them says with what the members do. */
-export const failoverSuite: Suite = {
-  name: 'failover',
-  async run(report) {
-    const browser = await startChromium();
-    for (const setUp of chosenSetUps())
-      await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
-    if ((process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey')
-      await report.check('the page Failover shows a kill and a return in one window', () =>
-        watchJourney(browser),
-      );
-    await browser.close();
-  },
-};
+export async function runKills(report: SuiteReport, browser: Browser): Promise<void> {
+  for (const setUp of chosenSetUps())
+    await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
+  if ((process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey')
+    await report.check('the page Failover shows a kill and a return in one window', () =>
+      watchJourney(browser),
+    );
+}
 
 function chosenSetUps(): readonly SetUp[] {
   const wanted = process.env.VIVARIUM_SET_UP;

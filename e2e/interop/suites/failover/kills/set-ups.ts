@@ -1,7 +1,7 @@
-import { APACHE_VERSIONS, NEWEST_KIND } from '../../../harness/apache-versions.ts';
-import type { EnsembleOptions, ServerKind } from '../../../harness/index.ts';
-import { isRelease } from '../../form.ts';
-import { subject } from '../../subject.ts';
+import { APACHE_VERSIONS, NEWEST_KIND } from '../../../../harness/apache-versions.ts';
+import type { EnsembleOptions, ServerKind } from '../../../../harness/index.ts';
+import { isRelease } from '../../../form.ts';
+import { subject } from '../../../subject.ts';
 import { behindBalancer } from './balancer.ts';
 import { pageOf } from './page.ts';
 import { probeAndTap } from './probe-and-tap.ts';

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
-import type { Ensemble, EnsembleMember } from '../../../harness/index.ts';
-import { PATIENCE_MS } from '../../../harness/page.ts';
+import type { Ensemble, EnsembleMember } from '../../../../harness/index.ts';
+import { PATIENCE_MS } from '../../../../harness/page.ts';
 
 /** What follows from the configuration of an ensemble. */
 export interface Rules {

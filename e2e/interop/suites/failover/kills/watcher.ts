@@ -1,7 +1,7 @@
 import type { Browser } from '@playwright/test';
-import type { EnsembleMember } from '../../../harness/index.ts';
-import type { Leaderless } from '../../../harness/leader-meter.ts';
-import type { SuiteReport } from '../../report.ts';
+import type { EnsembleMember } from '../../../../harness/index.ts';
+import type { Leaderless } from '../../../../harness/leader-meter.ts';
+import type { SuiteReport } from '../../../report.ts';
 import type { Truth } from './truth.ts';
 
 export type Stage = 'at rest' | 'with the leader killed' | 'with one member left';
