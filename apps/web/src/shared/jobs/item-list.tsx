@@ -4,6 +4,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { readable, visible } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
+import { Marked } from '../ui/marked.tsx';
 import { Name } from '../ui/name.tsx';
 import { LongTable } from '../ui/table/long-table.tsx';
 import { Table } from '../ui/table/table.tsx';
@@ -23,12 +24,10 @@ export interface ItemListProps {
   readonly items: readonly JobItem[];
   /** The search text, which is highlighted in paths and excerpts. */
   readonly mark?: string;
-  /** Receives the rendered rows of a list that is not rendered whole. */
-  readonly onShow?: (items: readonly JobItem[]) => void;
 }
 
 /** Lists the results of a job. */
-export function ItemList({ job, items, mark = '', onShow }: ItemListProps) {
+export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const t = useJobTexts();
   const tt = useTranslate();
   const transfer = useTransferTexts();
@@ -58,7 +57,6 @@ export function ItemList({ job, items, mark = '', onShow }: ItemListProps) {
     <List<JobItem>
       label={t('items.label')}
       testId="job-items"
-      {...(onShow && { onShow })}
       className={`${css.items} ${List === LongTable ? css.long : ''}`}
       rows={items.length === 0 && job.items > 0 ? undefined : items}
       rowData={(item) => ({ 'data-what': isSizes ? undefined : whatOf(item), 'data-path': item.path })}
@@ -97,11 +95,4 @@ export function ItemList({ job, items, mark = '', onShow }: ItemListProps) {
       ]}
     />
   );
-}
-
-function Marked({ text, mark }: { readonly text: string; readonly mark: string }) {
-  if (mark === '') return text;
-  const parts = text.split(new RegExp(`(${mark.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')})`, 'iu'));
-  // biome-ignore lint/suspicious/noArrayIndexKey: the parts have no identity but their position.
-  return parts.map((part, at) => (at % 2 === 0 ? part : <mark key={at}>{part}</mark>));
 }
