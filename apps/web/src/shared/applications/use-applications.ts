@@ -1,9 +1,10 @@
 import { useQuery } from '@tanstack/react-query';
-import type { Change, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
+import type { Change, OutlineView, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
+import { useRef } from 'react';
 import { applicationsQuery, FRESH_MS } from '../api/applications.ts';
 import { useLanguage } from '../i18n/language.ts';
 import { isWithin } from '../path.ts';
-import { areAllChangesReported, useSummaryView } from '../stores/summary-view.ts';
+import { useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 
 /**
@@ -36,19 +37,24 @@ export function useKindName(): (kind: string) => string {
 export function useDrawnApplications(): RecognisedApplication[] | undefined {
   const recognised = useApplications()?.applications;
   const at = usePastMoment()?.at ?? null;
-  const isUrgent = (change: Change): boolean => changesCards(change, recognised ?? []);
+  const drawn = useRef('');
+  const isUrgent = (change: Change): boolean => {
+    const before = drawn.current;
+    if (change.kind === 'outline') drawn.current = drawnBesideCards(change.outline, recognised ?? []);
+    return drawn.current !== before;
+  };
   useSummaryView(applicationsQuery(at), at === null ? { intervalMs: FRESH_MS, isUrgent } : null);
   return recognised;
 }
 
-/** Whether a top-level znode or one of an application has come or gone. */
-export function changesCards(
-  change: Change,
+/** Returns what the outline shares with the cards: the top-level paths, and the clients of each application. */
+export function drawnBesideCards(
+  outline: OutlineView,
   recognised: readonly Pick<RecognisedApplication, 'root'>[],
-): boolean {
-  if (change.kind === 'outline') return !areAllChangesReported();
-  if (change.kind !== 'event') return false;
-  const { what, path } = change.event;
-  if (path === null || what === 'znodeChanged') return false;
-  return path.lastIndexOf('/') === 0 || recognised.some(({ root }) => isWithin(path, root));
+): string {
+  const hasCard = (path: string): boolean =>
+    recognised.some(({ root }) => isWithin(root, path) || isWithin(path, root));
+  return outline.applications
+    .map(({ path, ephemerals }) => (hasCard(path) ? `${path} ${ephemerals}` : path))
+    .join('\n');
 }

@@ -25,7 +25,7 @@ export interface SummaryNeed {
 }
 
 /** Whether the stream reports the changes of all znodes, and not only of those in view. */
-export const areAllChangesReported = (): boolean => live.get().ensemble?.treeMeans === 'recursive watch';
+const areAllChangesReported = (): boolean => live.get().ensemble?.treeMeans === 'recursive watch';
 
 /** The view of a summary whose znodes the page cannot name, such as the list of applications. Its readers share it. */
 export class SummaryView {

@@ -1,12 +1,12 @@
 // @vitest-environment happy-dom
 import { cleanup, render } from '@testing-library/react';
-import type { EnsembleView, EventView, OutlineApplication } from '@vivarium/contract';
+import type { EnsembleView, OutlineApplication, OutlineView } from '@vivarium/contract';
 import { afterEach, expect, it } from 'vitest';
 import { recipeSentence } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
 import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
-import { changesCards } from '../../../src/shared/applications/use-applications.ts';
+import { drawnBesideCards } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { live } from '../../../src/shared/stores/live.ts';
 
@@ -64,11 +64,13 @@ it('shows the current rate of an application, not its average since a burst', ()
 });
 
 it('fetches the applications again when brokers are drawn, but not when a lock changes hands', () => {
-  const afterCreating = (path: string): boolean =>
-    changesCards({ kind: 'event', event: { what: 'znodeCreated', path } as EventView }, [{ root: '/kafka' }]);
-  expect(['/kafka/brokers/ids/1', '/solr', '/locks/a/lock-1'].map(afterCreating)).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  const drawn = (brokers: number, waiting: number): string => {
+    const applications = [
+      { path: '/kafka', ephemerals: brokers },
+      { path: '/locks', ephemerals: waiting },
+    ];
+    return drawnBesideCards({ applications } as OutlineView, [{ root: '/kafka' }]);
+  };
+  expect(drawn(0, 2)).toBe(drawn(0, 1));
+  expect(drawn(3, 1)).not.toBe(drawn(0, 1));
 });
