@@ -16,7 +16,7 @@ export interface ConnectString {
 
 /** A chroot that is followed by another server, as in `zk1:2181/kafka,zk2:2181/kafka` or `zk1/kafka,zk2/kafka`. */
 const BETWEEN_SERVERS =
-  /([/／][^,;，；、\n]*?)\s*(?=[,;，；、\n][^/／,;，；、]+(?:[:：]\p{Nd}+\s*(?:[/／,;，；、\n]|$)|\1\s*(?:[,;，；、\n]|$)))/gu;
+  /([/／][^,;，；、\n]*?)\s*(?=[,;，；、\n][^/／,;，；、]+(?:[:：]\p{Nd}+\s*(?:[/／,;，；、\n]|$)|\1\/?\s*(?:[,;，；、\n]|$)))/gu;
 const HAS_LOGIN = 'credentials do not belong in the connect string: use --connect-config';
 
 /**
@@ -102,6 +102,7 @@ function chrootOf(text: string): string {
 
 function parseHost(part: string): Endpoint {
   if (part.includes('@')) throw new TypeError(HAS_LOGIN);
+  if (/["'`“”‘’]/.test(part)) throw new TypeError(`${part} has a quotation mark: write only host:port`);
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(part);
   if (bracketed !== null && isIPv6(bracketed[1] as string))
     return endpoint(bracketed[1] as string, bracketed[2], part);

@@ -11,6 +11,8 @@ const AFTER_KEY =
   /^(?:- +)?(["']?)[\w.-]+\1:[ \t]+(?!\p{Nd}+[,;/，；、／])(\S+:(?:\d|\/\/).*?)(?:[ \t]+#.*)?$/u;
 const ASSIGNED = /^(?:(?:export|set)\s+)?[\w.-]+\s*=\s*/i;
 const QUOTED = /^(?:(["'`])(.*)\1|[“”‘’„「](.*)[“”‘’」])$/s;
+/** A comment or a full stop after the first quoted text. */
+const AFTER_QUOTES = /^([^"'`“#]*["'`“][^"'`”]*["'`”])(?:[ \t]+#.*|[.。])$/;
 const LAST_SEPARATORS = /[\s,;，；、]+$/;
 
 const SCHEME = /^\s*((?:jdbc:)?[a-z][a-z0-9+.-]*)[:：][/／]{2}/i;
@@ -24,7 +26,7 @@ const HIVE = /^(?:jdbc:\w+:\/\/)?([^/]+)\/.*;serviceDiscoveryMode=zooKeeper/i;
 
 /** Removes a key such as Kafka's `zookeeper.connect=`, quotes, Java's escapes and trailing separators. */
 export function unwrapped(text: string): string {
-  const line = unquoted(text.replace(INVISIBLE, '').trim());
+  const line = unquoted(text.replace(INVISIBLE, '').trim().replace(AFTER_QUOTES, '$1'));
   const value = (IN_MAPPING.exec(line) ?? IN_LIST.exec(line) ?? AFTER_KEY.exec(line))?.[2] ?? line;
   return unquoted(value.replace(ASSIGNED, '').replace(LAST_SEPARATORS, ''), true)
     .replace(LAST_SEPARATORS, '')

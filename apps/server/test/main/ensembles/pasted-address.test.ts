@@ -26,6 +26,8 @@ it.each([
   'ADDRESS',
   '“ADDRESS”',
   '`ADDRESS`',
+  '“ADDRESS”。',
+  'export ZK_HOST="ADDRESS" # prod',
   '  address: ADDRESS',
   'connect-string: "ADDRESS" # test',
   '"zkHost": "ADDRESS",',
@@ -41,6 +43,7 @@ it.each([
   ['zookeeper：//zk1：2181', 'zk1:2181'],
   ['zk1/kafka,zk2/kafka', `${BOTH}/kafka`],
   ['zk1/a/b\nzk2/a/b', `${BOTH}/a/b`],
+  ['zk1/kafka,zk2/kafka/', `${BOTH}/kafka`],
   ['zk1/a,b/c', 'zk1:2181/a,b/c'],
   ['zookeeper.connect=zk1\\:2181,zk2\\:2181/kafka', `${BOTH}/kafka`],
 ])('the Connect form and --connect read %j as %s', expectRead);
@@ -49,6 +52,7 @@ it.each([
   ['zookeeper://zk1:2181|zookeeper://zk2:2181', 'several registries'],
   ['jdbc:hive2://hive1:10000/default', 'jdbc:hive2:// is not a ZooKeeper address'],
   ['address: nacos://nacos1:8848', 'nacos:// is not a ZooKeeper address'],
+  ['`zk1`,`zk2`', 'quotation mark'],
   ['our registry is zookeeper://zk1:2181', 'other text before the address'],
 ])('the Connect form names the real fault of %s', async (text, cause) => {
   expect(await readPasted(text, false)).toContain(cause);
