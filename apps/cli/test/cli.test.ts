@@ -154,9 +154,11 @@ it.each(['utf8', 'utf16le'] as const)('vivarium cli runs a script that Windows s
 });
 
 it('vivarium cli names a line in GBK instead of storing it garbled', async () => {
-  const ended = await piped(Buffer.from('# \xb6\xa9\ncreate /gbk \xb6\xa9\xb5\xa5\nls /\n', 'latin1'));
-  expect(ended.stderr.match(/Line \d.*not UTF-8/g)).toEqual(['Line 2 was not run, because it is not UTF-8']);
-  expect([ended.code, lastLine(ended)?.includes('gbk')]).toEqual([1, false]);
+  const ended = await piped(
+    Buffer.from('# \xb6\xa9\ncreate /gbk \xb6\xa9\xb5\xa5\ncreate /after-gbk\n', 'latin1'),
+  );
+  expect(ended.stderr).toContain('Stopped before line 2, which is not UTF-8');
+  expect([ended.code, ended.stderr.includes('Created')]).toEqual([1, false]);
 });
 
 it('vivarium cli reports a missing server in one sentence and exits with 1', async () => {

@@ -141,16 +141,17 @@ class CliSession {
 
   async #fromPipe(): Promise<void> {
     this.#output.say('Welcome to ZooKeeper!');
-    let hasSkipped = false;
     for await (const { number, text, isGarbled } of scriptLines(process.stdin)) {
+      // A later line may delete what this one should have replaced.
       if (isGarbled && !text.trimStart().startsWith('#')) {
-        hasSkipped = true;
         process.stderr.write(
-          `Line ${number} was not run, because it is not UTF-8. Save the script as UTF-8.\n`,
+          `Stopped before line ${number}, which is not UTF-8. Save the script as UTF-8.\n`,
         );
-      } else if (this.#ended(await this.#shell.run(text))) break;
+        this.#exitCode = 1;
+        break;
+      }
+      if (this.#ended(await this.#shell.run(text))) break;
     }
-    if (hasSkipped) this.#exitCode ||= 1;
   }
 
   /** Prints a command's outcome. Returns whether the shell must exit. */
