@@ -8,6 +8,7 @@ type Property = ReturnType<typeof parseProperties>[number];
 
 /** A variable in a `.env` file, whose key Java would read as `export`. */
 const EXPORTED = /^[ \t]*export[ \t]+(\w+)=/;
+const BEFORE_COMMENT = /^("[^"]*"|'[^']*'|[^\s"']*)[ \t]+#.*/;
 const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
 /** A backslash that Java drops, or an escape that looks like a folder of Windows, as in `C:\new` or `.\temp`. */
 const UNMEANT_ESCAPE = /\\[^\s:=#!tnrfu]|\b[A-Za-z]\\?:\\[tnrf]|[\w.}]\\[trf][a-z]{2}/;
@@ -31,14 +32,17 @@ function readProperties(text: string, into: Findings): void {
     const written = lines[line - 1] ?? '';
     const exported = EXPORTED.exec(written)?.[1];
     const key = exported ?? property.key;
-    const value = property.value.slice(exported === undefined ? 0 : exported.length + 1);
+    const value =
+      exported === undefined
+        ? property.value
+        : property.value.slice(exported.length + 1).replace(BEFORE_COMMENT, '$1');
     if (FENCE.test(written)) throw syntaxFault(line, 'FENCE');
     // Java does not count a no-break space as a blank, so a line that looks empty has a key.
     if (written.trim() === '' && value.trim() === '') continue;
     if (byKey.has(key)) into.found('OVERRIDDEN', line, key);
     if (!/[=:]|\\$/.test(written)) into.found('NO_SEPARATOR', line, key);
     else if (exported === undefined && BLANK_IN_KEY.test(written)) into.found('BLANK_IN_KEY', line, key);
-    if (UNMEANT_ESCAPE.test(written.replaceAll('\\\\', '/'))) into.found('BACKSLASH', line, key);
+    if (hasUnmeantEscape(lines, line)) into.found('BACKSLASH', line, key);
     byKey.set(key, { key, value, line });
   }
   if ([...byKey.keys()].some((key) => !key.startsWith('/'))) into.root = '/';
@@ -47,6 +51,15 @@ function readProperties(text: string, into: Findings): void {
     if (SPECIAL_SPACE_AT_EDGE.test(key)) into.found('SPACE', line, key);
     else if (path === '/' || !isPath(path)) into.found('NAME', line, key);
     else addValue(path, value, line, into);
+  }
+}
+
+/** Looks at a line, and at those that continue it. */
+function hasUnmeantEscape(lines: readonly string[], line: number): boolean {
+  for (let at = line - 1; ; at += 1) {
+    const text = (lines[at] ?? '').replaceAll('\\\\', '/');
+    if (UNMEANT_ESCAPE.test(text)) return true;
+    if (!text.endsWith('\\')) return false;
   }
 }
 

@@ -73,14 +73,15 @@ app/db/host=db1 # no comment`;
   it.each(['D:\\logs\\app', 'C:\\temp\\new', 'c:\\new', '.\\tmp', '\\\\files\\share', '^\\d+$'])(
     'points out that %s loses its backslashes, unless they are doubled',
     async (value) => {
-      expect((await read(`a=${value}\n`)).notes).toMatchObject([{ code: 'BACKSLASH', line: 1 }]);
+      for (const start of ['a=', 'a=x,\\\n  '])
+        expect((await read(`${start}${value}\n`)).notes).toMatchObject([{ code: 'BACKSLASH', line: 1 }]);
       const escaped = value.replace(/[\\:]/g, '\\$&');
       expect(await read(`a=${escaped}\n`)).toMatchObject({ lines: [`/a = ${value}`], notes: [] });
     },
   );
 
   it('reads the variables of a .env file, and points out other keys of several words', async () => {
-    expect(await read('export HOST=db1\nexport  OPTS=a=b\nexport = yes\nmax size=5\n')).toMatchObject({
+    expect(await read('export HOST=db1 # ours\nexport  OPTS=a=b\nexport = yes\nmax size=5\n')).toMatchObject({
       lines: ['/HOST = db1', '/OPTS = a=b', '/export = yes', '/max = size=5'],
       notes: [{ code: 'BLANK_IN_KEY', line: 4, about: 'max', times: 1 }],
     });
