@@ -1,5 +1,5 @@
 import { isAscii } from 'node:buffer';
-import { closeSync, openSync, readSync } from 'node:fs';
+import { close, closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs';
 import { crc32, inflateRawSync } from 'node:zlib';
 import type { Entry, ZipFile } from 'yauzl';
 import type { ArchiveEntry } from './archive-entry.ts';
@@ -37,8 +37,31 @@ export class ZipArchive {
   static async open(path: string): Promise<ZipArchive> {
     const { default: yauzl } = await import('yauzl');
     const fd = openSync(path, 'r');
+    const reader = new (class extends yauzl.RandomAccessReader {
+      override _readStreamForRange = (start: number, end: number) =>
+        createReadStream(path, { start, end: end - 1 });
+      override close = (done: (error: Error | null) => void) => close(fd, done);
+      /** Each entry needs three tiny reads, and a trip through the thread pool takes much longer than each. */
+      override read(
+        into: Buffer,
+        offset: number,
+        length: number,
+        position: number,
+        done: (error: Error | null, bytes?: number) => void,
+      ): void {
+        try {
+          setImmediate(done, null, readSync(fd, into, offset, length, position));
+        } catch (error) {
+          done(error as Error);
+        }
+      }
+    })();
     try {
-      return new ZipArchive(await yauzl.fromFdPromise(fd, { autoClose: false, decodeStrings: false }), fd);
+      const options = { autoClose: false, decodeStrings: false };
+      return new ZipArchive(
+        await yauzl.fromRandomAccessReaderPromise(reader, fstatSync(fd).size, options),
+        fd,
+      );
     } catch (error) {
       closeSync(fd);
       throw error;
