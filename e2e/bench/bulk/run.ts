@@ -126,7 +126,7 @@ async function withDashboard<T>(
   scene: Scene,
   build: Build,
   dataDir: string,
-  measure: (api: DashboardClient, pid: number) => Promise<T>,
+  measure: (api: DashboardClient, pid: number | undefined) => Promise<T>,
 ): Promise<T> {
   const flags = ['--connect', scene.server.address, '--admin-port', '0'];
   const vivarium = await Vivarium.ofCheckout(dataDir, build === 'ours' ? undefined : scene.against, ...flags);

@@ -26,7 +26,7 @@ function failoverMs(seed: number): number {
 
 it(`EL7 another leader is elected within ${MEDIAN_MAX_MS} ms after a crash, in the median of ${SEEDS} seeds`, () => {
   const all = Array.from({ length: SEEDS }, (_, seed) => failoverMs(seed + 1)).sort((a, b) => a - b);
-  expect(all[SEEDS / 2], all.join(' ')).toBeLessThanOrEqual(MEDIAN_MAX_MS);
+  expect(all[Math.floor(SEEDS / 2)], all.join(' ')).toBeLessThanOrEqual(MEDIAN_MAX_MS);
 });
 
 /**

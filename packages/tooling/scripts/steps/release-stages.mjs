@@ -157,11 +157,11 @@ const SERVER_STAGES = [
       environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
     },
   },
-  // The workflow of CI runs all tests on three releases of Node.js, so the gate adds the first steps on the newest.
+  // The gate tries only the newest Node.js beside its own.
   {
     name: 'Node 26',
     runsAlone: true,
-    gate: otherNode('26', 'apps/cli/', '--tagsFilter=!release'),
+    gate: otherNode('26', '.test.', '--tagsFilter=!release'),
     long: otherNode('26'),
   },
   ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
