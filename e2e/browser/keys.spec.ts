@@ -23,6 +23,7 @@ const CHECKED_IN: Readonly<Record<string, string>> = {
   'pages/sessions': 'sessions.spec.ts',
   'pages/shell': 'shell.spec.ts',
   'shared/ensembles': 'ensembles.spec.ts',
+  'shared/jobs': 'search.spec.ts',
   'shared/past': 'past.spec.ts',
   'shared/ui': 'sessions.spec.ts',
 };
