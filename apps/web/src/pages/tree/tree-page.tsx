@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, useState } from 'react';
-import { nodeQuery } from '../../shared/api/tree.ts';
+import { useEffect, useEffectEvent, useState } from 'react';
+import { nodeExists, nodeQuery } from '../../shared/api/tree.ts';
 import { nameOf, parentOf, readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { lastTreePlace } from '../../shared/stores/last-tree-place.ts';
@@ -25,13 +25,24 @@ const NO_COPY = { copy: undefined, source: undefined, target: undefined };
 /** Shows the znode tree and the data of the selected znode, either live or as they were at a past time. */
 export function TreePage() {
   const past = usePastMoment();
-  const { search, go } = usePlace();
-  const resumes = search.resume !== undefined;
-  useEffect(() => {
-    if (resumes) void go({ ...lastTreePlace.get(), resume: undefined }, true);
-  });
-  if (resumes) return null;
+  if (usePlace().search.resume !== undefined) return <Resume />;
   return past === null ? <LiveTreePage /> : <PastTreePage moment={past} />;
+}
+
+/** Goes to the znode at which the user left this ensemble, if it still exists. */
+function Resume(): null {
+  const go = useEffectEvent(usePlace().go);
+  useEffect(() => {
+    let isShown = true;
+    const place = lastTreePlace.get();
+    void nodeExists(place.path ?? '/', null).then(
+      (exists) => isShown && go({ ...(exists && place), resume: undefined }, true),
+    );
+    return () => {
+      isShown = false;
+    };
+  }, []);
+  return null;
 }
 
 function LiveTreePage() {
