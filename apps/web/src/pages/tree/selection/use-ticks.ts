@@ -51,8 +51,12 @@ export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) =
       anchor.current = { ...start, result: put(start.base, whole, true) };
       return;
     }
-    // The first click with Ctrl adds to the open znode, unless one of the two contains the other.
-    const joins = by === 'ctrl' && now === NOTHING && !isWithin(path, cursor) && !isWithin(cursor, path);
+    // The first click with Ctrl adds to the open znode. A folder on another level was only opened on the way.
+    const isLeaf = tickable[indexOf(cursor)]?.stat?.numChildren === 0;
+    const joins =
+      by === 'ctrl' &&
+      now === NOTHING &&
+      (parentOf(cursor) === parentOf(path) || (isLeaf && !isWithin(cursor, path)));
     const chosen = tickable.filter((row) => row.path === path || (joins && row.path === cursor));
     const result = put(now, chosen, !hasPath(now, path));
     anchor.current = { path, base: result, result };
