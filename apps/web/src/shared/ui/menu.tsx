@@ -104,8 +104,9 @@ export function ContextMenu({ at, label, heading, items, onClose, onBack }: Cont
             title={item.block ?? undefined}
             className={css.item}
             {...('items' in item && { 'aria-haspopup': 'menu', 'aria-expanded': item === submenu })}
-            onPointerEnter={({ currentTarget }) => {
-              resting.current = setTimeout(() => setOpener(currentTarget), REST_MS);
+            onPointerEnter={({ currentTarget, pointerType }) => {
+              if (pointerType === 'mouse')
+                resting.current = setTimeout(() => setOpener(currentTarget), REST_MS);
             }}
             onPointerLeave={() => clearTimeout(resting.current)}
             onClick={({ currentTarget }) => {
