@@ -30,7 +30,9 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
   const values = found.hits.flatMap(({ what, path }) => (what === 'data' ? path : []));
   const chosen = values.filter((path) => lineageOf(path).some((each) => picked.has(each)));
   const paths = chosen.length > 0 ? chosen : values;
-  const isReady = job?.state === 'done' && found.isLoaded && search.as === 'text' && search.at === undefined;
+  // The question mark of a URL is no wildcard.
+  const isText = search.as === 'text' || (search.orText === true && !search.query.includes('*'));
+  const isReady = job?.state === 'done' && found.isLoaded && isText && search.at === undefined;
   const open = (done: JobView): void => {
     setOutdated(null);
     if (paths.length > 0) setOpened({ search: done, ...(chosen.length > 0 && { paths }) });

@@ -70,7 +70,10 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
       className={css.result}
     >
       <div className={css.found}>
-        <JobProgress job={job} />
+        {/* The job's own counts of matches do not follow the changes. */}
+        <JobProgress
+          job={{ ...job, counts: job.counts.filter(([name]) => name !== 'names' && name !== 'data') }}
+        />
         <List<Hit>
           key={job.id}
           label={t('hits')}
