@@ -50,6 +50,14 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
     },
   );
 
+  it('followers that answer late in the election after a killed leader are not its cause', () => {
+    const watched = atRest().fails(1, 'refused');
+    for (const id of others) watched.fold(id, { type: 'sessionSilent', isClosed: true });
+    watched.fails(2, 'not-serving').wait(2_000).fails(2, 'not-serving').wait(2_000);
+    const { cause } = answer(watched, others, 2, zxidIn(2)).view.failovers[0]!;
+    expect(cause).toMatchObject({ kind: 'leaderLost', absent: [{ member: 1 }] });
+  });
+
   it('followers whose zxid stands still are not in sync, so that no other is safe to stop', () => {
     const moving = ids.slice(0, Math.ceil(ids.length / 2));
     const watched = atRest();

@@ -1,5 +1,5 @@
 import { isOneOfUnknown } from '../judgement/stop-safety.ts';
-import { isMute } from '../model/condition.ts';
+import { isMute, stateName } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { AbsentVoter, FailoverCause, FailoverRecord, LanePhase } from '../model/failover.ts';
@@ -117,6 +117,9 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
   const ofLeader = changesOf(view, record.fromLeader ?? 0).filter(({ sinceMs }) => sinceMs < startedMs);
   const ledUntilMs = ofLeader[ofLeader.findLastIndex(({ mode }) => mode === 'leader') + 1]?.sinceMs;
   const ledUntilTMs = (ledUntilMs ?? startedMs) - startedMs;
+  const hasLeaderEnded = changesIn(record, view, record.fromLeader ?? 0).some(
+    (each) => stateName(each) === 'down' && each.tMs < PROMPT_MS,
+  );
   const absences = view.members.filter(isVoter).flatMap(({ id: member }) => {
     const all = changesOf(view, member);
     const changes = changesIn(record, view, member);
@@ -137,9 +140,9 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
         reason: judged === 'standalone' ? 'saysSo' : reason,
       };
       const toTMs = changes.slice(at).find((each) => each.state !== judged)?.tMs ?? Number.POSITIVE_INFINITY;
-      // A member may answer late for a moment while it leaves its role.
+      // A member may answer late while it leaves its role, on a busy machine for seconds.
       const endedMs = changes[at + 1]?.sinceMs ?? sinceMs;
-      if (reason === 'late' && endedMs - sinceMs < STALL_MS) return [];
+      if (reason === 'late' && (endedMs - sinceMs < STALL_MS || (hasLeaderEnded && at > 0))) return [];
       const isUnheard = changes.slice(0, at).every((each) => each.state === 'unknown' || isMute(each.state));
       const isFirst = state !== 'notServing' || changes[at - 1]?.state === 'unknown';
       if (cause.kind === 'beforeStart' && at > 0 && isUnheard && isFirst)
