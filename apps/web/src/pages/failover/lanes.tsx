@@ -27,9 +27,11 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, beside, chi
   const ft = useFailoverTexts();
   const wordFor = ({ member }: Lane, state: DrawnState): string =>
     member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
-  const writeText = ({ state, record }: Band<WriteState>): string => {
-    const took = record === undefined ? null : outageText(record, t);
-    return took === null ? ft(`writes.${state}`) : ft('writes.blockedFor', { took });
+  const outage = ({ record }: Band<WriteState>): string | undefined =>
+    record && (outageText(record, t) ?? undefined);
+  const writeText = (band: Band<WriteState>): string => {
+    const took = outage(band);
+    return took === undefined ? ft(`writes.${band.state}`) : ft('writes.blockedFor', { took });
   };
   const absence = ({ state, forMs = 0 }: Band<DrawnState>): string | undefined =>
     TIMED.includes(state) && forMs >= 1_000 ? lastedText(1_000 * Math.round(forMs / 1_000), t) : undefined;
@@ -61,7 +63,7 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, beside, chi
           <b>{ft('writes')}</b>
           <small>{ft(`writes.${writeState}`)}</small>
         </p>
-        <Track bands={writes} text={writeText} />
+        <Track bands={writes} text={writeText} short={outage} />
       </div>
       {children}
     </figure>
@@ -73,9 +75,11 @@ interface TrackProps<State> {
   readonly text: (band: Band<State>) => string;
   /** Returns the length to show beside the text, since the live axis is not linear. */
   readonly took?: (band: Band<State>) => string | undefined;
+  /** Returns what a band shows if it is too narrow for its text. */
+  readonly short?: (band: Band<State>) => string | undefined;
 }
 
-function Track<State>({ bands, text, took }: TrackProps<State>) {
+function Track<State>({ bands, text, took, short }: TrackProps<State>) {
   return (
     <ol className={css.track}>
       {bands.map((band, at) => (
@@ -87,7 +91,9 @@ function Track<State>({ bands, text, took }: TrackProps<State>) {
           title={[text(band), took?.(band) ?? []].flat().join(' · ')}
           style={{ left: percent(band.from), right: percent(1 - (bands[at + 1]?.from ?? 1)) }}
         >
-          <span data-took={took?.(band)}>{text(band)}</span>
+          <span data-took={took?.(band)} data-short={short?.(band)}>
+            {text(band)}
+          </span>
         </li>
       ))}
     </ol>

@@ -7,7 +7,7 @@ const NOW = 0.985;
 /** Periods up to about this length are drawn in proportion, and longer ones ever shorter, ms. */
 const LINEAR_MS = 400;
 /** A period in which all is well gets this share of the room of an equally long fault. */
-const CALM_SHARE = 0.5;
+const CALM_SHARE = 0.8;
 /** Least distance between two labelled times, as a share of the lane. */
 const TICK_GAP = 0.12;
 const CLOCK_STEPS_MS = [1_000, 5_000, 10_000, 30_000];

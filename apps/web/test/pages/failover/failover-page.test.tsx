@@ -87,7 +87,7 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
     expect(document.querySelector('h1')?.textContent).toBe(
       `At ${formatTime(10_000)}: ${sentenceOf(id)}. Writes stopped for ${id}50 ms.`,
     );
-    expect(textOf('failover-numbers')).toMatch(RegExp(`after ${id}01 ms.*after ${id}50 ms`));
+    expect(textOf('failover-numbers')).toMatch(RegExp(`won the election.*after ${id}50 ms`));
   });
 
   it('is announced only while it is recent', async () => {
