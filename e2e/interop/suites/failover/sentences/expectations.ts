@@ -1,5 +1,6 @@
 import { vivariumCommand } from '../../../../harness/index.ts';
 import { commandOver } from '../dashboard.ts';
+import { SLOW_LAG_MS } from '../pace.ts';
 import {
   acceptsWrites,
   answers,
@@ -96,6 +97,9 @@ export async function readStory(told: Case, outage: Outage): Promise<void> {
   const wait = winner === null || endsProcess(how) ? [] : ['syncLimit'];
   await visitor.read('What happened', visitor.page.getByTestId('failover-numbers'), (text) => [
     ...says(...causes, ...wait)(text),
+    ...(victims.length === 1 && text.includes('quorum was lost')
+      ? ['blames a member that had no fault']
+      : []),
     ...length(text),
   ]);
 }
@@ -126,7 +130,7 @@ export async function readAftermath(told: Case, isEndHidden: boolean): Promise<v
   const events = victims
     .map((sid) => `${nameOf(sid)}${AND_OTHERS}`)
     .flatMap((name) => [`${name} ${verb}`, `${name} (served again|.*back after)`]);
-  await visitor.open(`/activity?kind=members&from=${sinceMs - ERROR_MS}`);
+  await visitor.open(`/activity?kind=members&from=${sinceMs - ERROR_MS}&to=${Date.now() + SLOW_LAG_MS}`);
   await visitor.read('Activity', visitor.page.getByRole('main').getByRole('row'), says(...events));
   await visitor.open('/health');
   await visitor.page.getByTestId('health-verdict').waitFor();

@@ -4,6 +4,8 @@ import { SLOW_LAG_MS } from '../pace.ts';
 import { type Flaw, needless, wrong } from '../reading.ts';
 
 const READ_AGAIN_MS = 500;
+/** A browser that is short of CPU can spend the whole lag on one read. */
+const READS_MIN = 5;
 const UNKNOWN = /not observed|not known|reach(able|ed) from here/i;
 
 /** Returns what a text lacks or says wrongly; nothing if it is right. */
@@ -37,11 +39,13 @@ export class Visitor {
 
   /** Reads a part of the page, one line for each element, until it is right or no lag can excuse it. */
   async read(source: string, part: Locator, check: Check): Promise<void> {
-    for (const untilMs = Date.now() + SLOW_LAG_MS; ; await delay(READ_AGAIN_MS)) {
+    const untilMs = Date.now() + SLOW_LAG_MS;
+    for (let reads = 1; ; reads++) {
       const text = (await part.allInnerTexts()).map((each) => each.replace(/\s+/g, ' ')).join('\n');
-      const isLast = check(text).length === 0 || Date.now() > untilMs;
+      const isLast = check(text).length === 0 || (Date.now() > untilMs && reads >= READS_MIN);
       this.grade(source, text, isLast ? check : says());
       if (isLast) return;
+      await delay(READ_AGAIN_MS);
     }
   }
 
