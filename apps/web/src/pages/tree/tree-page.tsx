@@ -36,7 +36,7 @@ function Resume(): null {
     let isShown = true;
     const place = lastTreePlace.get();
     void nodeExists(place.path ?? '/', null).then(
-      (exists) => isShown && go({ ...(exists && place), resume: undefined }, true),
+      (exists) => isShown && void go({ ...(exists && place), resume: undefined }, true),
     );
     return () => {
       isShown = false;

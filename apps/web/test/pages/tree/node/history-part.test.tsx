@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, fireEvent, screen } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import type { ChangedValues, NodeVersion, OwnChange, OwnHistory } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { historyRows } from '../../../../src/pages/tree/node/history/history-rows.ts';
