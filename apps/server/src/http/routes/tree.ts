@@ -38,11 +38,15 @@ const treeReading = (deps: TreeReadingDeps) =>
     },
     'GET /api/tree/find': ({ query }) => deps.names.find(query),
     'POST /api/tree/find': ({ body }) => deps.names.find(body),
-    'POST /api/tree/matches': async ({ principal, body }) => {
+    'POST /api/tree/matches': async (request) => {
+      const { principal, body } = request;
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
       const now = at === undefined ? deps : forPast(deps);
       const masks = { unsearched: hiddenFrom(now, principal), unshown: now.rules().hides };
+      // Testing a masked value reveals something about it, whether or not it matches.
+      for (const path of body.in.includes('data') ? body.paths : [])
+        if (!masks.unsearched(path)) await permitReveal(now, path, authorOf(request));
       return { matches: await unmasked.matches(body, masks) };
     },
     'POST /api/tree/data': async ({ body }) => (await readersAt(deps, body.at)).reader.dataOf(body.paths),
