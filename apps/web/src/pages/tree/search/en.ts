@@ -52,6 +52,7 @@ export const en = {
   select: ({ path }) => `Select ${path}`,
   selectAll: 'Select all results',
   gap: ({ time }) => `Matches that appeared after ${time} may be missing.`,
+  noneSelected: 'No matching value is selected. Select one, or clear the selection.',
   again: 'Search again',
   copyPaths: 'Copy paths',
   replaceOpen: 'Replace…',

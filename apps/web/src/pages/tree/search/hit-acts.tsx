@@ -7,10 +7,13 @@ import { ReplaceDialog } from '../../../shared/jobs/replace-dialog.tsx';
 import { lineageOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useSelection } from '../selection/selected.ts';
-import { byPaths } from '../selection/selection.ts';
+import { byPaths, NOTHING } from '../selection/selection.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
-import type { Hits } from './use-hits.ts';
+import type { Hit, Hits } from './use-hits.ts';
+
+/** An excerpt has at least this much of a match. */
+const EXCERPT_CHARS = 80;
 
 interface ReplaceButtonProps {
   readonly job: JobView | undefined;
@@ -29,9 +32,11 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
   const { picked } = byPaths(selection);
   const values = found.hits.flatMap(({ what, path }) => (what === 'data' ? path : []));
   const chosen = values.filter((path) => lineageOf(path).some((each) => picked.has(each)));
-  const paths = chosen.length > 0 ? chosen : values;
-  // The question mark of a URL is no wildcard.
-  const isText = search.as === 'text' || (search.orText === true && !search.query.includes('*'));
+  const paths = selection === NOTHING ? values : chosen;
+  // A text with wildcards is also found literally, as in a URL or a cron line, and can be replaced there.
+  const isLiteral = ({ detail }: Hit): boolean =>
+    detail?.toLowerCase().includes(search.query.slice(0, EXCERPT_CHARS).toLowerCase()) === true;
+  const isText = search.as === 'text' || (search.orText === true && found.hits.some(isLiteral));
   const isReady = job?.state === 'done' && found.isLoaded && isText && search.at === undefined;
   const open = (done: JobView): void => {
     setOutdated(null);
@@ -54,6 +59,8 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
         >
           {t('replaceOpen')}
         </WriteButton>
+      ) : isReady && values.length > 0 ? (
+        <Button block={t('noneSelected')}>{t('replaceOpen')}</Button>
       ) : null}
       {opened && <ReplaceDialog {...opened} matchCase={search.matchCase} onClose={() => setOpened(null)} />}
     </>
