@@ -62,9 +62,10 @@ export function useCellEditing(folder: string): CellEditing {
 export function CellInput({ edit, onChange }: CellEditProps) {
   const t = useChildrenTexts();
   const input = useRef<HTMLInputElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs when the row appears, also after scrolling.
   useLayoutEffect(() => {
     input.current?.focus({ preventScroll: true });
-    input.current?.select();
+    if (edit.text === edit.shown) input.current?.select();
   }, []);
   const isChanged = edit.text !== edit.shown;
   const leave = (): void => onChange(isChanged ? { ...edit, isInReview: true } : null);
@@ -76,6 +77,7 @@ export function CellInput({ edit, onChange }: CellEditProps) {
     if (submits && isChanged) leave();
     else {
       event.currentTarget.closest('table')?.focus({ preventScroll: true });
+      drafts.delete(edit.path);
       onChange(null);
     }
   };

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { editableText, openValue } from '@vivarium/values';
-import { useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { readable } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
@@ -9,8 +9,8 @@ import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { bytesOfBase64, bytesOfText } from '../../../shared/wire/bytes.ts';
-import { isEdited, replacingDraft } from '../node/draft.ts';
+import { base64OfBytes, bytesOfBase64, bytesOfText } from '../../../shared/wire/bytes.ts';
+import { replacingDraft } from '../node/draft.ts';
 import { Editor } from '../node/editor.tsx';
 import type { CellEditProps } from './cell-editing.tsx';
 import css from './children.module.css';
@@ -19,25 +19,21 @@ import { useChildrenTexts } from './en.ts';
 /** Makes the text of a cell the znode's draft, and opens the editor's review of it. */
 export function CellReview({ edit, onChange }: CellEditProps) {
   const t = useChildrenTexts();
-  const { path, text, isInReview } = edit;
+  const { path, text, shown, isInReview } = edit;
   const { data: node, error } = useQuery(nodeQuery(path));
   // The save expects the version at which the edit began.
   const [base, setBase] = useState(node);
-  if (base === undefined && node !== undefined) setBase(node);
+  if (base === undefined && node !== undefined) setBase(asShown(node, shown));
   const draft = useMemo(() => base && replacingDraft(base, bytesOfText(text), false), [base, text]);
   const [stored, setStored] = useState<Draft>();
-  const end = useEffectEvent(() => onChange(null));
   useLayoutEffect(() => {
-    if (!isInReview || draft === undefined) return;
-    if (!isEdited(draft)) return end();
-    drafts.set(path, draft);
+    if (draft !== undefined && draft.text !== draft.baseText) drafts.set(path, draft);
+    else drafts.delete(path);
     setStored(draft);
-    return () => setStored(undefined);
-  }, [isInReview, draft, path]);
+  }, [draft, path]);
   const back = (): void => {
     // A draft that was merged or edited in the dialog stays with its znode.
     const isAsTyped = drafts.get(path) === stored;
-    if (isAsTyped) drafts.delete(path);
     onChange(isAsTyped ? { ...edit, isInReview: false } : null);
   };
   if (!isInReview || (stored === undefined && error === null)) return null;
@@ -53,6 +49,14 @@ export function CellReview({ edit, onChange }: CellEditProps) {
       )}
     </Dialog>
   );
+}
+
+/** Returns the znode as its cell showed it. If it has changed since, that is an earlier version, and so a conflict. */
+function asShown(node: NodeView, shown: string): NodeView {
+  const data = base64OfBytes(bytesOfText(shown));
+  return data === node.data
+    ? node
+    : { ...node, data, stat: { ...node.stat, version: node.stat.version - 1 } };
 }
 
 interface DraftReviewProps {
