@@ -53,6 +53,8 @@ export const en = {
   'tree.searchHint':
     'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
   'selection.count': ({ n }) => `${count(n)} selected`,
+  'selection.inTable':
+    'All matches of a large table are selected. Change the selection in that table, or clear it first.',
   'selection.menu': 'Actions on the selection',
   'selection.clear': 'Clear the selection',
   'selection.tooMany': ({ n }) =>

@@ -9,7 +9,7 @@ import { usePlace } from '../../shared/url/use-place.ts';
 import { rowMenu } from './actions/asked.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
 import { factsOf } from './actions/znode-menu.tsx';
-import { leaveSelection, selected, setSelection } from './selection/selected.ts';
+import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
 import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';
 import { useTicks } from './selection/use-ticks.ts';
 import type { TreeAct } from './tree-keys.ts';
@@ -37,6 +37,7 @@ export function useTreeActs(
     if (showsChildren && path !== cursor && numChildren > 0 && numChildren <= LISTING_PAGE)
       void queries.prefetchQuery(listingQuery(path, numChildren));
     leaveSelection();
+    steppedTo.set(path === cursor ? null : path);
     void go({ path, ...(isPhone && { pane: 'node' }) });
   };
   const openMenu = (path: string, pointer: PopupPlace | undefined): void => {
@@ -46,6 +47,7 @@ export function useTreeActs(
     rowMenu.set({ at, path, isOfSelection, facts: stat && factsOf(stat) });
     if (isOfSelection) return;
     setSelection({ ...selected.get(), isLeft: true });
+    steppedTo.set(path === cursor ? null : path);
     void go({ path }, true);
   };
   return (next) => {
@@ -53,6 +55,7 @@ export function useTreeActs(
       case 'go':
         if (next.isRange) tick({ act: 'tick', by: 'range', path: next.path });
         else if (selected.get().isFleeting) leaveSelection();
+        steppedTo.set(next.path === cursor ? null : next.path);
         return void go({ path: next.path }, true);
       case 'pick':
         return pick(next.path);

@@ -50,6 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.searchIn': ({ path }) => `在 ${path} 中搜索`,
   'tree.searchHint': '输入名称的一部分（可用通配符 * 和 ?），或粘贴路径。按 Enter 打开路径，或同时搜索值。',
   'selection.count': ({ n }) => `已选 ${count(n)} 个`,
+  'selection.inTable': '已全选一个大表格中的匹配项。请在该表格中调整，或先取消选择。',
   'selection.menu': '对所选节点的操作',
   'selection.clear': '取消选择',
   'selection.tooMany': ({ n }) => `最多只能逐个选择 ${count(n)} 个节点。请先在表格中筛选，再全选。`,

@@ -7,7 +7,7 @@ import { copyText } from '../../../shared/ui/copy.ts';
 import { say, toast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected } from '../selection/selected.ts';
-import { byPaths, countOf, isInCharge, NOTHING, scopeOfSelection } from '../selection/selection.ts';
+import { byPaths, isInCharge, NOTHING, scopeOfSelection } from '../selection/selection.ts';
 import { actionOfKey, type KeyAction } from '../tree-keys.ts';
 import { asked } from './asked.ts';
 
@@ -42,14 +42,14 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
   return (what, path) => {
     const selection = isInCharge(selected.get(), path) ? selected.get() : NOTHING;
     const paths = [...byPaths(selection).picked.keys()];
+    if (what === 'copy' && selection !== NOTHING && paths.length === 0) return say(nt('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;
     if (what === 'undo') undo();
     else if (block !== null) say(block);
     else if (what === 'delete' && selection !== NOTHING)
       asked.set({ what, scope: scopeOfSelection(selection) });
-    else if (path !== '/' || what === 'create')
-      asked.set({ what, scope: { path: (countOf(selection) === 1 && paths[0]) || path } });
+    else if (path !== '/' || what === 'create') asked.set({ what, scope: { path } });
   };
 }
 

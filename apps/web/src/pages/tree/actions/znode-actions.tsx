@@ -1,11 +1,12 @@
 import { useEffect } from 'react';
-import { isWithin, parentOf } from '../../../shared/path.ts';
+import { nodeExists } from '../../../shared/api/tree.ts';
+import { absolute, isWithin, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
-import { selected, setSelection } from '../selection/selected.ts';
+import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING } from '../selection/selection.ts';
 import { SelectionBar } from '../selection/selection-bar.tsx';
 import { type Asked, asked, finishedWrites, type NodeAct, rowMenu } from './asked.ts';
@@ -31,6 +32,11 @@ export function ZnodeActions(props: ZnodeActionsProps) {
   const menu = useStore(rowMenu, (now) => now);
   const action = useStore(asked, (now) => now);
   useEffect(() => {
+    // A held arrow key can be a row ahead of the address.
+    if (steppedTo.get() === null) leaveSelection();
+    else if (steppedTo.get() === props.open) steppedTo.set(null);
+  }, [props.open]);
+  useEffect(() => {
     const stop = changes.on('znode', ({ change, path }) => {
       const now = selected.get();
       if (change !== 'deleted' || !now.picked.has(path)) return;
@@ -41,6 +47,7 @@ export function ZnodeActions(props: ZnodeActionsProps) {
     return () => {
       stop();
       selected.set(NOTHING);
+      steppedTo.set(null);
       rowMenu.set(null);
       asked.set(null);
     };
@@ -79,6 +86,11 @@ function ActionDialog({
     finishedWrites.set(finishedWrites.get() + 1);
     if (next !== undefined) onOpen?.(next, what);
   };
+  /** Leaves the open znode only if the write has removed it. Its row in the plan may have been unticked. */
+  const follow = async (next: (around: string, gone: string) => string): Promise<void> => {
+    const isGone = open !== undefined && aroundOpen !== undefined && !(await nodeExists(open, null));
+    finish(isGone ? next(aroundOpen, open) : undefined);
+  };
   // A watch does not report znodes that the dashboard may not read, so list the parent again.
   const show = (made: string): void => {
     if (tree.model.node(made) === undefined) void tree.reload(parentOf(made));
@@ -98,13 +110,7 @@ function ActionDialog({
         />
       );
     case 'delete':
-      return (
-        <DeleteDialog
-          {...scope}
-          onClose={onClose}
-          onGone={() => finish(aroundOpen && parentOf(aroundOpen))}
-        />
-      );
+      return <DeleteDialog {...scope} onClose={onClose} onGone={() => void follow(parentOf)} />;
     case 'export':
       return <ExportDialog {...scope} onClose={onClose} />;
     case 'import':
@@ -115,7 +121,11 @@ function ActionDialog({
           way={what}
           {...scope}
           {...{ foreign, onClose }}
-          onDone={(target) => finish((foreign ?? aroundOpen) && target)}
+          onDone={(target) =>
+            what === 'copy'
+              ? finish((foreign ?? aroundOpen) && target)
+              : void follow((_, gone) => absolute(`${target}/${gone.slice(path.length)}`))
+          }
         />
       );
   }

@@ -8,7 +8,7 @@ import {
   type NodeView,
 } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -98,7 +98,14 @@ function Listed({ path, listing, state, onUse }: ListedProps) {
   const question = JSON.stringify([listing.id, filter]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: "all matches" belong to one listing and one filter.
   useEffect(() => () => setSelection(byPaths(selected.get())), [question]);
-  const newer = useHeldOrder(state, query, all, selection.all !== undefined);
+  const filtered = useRef(JSON.stringify(filter));
+  useEffect(() => {
+    if (filtered.current === JSON.stringify(filter)) return;
+    filtered.current = JSON.stringify(filter);
+    // Another filter could hide ticked rows of this folder.
+    setSelection({ picked: new Map([...selected.get().picked].filter(([each]) => parentOf(each) !== path)) });
+  });
+  const newer = useHeldOrder(state, query, all, (selection.all ?? selection.from) !== undefined);
   const { total, behind } = state.latest ?? listing;
   // Only a sort or a filter depends on the values out of view. Few children can all be followed one by one.
   const lacksValues =

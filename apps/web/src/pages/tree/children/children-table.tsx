@@ -15,7 +15,7 @@ import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { rowMenu } from '../actions/asked.ts';
 import { useRowKeys } from '../actions/use-action-keys.ts';
-import { leaveSelection, useSelect, useSelection } from '../selection/selected.ts';
+import { useSelect, useSelection } from '../selection/selected.ts';
 import { hasRow, NOTHING, withAll } from '../selection/selection.ts';
 import { useCellEditing } from './cell-editing.tsx';
 import { CellReview } from './cell-review.tsx';
@@ -63,12 +63,11 @@ export function ChildrenTable(props: ChildrenTableProps) {
   };
   const selection = useSelection();
   const select = useSelect();
-  const picking = usePicking(path, query, selection);
+  const picking = usePicking(path, query, selection, Object.keys(filter).length > 0);
   const onRowKey = useRowKeys();
   const pathOf = ({ name }: ListingRow): string => joinPath(path, name);
   const has = (row: ListingRow): boolean => hasRow(selection, path, row);
   const open = (row: ListingRow): void => {
-    leaveSelection();
     void go({ path: pathOf(row), tab: undefined });
   };
   const cells = useCellEditing(path);

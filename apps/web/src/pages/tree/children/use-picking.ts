@@ -7,7 +7,7 @@ import { say } from '../../../shared/ui/toast.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { useSelect } from '../selection/selected.ts';
-import { hasRow, type Selection, withRows } from '../selection/selection.ts';
+import { hasRow, NOTHING, type Selection, withRows } from '../selection/selection.ts';
 
 export interface Picking {
   /** Selects or deselects one row, where the next range then starts. */
@@ -18,7 +18,12 @@ export interface Picking {
 }
 
 /** Selects rows one by one, or as a range that may include rows that are not loaded. */
-export function usePicking(path: string, query: ListingRowsQuery, selection: Selection): Picking {
+export function usePicking(
+  path: string,
+  query: ListingRowsQuery,
+  selection: Selection,
+  isFiltered: boolean,
+): Picking {
   const nt = useNodeTexts();
   const select = useSelect();
   const faultText = useFaultText();
@@ -27,7 +32,9 @@ export function usePicking(path: string, query: ListingRowsQuery, selection: Sel
   /** `base` is the selection without the range; `result` the one that this hook has set last. */
   const anchor = useRef<{ of: string; at: number; base: Selection; result: Selection } | null>(null);
   const turn = useRef(0);
-  const apply = (at: number, base: Selection, result: Selection): void => {
+  const apply = (at: number, base: Selection, next: Selection): void => {
+    const isOwn = isFiltered && (selection === NOTHING || selection.from !== undefined);
+    const result = isOwn ? { ...next, from: { path, listing: query.listing } } : next;
     anchor.current = { of, at, base, result };
     select(result);
   };

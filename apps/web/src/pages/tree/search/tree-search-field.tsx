@@ -9,7 +9,6 @@ import { hasWildcard } from '../../../shared/url/search-search.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useNodeTexts } from '../en.ts';
-import { leaveSelection } from '../selection/selected.ts';
 import css from '../tree-pane.module.css';
 import { pastedPath, resolvePath } from '../workbench/pasted-path.ts';
 
@@ -41,7 +40,6 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
     if (!field.isConnected || field.value !== text) return;
     if (path === null) return go({ q: text, values: '1' }, true);
     setTyped(null);
-    leaveSelection();
     // Back returns to the znode before, not to the typed path.
     await go(NO_SEARCH, true);
     await go({ path, ...(isPhone && { pane: 'node' }) });

@@ -27,3 +27,6 @@ export function leaveSelection(): void {
   const now = selected.get();
   setSelection(now.isFleeting ? NOTHING : { ...now, isLeft: true });
 }
+
+/** The znode to which the tree itself is moving the cursor. Every other way to a znode leaves the selection. */
+export const steppedTo = createStore<string | null>(null);

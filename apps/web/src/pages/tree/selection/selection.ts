@@ -18,6 +18,8 @@ export interface Selection {
   readonly picked: Sizes;
   /** All readable persistent rows of a table, except those in `left`. `picked` then has only rows of that table. */
   readonly all?: Listed & { readonly left: Sizes };
+  /** The filtered table in which all of `picked` were ticked. A delete spares those that have changed since its listing. */
+  readonly from?: Pick<Listed, 'path' | 'listing'> | undefined;
   /** Set if only Ctrl and Shift made the selection. A plain click then ends it, as in a file manager. */
   readonly isFleeting?: boolean;
   /** Set once the user has turned to another znode, until the next tick. */
@@ -56,7 +58,7 @@ export function hasRow({ picked, all }: Selection, folder: string, row: ListingR
 /** Returns a selection that needs no table. It is empty if the page does not know all selected names. */
 export function byPaths(selection: Selection): Selection {
   const { all, picked } = selection;
-  if (all === undefined) return selection;
+  if (all === undefined) return selection.from ? { ...selection, from: undefined } : selection;
   if (!isLoaded(all)) return NOTHING;
   const rows = all.first.rows.filter((row) => hasRow(selection, all.path, row));
   return { ...withRows({ picked }, all.path, rows, true), isLeft: selection.isLeft === true };
@@ -108,9 +110,11 @@ export function bytesOf({ picked, all }: Selection): number {
   return sum(picked) + (all === undefined ? 0 : all.first.bytes - sum(all.left));
 }
 
-export function scopeOfSelection({ picked, all }: Selection): Scope {
-  if (all === undefined) return scopeOf([...picked.keys()]);
+export function scopeOfSelection({ picked, all, from }: Selection): Scope {
   const namesOf = (sizes: Sizes): string[] => [...sizes.keys()].map(nameOf);
+  if (from !== undefined)
+    return { path: from.path, selection: { listing: from.listing, names: namesOf(picked) } };
+  if (all === undefined) return scopeOf([...picked.keys()]);
   const { path, listing, filter, left } = all;
   return { path, selection: { listing, names: namesOf(picked), all: filter, except: namesOf(left) } };
 }

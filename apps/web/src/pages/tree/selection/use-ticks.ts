@@ -1,9 +1,11 @@
 import { useRef } from 'react';
 import { isWithin, parentOf } from '../../../shared/path.ts';
 import type { NodeRow, Row } from '../../../shared/stores/known.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { useNodeTexts } from '../en.ts';
 import type { TickAct } from '../tree-keys.ts';
 import { selected, useSelect } from './selected.ts';
-import { hasPath, NOTHING, type Selection, withPaths } from './selection.ts';
+import { byPaths, hasPath, NOTHING, type Selection, withPaths } from './selection.ts';
 
 /** An action on a mere ancestor of a match would include znodes that the search hides. */
 export const isTickable = (row: Row): row is NodeRow =>
@@ -18,10 +20,12 @@ interface Anchor {
 
 /** Returns the function that selects rows of the tree. */
 export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) => void {
+  const nt = useNodeTexts();
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
     const now = selected.get();
+    if (now !== NOTHING && byPaths(now) === NOTHING) return say(nt('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
     const isFleeting = by !== 'box' && (now === NOTHING || now.isFleeting === true);
