@@ -88,6 +88,7 @@ test('a value is edited in its cell, with the review, the undo and the conflict 
   await expect(page.getByLabel('Value of host')).toBeFocused();
   await page.keyboard.type('2\n');
   await expect(page.getByTestId('review')).toContainText('db2');
+  await expect(page.getByRole('button', { name: 'Save' })).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await expect(cell).toHaveText('db2');
   await expect(page.getByRole('grid')).toBeFocused();

@@ -289,6 +289,7 @@ it('masked values are hidden, and each reveal is recorded', async () => {
     ['ada', '/'],
     ['ada', '/secrets/key'],
     ['ada', '/secrets/key'],
+    ['ada', '/secrets/key'],
   ]);
 });
 
