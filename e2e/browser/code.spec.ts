@@ -102,6 +102,6 @@ test('in YAML, the line after a comment at the end of a block keeps its indentat
   await vivarium.open(page, treeUrl('/app.yaml'));
   await editor(page).locator('.cm-line span').first().click();
   await page.keyboard.press('Control+End');
-  await page.keyboard.type('\nretries: 3');
-  await expect.poll(() => editor(page).locator('.cm-line').last().textContent()).toBe('  retries: 3');
+  await page.keyboard.type('\npool: 3');
+  await expect.poll(() => editor(page).locator('.cm-line').last().textContent()).toBe('  pool: 3');
 });
