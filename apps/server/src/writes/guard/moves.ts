@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { parseObject } from '@vivarium/base';
-import { isWithin, movedPath } from '@vivarium/jute';
+import type { CopyPlanBody } from '@vivarium/contract';
+import { isWithin, joinPath, movedPath } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import type { LaterPaths } from '../../auth/access/past-rules.ts';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
@@ -11,6 +12,8 @@ import type { JobSpec } from '../jobs/job.ts';
 
 /** Moves to and fro can double the possible paths of a value each time, so the search ends at this many. */
 const PATHS_MAX = 1_000;
+/** Each check of a past value's mask reads all moves, so one job records at most this many. */
+const SOURCES_MAX = 200;
 
 const move = Type.Object({
   /** Id of the job: a move, or the undo of one. */
@@ -23,7 +26,7 @@ const move = Type.Object({
 type Move = Static<typeof move>;
 const schema = Type.Object({ moves: Type.Array(move) });
 
-type MovingJob = Pick<JobSpec, 'kind' | 'path' | 'target' | 'query'>;
+type MovingJob = Pick<JobSpec, 'kind' | 'path' | 'target' | 'query'> & { readonly body?: unknown };
 
 export interface MovesDeps {
   readonly audit: AuditLog;
@@ -79,15 +82,15 @@ export class Moves {
     nowMs: () => number,
     write: () => Promise<void>,
   ): Promise<void> {
-    const [running] = moveOf(id, spec, this.#moves ?? []);
-    if (running === undefined || this.#moves === null) return write();
-    this.#moves.push(running);
+    const running = movesOf(id, spec, this.#moves ?? []);
+    if (running.length === 0 || this.#moves === null) return write();
+    this.#moves.push(...running);
     this.#onChange();
     try {
       await this.#file.write({ moves: this.#moves });
       await write();
     } finally {
-      running.untilMs = nowMs();
+      for (const each of running) each.untilMs = nowMs();
       await this.#file.save({ moves: this.#moves });
     }
   }
@@ -108,15 +111,27 @@ export async function auditedMove(audit: AuditLog, id: string): Promise<Pick<Mov
 
 async function auditedMoves(audit: AuditLog): Promise<Move[]> {
   const moves: Move[] = [];
-  for await (const [id, job] of auditedJobs(audit)) moves.push(...moveOf(id, job, moves));
+  for await (const [id, job] of auditedJobs(audit)) moves.push(...movesOf(id, job, moves));
   return moves;
 }
 
-/** Returns the move that a job makes, if any. The undo of a move is a move in the other direction. */
-function moveOf(id: string, { kind, path, target, query }: MovingJob, earlier: readonly Move[]): Move[] {
-  if (kind === 'move' && target !== null) return [{ id, from: path, to: target, untilMs: null }];
-  const undone = kind === 'undo' ? earlier.find((each) => each.id === query) : undefined;
-  return undone === undefined ? [] : [{ id, from: undone.to, to: undone.from, untilMs: null }];
+/** Returns the moves that a job makes. The undo of a move is a move in the other direction. */
+function movesOf(id: string, job: MovingJob, earlier: readonly Move[]): Move[] {
+  const { kind, path, target, query } = job;
+  if (kind === 'move' && target !== null)
+    return sourcesOf(job).map((from) => ({ id, from, to: movedPath(from, path, target), untilMs: null }));
+  // A resumed job has recorded its moves again.
+  const undone = new Map(
+    earlier.flatMap((each) => (kind === 'undo' && each.id === query ? [[each.from, each.to]] : [])),
+  );
+  return [...undone].map(([to, from]) => ({ id, from, to, untilMs: null }));
+}
+
+/** Returns the subtrees of a move. A selection whose names are many or unknown counts as its whole folder. */
+function sourcesOf({ path, body }: MovingJob): readonly string[] {
+  const { paths, selection } = (body ?? {}) as Partial<CopyPlanBody>;
+  const named = paths ?? (selection?.all ? undefined : selection?.names?.map((name) => joinPath(path, name)));
+  return named !== undefined && named.length <= SOURCES_MAX ? named : [path];
 }
 
 /**
