@@ -48,7 +48,10 @@ const copySelection =
   (kind: string): Preview =>
   async ({ here, there }) => {
     const request = { kind, path: here, target: there };
-    const plan = await asker.run('/api/bulk/copy-plan', { ...request, paths: selectedIn(here) });
+    const tree = await readTree(zk, here);
+    const paths = selectedIn(here).filter((path) => path in tree);
+    fc.pre(paths.length > 0);
+    const plan = await asker.run('/api/bulk/copy-plan', { ...request, paths });
     return [plan, '/api/bulk/copy', { ...request, plan: plan.id }];
   };
 
@@ -206,6 +209,16 @@ describe('a selection across folders', () => {
     expect(
       (await asker.post('/api/bulk/cleanup-plan', { path: `${root}/b`, paths: request.paths })).status,
     ).toBe(400);
+  });
+
+  it('names a znode that is gone instead of copying nothing', async () => {
+    const path = await twoFolders();
+    const { id } = await asker.run('/api/bulk/copy-plan', {
+      path,
+      paths: [`${path}/c`],
+      target: `${path}-copy`,
+    });
+    expect(await asker.rows(id)).toMatchObject([{ op: 'none', path: `${path}/c`, detail: 'NONODE' }]);
   });
 
   it('is exported with its ancestors', async () => {

@@ -25,13 +25,18 @@ export async function placeSelection(
   const sources = new Set(selected);
   if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw refuse('TARGET_INSIDE');
   await catchUp(job, tools);
-  const stats = await inParallel(selected, IN_FLIGHT, (path) =>
-    job.patiently(() => tools.tree.stat(placeOf(path))),
-  );
+  const exist = (paths: readonly string[]): Promise<boolean[]> =>
+    inParallel(
+      paths,
+      IN_FLIGHT,
+      async (path) => (await job.patiently(() => tools.tree.stat(path))) !== 'NONODE',
+    );
+  const [areThere, areTaken] = [await exist(selected), await exist(selected.map(placeOf))];
   const free: string[] = [];
   for (const [at, path] of selected.entries()) {
     if (isWithin(path, systemPathOf(tools.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
-    else if (stats[at] !== 'NONODE') draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
+    else if (!areThere[at]) draft.leaveOut('failed', path, 'NONODE');
+    else if (areTaken[at]) draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
     else free.push(path);
   }
   const parents = new Set<string>();
