@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { Fault, JobView, PlanTicks } from '@vivarium/contract';
+import { type Fault, type JobView, type PlanTicks, tickedBy } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { useState } from 'react';
 import { tickedPlanQuery } from '../api/jobs.ts';
@@ -57,8 +57,10 @@ export function useTicks(preview: Preview): TickedPreview {
 function retargeted(ticks: PlanTicks, from: string | null, to: string | null): PlanTicks {
   if (from === null || to === null || from === to || ticks.subtrees === undefined) return ticks;
   const moved = (marks: NonNullable<PlanTicks['znodes']>) =>
-    marks.map((mark) =>
-      isWithin(mark.path, from) ? { ...mark, path: movedPath(mark.path, from, to) } : mark,
+    marks.flatMap((mark) =>
+      isWithin(mark.path, from) ? { ...mark, path: movedPath(mark.path, from, to) } : [],
     );
-  return { subtrees: moved(ticks.subtrees), znodes: moved(ticks.znodes ?? []) };
+  // The new target has other ancestors, so the root takes over what the old one has inherited.
+  const isTicked = tickedBy({ subtrees: ticks.subtrees })({ op: 'change', path: from });
+  return { subtrees: [{ path: '/', isTicked }, ...moved(ticks.subtrees)], znodes: moved(ticks.znodes ?? []) };
 }
