@@ -131,7 +131,7 @@ export const en = {
   'does.restore': 'Creates or overwrites the target, without the znodes below it.',
   'does.restoreAll': 'Creates or overwrites the target and the znodes below it. Newer znodes stay.',
   'does.replace': 'Replaces a text in the values that the plan lists.',
-  'does.subset': 'Makes only the writes that the plan lists. Its author has left out the other znodes.',
+  'does.subset': 'That applies only to the znodes that the plan lists. Its author has left out the others.',
   'does.undo': 'Reverts earlier writes. Skips znodes that have changed since.',
   approve: 'Approve',
   'approve.open': 'Approve…',

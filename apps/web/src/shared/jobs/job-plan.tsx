@@ -24,7 +24,10 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   const paths = isCopy ? [job.target ?? job.path] : plan.paths;
   return (
     <dl className={css.plan} data-testid="job-plan">
-      <Fact name={t('plan.effect')}>{effectOf(job, plan, t)}</Fact>
+      <Fact name={t('plan.effect')}>
+        {effectOf(job, plan, t)}
+        {job.isSubset ? `\n${t('does.subset')}` : null}
+      </Fact>
       {isCopy ? (
         <Fact name={t('plan.source')} isMono>
           {sourceOf(job)}
@@ -64,12 +67,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
   );
 }
 
-function effectOf(
-  { kind, isSubset }: JobView,
-  { overwrite, below, counts }: JobPlan,
-  t: TranslateJob,
-): string {
-  if (isSubset) return t('does.subset');
+function effectOf({ kind }: JobView, { overwrite, below, counts }: JobPlan, t: TranslateJob): string {
   switch (kind) {
     case 'delete':
       return t(new Map(counts).get('undoable') === 0 ? 'does.deleteForGood' : 'does.delete');

@@ -122,7 +122,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'does.restore': '创建或覆盖目标，不包括其下的节点。',
   'does.restoreAll': '创建或覆盖目标及其下的节点，此后新建的节点保留。',
   'does.replace': '在计划列出的值中替换一段文本。',
-  'does.subset': '只执行计划中列出的写入，其余节点已被申请人排除。',
+  'does.subset': '以上操作仅限计划中列出的节点，其余节点已被申请人排除。',
   'does.undo': '还原之前的写入，跳过此后有变化的节点。',
   approve: '批准',
   'approve.open': '批准…',
