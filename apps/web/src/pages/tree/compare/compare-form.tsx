@@ -1,11 +1,13 @@
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
+import { parentOf } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { here } from '../../../shared/wire/address.ts';
+import { resolvedPath } from '../node/typed-paths.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
 import css from './compare.module.css';
 import { useCompareTexts } from './en.ts';
@@ -22,6 +24,11 @@ interface CompareFormProps {
   readonly onStart: (sides: Compared) => void;
 }
 
+/** A bare name lies in `folder`. The other side's is a sibling, as the target of a copy is. */
+function meantPath(folder: string, typed: string): string | undefined {
+  return /^[^/\s]+$/.test(typed) ? resolvedPath(folder, typed) : pastedPath(typed)?.likeliest;
+}
+
 export function CompareForm({ search, onStart }: CompareFormProps) {
   const t = useCompareTexts();
   const [typedPath, setPath] = useState(search.path ?? '/');
@@ -29,9 +36,9 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
   const [ensemble, setEnsemble] = useState(search.ensemble ?? '');
   const others = useEnsembles().data?.ensembles.filter(({ name }) => name !== here) ?? [];
   // A path from the address is exact; it may end with a blank.
-  const path = typedPath === search.path ? typedPath : (pastedPath(typedPath)?.likeliest ?? '/');
+  const path = typedPath === search.path ? typedPath : (meantPath(search.path ?? '/', typedPath) ?? '/');
   // In another ensemble, the same path is the usual choice.
-  const other = typedOther === search.other ? typedOther : (pastedPath(typedOther)?.likeliest ?? path);
+  const other = typedOther === search.other ? typedOther : (meantPath(parentOf(path), typedOther) ?? path);
   const isReady = ensemble !== '' || other !== path;
   const submit = (): void => {
     if (isReady) onStart({ path, other, ...(ensemble && { ensemble }) });
