@@ -77,6 +77,7 @@ describe('replaceText', () => {
     ],
     ['db1', 'db1.example db1-old my_db1 db10 ädb1', 'X.example db1-old my_db1 db10 ädb1', 4],
     ['db1', '地址db1端口 a\\ndb1 %2Fdb1', '地址X端口 a\\nX %2FX', 0],
+    ['db.example', 'old.db.example db.example.cn db.example.', 'old.db.example db.example.cn X.', 2],
     ['a a', 'ba a a', 'ba X', 1],
   ])('replaces %s as a whole word in %s', (query, old, newText, insideWords) => {
     const wanted = { query, replacement: 'X', matchCase: true };

@@ -27,6 +27,8 @@ const WITHIN_WORD = new RegExp(
   String.raw`(?<=${LETTER})-?${LETTER}|(?<=${LETTER}-)${LETTER}|(?<=\d)\.\d|(?<=\d\.)\d`,
   'uy',
 );
+/** A dot continues a name that has dots itself, such as that of a host. */
+const WITHIN_DOTTED = new RegExp(String.raw`(?<=${LETTER})[-.]?${LETTER}|(?<=${LETTER}[-.])${LETTER}`, 'uy');
 /** A place after an escaped separator, such as `\n` or `%2F`. */
 const AFTER_ESCAPE = /(?<=\\[nrt]|%[\dA-F]{2})/y;
 /** A place between the code points of one character: before an accent or a skin tone, or at a joiner. */
@@ -46,6 +48,7 @@ export function findMatches(
     place.lastIndex = offset;
     return place.test(text);
   };
+  const withinWord = /\w\.\w/.test(query) ? WITHIN_DOTTED : WITHIN_WORD;
   const matches: Match[] = [];
   let insideWords = 0;
   for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
@@ -53,7 +56,7 @@ export function findMatches(
     const isFound = colon === ': ' || keyEnds?.has(found.indices?.[1]?.[0] ?? -1) === true;
     const isValid = isFound && !isAt(WITHIN_CHARACTER, from) && !isAt(WITHIN_CHARACTER, to);
     const isInside =
-      isValid && ((isAt(WITHIN_WORD, from) && !isAt(AFTER_ESCAPE, from)) || isAt(WITHIN_WORD, to));
+      isValid && ((isAt(withinWord, from) && !isAt(AFTER_ESCAPE, from)) || isAt(withinWord, to));
     if (isInside) insideWords += 1;
     if (isValid && !(isInside && wholeWords))
       matches.push({ from, to, replacement: replacement.split(LAID_OUT).join(`"${colon}`) });
