@@ -6,7 +6,14 @@ import type { Unit } from '../scripts/steps/release-progress.mjs';
 /** Runs stages in two lanes and ends them in the order of `ends`. Returns what ran before each end, with its lane. */
 async function course(names: string[], ends: string[], overAfterEnds = ends.length): Promise<string[]> {
   const units = names.map((name) => ({
-    stage: { name, isGate: true, units: 1, runsAlone: name === 'alone', arguments: () => [] },
+    stage: {
+      name,
+      half: 'server' as const,
+      isGate: true,
+      units: 1,
+      runsAlone: name === 'alone',
+      arguments: () => [],
+    },
     seed: 1,
   }));
   const running = new Map<string, { lane: number; end(): void }>();

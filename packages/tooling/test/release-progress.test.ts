@@ -14,6 +14,7 @@ const [FIRST, SECOND] = ['a'.repeat(40), 'b'.repeat(40)];
 const stageOf = (name: string, units: number): Stage => ({
   name,
   units,
+  half: 'server',
   isGate: false,
   arguments: () => ['interop.mjs', 'damaged folders'],
   environment: (seed) => ({ SEED: `${seed}` }),
