@@ -2,6 +2,9 @@ import type { Message } from '../../shared/i18n/message.ts';
 import { count } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
+/** A length may begin with a word such as 约, before which no space belongs. */
+const spaced = (took: string | number): string => String(took).replace(/^\d/, ' $&');
+
 export const zh: Record<keyof typeof en, Message> = {
   play: '播放',
   pause: '暂停',
@@ -47,7 +50,7 @@ export const zh: Record<keyof typeof en, Message> = {
   phases: '阶段与投票',
   noVotes: '没有记录到投票，需要开启 probe。',
   'ring.recorded': '选举中这一时刻的各成员',
-  'heading.outage': ({ took }) => `写入中断 ${took}。`,
+  'heading.outage': ({ took }) => `写入中断${spaced(took)}。`,
   'heading.at': ({ time }) => `${time}，`,
   zoom: ({ time }) => `放大查看 ${time} 的记录`,
   'axis.before': '之前',
@@ -57,7 +60,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'writes.writable': '正常',
   'writes.blocked': '中断',
   'writes.unknown': '未知',
-  'writes.blockedFor': ({ took }) => `中断 ${took}`,
+  'writes.blockedFor': ({ took }) => `中断${spaced(took)}`,
   'step.started': '集群启动，此时还没有 leader。',
   'step.leader': ({ name }) => `原 leader ${name}`,
   'step.deposed': ({ name }) => `原 leader ${name} 仍在运行，但与 follower 失联，常见于网络分区。`,
@@ -76,7 +79,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.blockedBefore': ({ time }) => `写入在 ${time} 之前已中断，尚未恢复。`,
   'step.blocked': ({ time }) => `写入从 ${time} 起中断，尚未恢复。`,
   'step.unmeasured': '没有测到写入中断的时长。',
-  'step.writes': ({ took }) => `写入中断 ${took} 后恢复。`,
+  'step.writes': ({ took }) => `写入中断${spaced(took)} 后恢复。`,
   'step.syncLimit': '其中大部分时间是 follower 在等待原 leader，直到 syncLimit 超时。',
   'step.expired': ({ n }) => `${count(n)} 个会话已过期。`,
   'legend.looking': '选举',
