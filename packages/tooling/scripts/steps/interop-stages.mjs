@@ -36,7 +36,11 @@ export const DASHBOARD_SUITES = [
     'solr',
     'clickhouse',
   ]),
-  { name: 'failovers as the dashboard records them', gate: longForm('failover') },
+  {
+    name: 'failovers as the dashboard records them',
+    runsAlone: true,
+    ...seeded('failover', 'VIVARIUM_KILL_SEED'),
+  },
   { name: 'kill -9 of a dashboard that writes', ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED') },
   {
     name: 'the page shows what is stored',
