@@ -11,6 +11,7 @@ import { branchAt } from '../browser/overlaps.ts';
 import { LAPTOP } from '../browser/page-checks.ts';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
+import { takeOnApache } from './apache.ts';
 import { filmFailover } from './failover.ts';
 
 const PATIENCE_MS = 180_000;
@@ -68,7 +69,6 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   await page.getByText('ClickHouse').filter({ visible: true }).first().waitFor();
   // The demo registers its brokers only after it has created the topics.
   await page.getByText('12 brokers are online').first().waitFor();
-  await show('ensemble');
 
   // The README shows these two side by side, so they have one size.
   await page.setViewportSize(LAPTOP);
@@ -141,6 +141,10 @@ const browser = await startChromium();
 try {
   await takeAll(browser, vivarium);
   await takeFiles(browser, vivarium);
+  await takeOnApache(
+    await browser.newPage({ locale: 'en-US', viewport: LAPTOP, timezoneId: 'UTC' }),
+    capture,
+  );
 } finally {
   await browser.close();
   await vivarium.discard();

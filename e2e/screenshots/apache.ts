@@ -1,0 +1,44 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
+import { vivariumCommand } from '../harness/index.ts';
+import { freshDirectory } from '../harness/work-directory.ts';
+import { Cluster } from '../interop/suites/failover/cluster.ts';
+import { commandOver, upOver } from '../interop/suites/failover/dashboard.ts';
+import { VMS } from '../interop/suites/failover/set-ups.ts';
+import { WAYS } from '../interop/suites/failover/ways.ts';
+
+const REST_MS = 5_000;
+
+type Capture = (page: Page, name: string, heading: RegExp) => Promise<void>;
+
+/** Restarts three stock members of Apache's in turn, and prints the outputs of `status` that the guide quotes. Needs root. */
+export async function takeOnApache(page: Page, capture: Capture): Promise<void> {
+  const cluster = await Cluster.start(VMS);
+  await cluster.untilSettled();
+  const link = await WAYS['all names'](cluster);
+  const { vivarium, endForward } = await upOver(link, freshDirectory('dashboard'), []);
+  const printStatus = async (): Promise<void> => {
+    const { stdout } = await link.host.run(vivariumCommand.file, commandOver(link, 'status'));
+    process.stdout.write(stdout);
+  };
+  try {
+    await vivarium.open(page, '/c/local/failover');
+    for (const pod of [...cluster.followers, cluster.leader]) {
+      await delay(REST_MS);
+      await cluster.stop(pod);
+      await delay(REST_MS);
+      await cluster.mend();
+      await cluster.untilSettled();
+    }
+    await capture(page, 'rolling-restart', /became leader/);
+    await printStatus();
+    await cluster.stop(cluster.followers[0]!);
+    await page.goto(`${vivarium.origin}/c/local/ensemble`);
+    await capture(page, 'ensemble', /./);
+    await printStatus();
+  } finally {
+    await vivarium.stop();
+    await endForward();
+    await cluster.end();
+  }
+}
