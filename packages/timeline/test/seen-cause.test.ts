@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawnState, estimateOutage, hasWaitedForSyncLimit, seenCause, stateName } from '../src/index.ts';
+import {
+  because,
+  drawnState,
+  estimateOutage,
+  hasWaitedForSyncLimit,
+  seenCause,
+  stateName,
+} from '../src/index.ts';
 import { FIVE, THREE, Watched, zxidIn } from './watched.ts';
 
 describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters', ({ seats }) => {
@@ -58,6 +65,25 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
     expect(cause).toMatchObject({ kind: 'leaderLost', absent: [{ member: 1 }] });
   });
 
+  it('a frozen leader that is killed stopped answering first, and syncLimit is not blamed', () => {
+    const watched = atRest().fold(1, { type: 'sessionSilent' });
+    answer(watched.wait(1_000), others, 1, zxidIn(1)).wait(4_000);
+    watched.fold(1, {
+      type: 'statusUnavailable',
+      kind: 'timeout',
+      ...because({ code: 'noAnswer', at: 'zk1', withinMs: 5_000 }),
+    });
+    answer(watched.wait(200), others, 1, zxidIn(1)).wait(1_000).fails(1, 'refused');
+    expect(replaced(watched, true).told).toEqual(['down', 'silent', false]);
+  });
+
+  it('a follower that stands still behind another is not in sync, although the leader is out of sight', () => {
+    const watched = new Watched(seats, others);
+    for (const count of [2, 3, 4, 5, 6])
+      watched.wait(1_000).says(2, 'follower', zxidIn(1, count)).says(3, 'follower');
+    expect(stateName(watched.view.members[2]!.condition)).toBe('behind');
+  });
+
   it('followers whose zxid stands still are not in sync, so that no other is safe to stop', () => {
     const moving = ids.slice(0, Math.ceil(ids.length / 2));
     const watched = atRest();
@@ -93,7 +119,9 @@ it('tells no length as 0, outside its bounds, or with a digit that they do not b
     expect(kind).not.toBe('exact');
     expect(ms).toBeGreaterThanOrEqual(Math.max(1, kind === 'atMost' ? max : min));
     if (kind !== 'atMost') expect(ms).toBeLessThanOrEqual(kind === 'atLeast' ? min : max);
-    if (kind === 'about') expect(ms % 10 ** (String(max - min).length - 1)).toBe(0);
+    if (kind !== 'about') return;
+    expect(ms % (max - min >= 1_000 ? 100 : max - min >= 100 ? 10 : 1)).toBe(0);
+    expect(Math.abs(ms - min - below)).toBeLessThanOrEqual(Math.min(500, Math.max(100, (min + below) / 4)));
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });

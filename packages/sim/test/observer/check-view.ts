@@ -55,7 +55,7 @@ export function checkStatements(
       report('O22', `the process of member ${id} runs, and is called down (${condition.reason})`);
     if (stateName(condition) === 'behind' && !was(sinceMs, ({ isInTouch }) => !isInTouch))
       report('O22', `member ${id} follows its leader, and is called behind`);
-    if (state === 'up' && mode !== null && !was(sinceMs, (real) => real.mode === mode))
+    if (state === 'up' && !was(sinceMs, (real) => real.mode === mode))
       report('O8', `member ${id} is still shown as ${mode}`);
   }
   const { kind } = view.verdict;

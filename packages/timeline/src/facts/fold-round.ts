@@ -133,6 +133,9 @@ function contactAfter(
       return {
         ...saying('nothing'),
         ...(isClosedPort(event) ? { wasClosed: true } : {}),
+        ...(isClosedPort(event) && known?.said === 'nothing' && known.wasClosed !== true
+          ? { closedMs: wallMs }
+          : {}),
         ...(known?.said === 'leader' ? { wasLeader: true } : {}),
       };
     }
@@ -156,10 +159,11 @@ function stillAfter(known: Contact | undefined, view: EnsembleView, event: Dated
   return { zxid: member.zxid, sinceMs, untilMs: event.times.askedMs };
 }
 
-/** Whether the leader has shown a transaction that this follower or observer has not. */
+/** Whether another member has shown a transaction that this follower or observer has not. */
 export function lacksWrites(member: MemberView, { members, epoch }: EnsembleView): boolean {
   if (epoch === null || member.thread !== null || member.isShared === true || !follows(member)) return false;
-  const zxid = members.find((each) => leads(each) && each.epoch === epoch)?.zxid ?? 0;
+  const serving = members.filter((each) => each.failure === null && each.epoch === epoch);
+  const zxid = Math.max(0, ...serving.map((each) => each.zxid ?? 0));
   // A new leader shows the first zxid of its epoch without any write.
   return zxid % 2 ** 32 > 0 && zxid > (member.zxid ?? zxid);
 }

@@ -73,7 +73,11 @@ function withState(
       ? state.reason !== 'noWitness' || last.reason === 'late'
       : wasClosed || wasWatched(last, after));
   if (isCorrection) return corrected(known, state, member);
-  const time = timeOf(member, last, before, after, event);
+  const isEnd = wasMute && isLateEnd(last, state, event);
+  // The silence of our session dates the hang, not the end.
+  const time = isEnd
+    ? { sinceMs: event.wallMs, sinceAtMs: event.atMs, resolutionMs: event.wallMs - event.times.askedMs }
+    : timeOf(member, last, before, after, event);
   // The request that a pause has delayed was sent long before its answer, and so dates the next change too early.
   const isEarly = state.state === 'serving' && last !== undefined && time.sinceAtMs < last.sinceAtMs;
   const change = {
@@ -105,7 +109,10 @@ function isSameState(one: PhasedState, other: PhasedState): boolean {
 
 /** Whether the process of a member ends that has been out for a while. Until then it only did not answer. */
 function isLateEnd(last: StateChange, next: PhasedState, { wallMs }: DatedEvent): boolean {
-  return stateName(last) === 'silent' && stateName(next) === 'down' && wallMs - last.sinceMs > TIMED_OUT_MS;
+  if (stateName(last) !== 'silent' || stateName(next) !== 'down') return false;
+  // A port that accepted a connection without answering belonged to a process that hung.
+  const hasHung = last.failure?.reason.code === 'noAnswer' && next.reason === 'refused';
+  return hasHung || wallMs - last.sinceMs > TIMED_OUT_MS;
 }
 
 /** Whether the present reason settles what the stored one left open. */

@@ -4,6 +4,7 @@ import type { MemberView } from '../model/ensemble-view.ts';
 import {
   type Answers,
   hasClosedConnections,
+  hasClosedPort,
   hasWitness,
   isCountedByLeader,
   isDispensable,
@@ -36,9 +37,7 @@ const looksDown: Test = (member, answers) =>
   failed('refused')(member, answers) || isShownOut(member, answers);
 const wasCalledDown: Test = ({ condition }) => stateName(condition) === 'down';
 const hasEnded: Test = (member, answers) =>
-  wasCalledDown(member, answers) ||
-  answers.view.round?.contacts[member.id]?.wasClosed === true ||
-  hasClosedConnections(member, answers);
+  wasCalledDown(member, answers) || hasClosedPort(member, answers) || hasClosedConnections(member, answers);
 const mayBeNeeded: Test = (member, answers) => isUnanswered(member) && !isDispensable(member, answers);
 const isJoining: Test = ({ phase }) => phase === 'discovery' || phase === 'synchronization';
 const hasBrokenSession: Test = ({ id }, { view }) => {
@@ -79,12 +78,6 @@ const TRANSITIONS: readonly Transition[] = [
   { when: all(isUnanswered, hasWitness), to: { state: 'silent', reason: 'noAnswer' } },
   { from: 'silent', when: all(isUnanswered, isStillWatched), to: { state: 'silent', reason: 'noAnswer' } },
   { when: isUnanswered, to: { state: 'unreachable', reason: 'noWitness' } },
-
-  // A former leader whose mode was forgotten has been asked, and has not answered yet.
-  {
-    when: all(({ mode, failure }) => mode === null && failure === null, isLate),
-    to: { state: 'silent', reason: 'late' },
-  },
 
   // It has not said what it does.
   { when: isUnobserved, to: { state: 'unknown', reason: 'notPolled' } },

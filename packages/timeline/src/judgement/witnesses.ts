@@ -6,6 +6,7 @@ import { type Contact, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import {
   BEHIND_MS,
+  BLIP_MS,
   ELECTION_MS,
   HUNG_MS,
   IN_FLIGHT_MS,
@@ -134,6 +135,13 @@ export const hasClosedConnections = ofSilent(({ contact: { ledUntilMs, sinceMs }
     (isWithin(PROMPT_MS, contact.broken?.seenMs) && (isReplaced || contact.said === 'looking'));
   const voters = answering.filter(isVoter);
   return voters.length > 0 && voters.every(hasLeft);
+});
+
+/** Whether a member's port was closed. One that closes late in its silence needs a witness of that, or it may be a tunnel's. */
+export const hasClosedPort = ofSilent(({ contact: { wasClosed, closedMs = 0, sinceMs } }, { answering }) => {
+  const isWitness = ({ contact }: Asked): boolean =>
+    contact.steadyMs < closedMs && contact.askedMs >= closedMs + TOGETHER_MS;
+  return wasClosed === true && (closedMs - sinceMs <= BLIP_MS || answering.some(isWitness));
 });
 
 /** Whether a follower's zxid stands still although the leader's has risen. */

@@ -12,6 +12,8 @@ export interface Contact {
   readonly askedMs: number;
   /** Set if its port was closed at some time since its last answer. */
   readonly wasClosed?: true;
+  /** When its port was first found closed, if it had stopped answering before. */
+  readonly closedMs?: number;
   /** Set if it does not answer, and its last answer was that it leads. */
   readonly wasLeader?: true;
   /** Set if our connection was closed while it led, and it has not served since: its last sign of life before that. */

@@ -34,10 +34,14 @@ function atMost(ms: number): OutageEstimate {
   return { kind: 'atMost', ms: Math.max(SEEN_MS, ms) };
 }
 
-/** Rounds to the largest power of ten that fits between the bounds, so that no digit claims more than they do. */
+/**
+ * Rounds to the largest power of ten that fits between the bounds, up to a second. If that would leave the bounds or
+ * change the estimate by more than a quarter, it keeps one more digit.
+ */
 function roundedWithin(ms: number, { min, max }: Bounds): number {
-  const stepMs = 10 ** Math.floor(Math.log10(Math.max(1, max - min)));
-  return (
-    stepMs * clamp(Math.round(ms / stepMs), Math.max(1, Math.ceil(min / stepMs)), Math.floor(max / stepMs))
-  );
+  const coarseMs = 10 ** Math.floor(Math.log10(clamp(max - min, 1, 1_000)));
+  const rounded = coarseMs * Math.round(ms / coarseMs);
+  if (rounded >= min && rounded <= max && Math.abs(rounded - ms) <= ms / 4) return rounded;
+  const stepMs = coarseMs / 10;
+  return stepMs * clamp(Math.round(ms / stepMs), Math.ceil(min / stepMs), Math.floor(max / stepMs));
 }

@@ -108,6 +108,12 @@ function bandState(
   band: LaneBand,
   draw: Draw,
 ): DrawnState {
+  // Records whose cause has no reasons used `leftOut` for a closed port too.
+  if (
+    band.state === 'down' &&
+    summary.cause.absent?.some((each) => each.state === 'down' && each.reason === undefined)
+  )
+    return 'down';
   if (band.state !== undefined) return draw({ ...band, state: band.state });
   if (band.phase !== 'broadcast') return STATE_OF_PHASE[band.phase];
   if (band.mode !== undefined) return band.mode;

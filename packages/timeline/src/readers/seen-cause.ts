@@ -1,6 +1,7 @@
 import { stateName } from '../model/condition.ts';
 import type { FailoverCause } from '../model/failover.ts';
 import { PROMPT_MS } from '../model/waiting-times.ts';
+import { type DrawnState } from './drawn-state.ts';
 import { type LaneRecord, recordedLanes } from './recorded-lanes.ts';
 
 /** What was seen to cause an election. `deliberate` is what a person did through Vivarium. */
@@ -40,19 +41,26 @@ export function seenCause({ kind, member, absent = [] }: FailoverCause): SeenCau
   }
 }
 
+/** The probe may first see a follower in any phase of the election. */
+const AFTER_LEAVING: readonly DrawnState[] = ['notServing', 'looking', 'discovery', 'syncing', 'leader'];
+
 /** Whether followers stayed with a leader that they could not hear for most of an outage, as they do for syncLimit ticks. */
 export function hasWaitedForSyncLimit(record: LaneRecord): boolean {
   const { cause, gapMs, gapSinceMs, startedAtMs, fromLeader } = record.summary;
   const isUnheard =
     ['paused', 'isolated', 'leaderDeposed'].includes(cause.kind) || seenCause(cause) === 'silent';
   if (!isUnheard || gapMs === null || gapSinceMs === null) return false;
-  const leftTMs = recordedLanes(record).members.flatMap(({ id, changes }) => {
-    const left = changes.find(
-      ({ state }, at) =>
-        changes[at - 1]?.state === 'follower' && ['notServing', 'looking', 'leader'].includes(state),
-    );
+  const { members } = recordedLanes(record);
+  const leftTMs = members.flatMap(({ id, changes }) => {
+    const left =
+      changes[0]?.state === 'follower'
+        ? changes.find(({ state }) => AFTER_LEAVING.includes(state))
+        : undefined;
     return id === fromLeader || left === undefined ? [] : [left.tMs];
   });
+  // The end of the leader's process frees its followers at once.
+  const end = members.find(({ id }) => id === fromLeader)?.changes.find(({ state }) => state === 'down');
+  if (end !== undefined && end.tMs < Math.min(...leftTMs) + PROMPT_MS) return false;
   const waitedMs = startedAtMs + Math.min(...leftTMs) - gapSinceMs;
   return leftTMs.length > 0 && waitedMs > Math.max(PROMPT_MS, gapMs / 2);
 }

@@ -72,7 +72,7 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
   const isPlanned = kind === 'started' || kind === 'handedOver';
   const voters = recordedLanes(view).members.flatMap(({ id, changes }) => {
     const at = changes.findIndex(
-      ({ state, tMs }) => (state === 'looking' || state === 'notServing') && tMs >= 0,
+      ({ state, tMs }) => ['looking', 'notServing', 'discovery', 'syncing'].includes(state) && tMs >= 0,
     );
     // Only a member that served until then can have noticed anything.
     const hasServed = ['leader', 'follower'].includes(changes[at - 1]?.state ?? '');

@@ -79,7 +79,8 @@ describe('the lanes of an election', () => {
       for (const {
         bands: [, down, back],
       } of chart.lanes) {
-        expect(back!.from - down!.from).toBeGreaterThan(0.1);
+        // Any label fits into 40 px, and a lane on a laptop has 530.
+        expect(back!.from - down!.from).toBeGreaterThan(40 / 530);
         expect(down!.forMs).toBe(2_000);
       }
       expect(statesOf(liveChart(ensemble({ members }), 4 * apartMs, apartMs + 1_000))[0]).toBe(
