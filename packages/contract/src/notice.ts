@@ -36,7 +36,8 @@ export const noticeFacts = Type.Union([
     closed,
   ),
   Type.Object({ what: Type.Literal('quorumLost') }, closed),
-  Type.Object({ what: Type.Literal('quorumBack') }, closed),
+  /** `isUnobserved` is set if Vivarium was restarted meanwhile, so that the quorum may have returned earlier. */
+  Type.Object({ what: Type.Literal('quorumBack'), isUnobserved: Type.Optional(Type.Literal(true)) }, closed),
   /** The servers hold another tree than before: their data was wiped or restored, or they are another ensemble. */
   Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, closed),
   /** Sight has returned, and the epoch is the same. `hadWrites`: the zxid rose meanwhile. */

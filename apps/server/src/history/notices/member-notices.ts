@@ -76,7 +76,8 @@ export class MemberNotices {
   resume(events: readonly { readonly facts: NoticeFacts; readonly atMs: number }[]): void {
     for (const { facts, atMs } of events) {
       const key = facts.what === 'memberDown' || facts.what === 'memberBack' ? facts.name : QUORUM;
-      if (facts.what === 'memberDown' || facts.what === 'quorumLost')
+      // Earlier releases, whose events have no `condition`, did not report when a member served.
+      if (facts.what === 'memberDown' ? facts.condition !== undefined : facts.what === 'quorumLost')
         this.#unended.set(key, { sinceMs: atMs, isUnobserved: true });
       // Earlier releases ended a lost quorum only with its election.
       else if (
@@ -221,7 +222,7 @@ export class MemberNotices {
     const atMs = Math.max(earliestMs, servingMs);
     this.#notify(
       key === QUORUM
-        ? { what: 'quorumBack' }
+        ? { what: 'quorumBack', ...unseen }
         : { what: 'memberBack', name: key, awayMs: atMs - sinceMs, isServing: true, ...unseen },
       atMs,
     );

@@ -27,6 +27,7 @@ export class NoticeList {
     const known = last !== undefined && atMs - last.atMs < NOTICES_KEPT_MS ? last : { count: 0, firstAtMs };
     if (facts.what === 'subtreeDeleted')
       for (const [other, line] of this.#lines) if (isPartOf(line.facts, facts)) this.#lines.delete(other);
+    if (facts.what === 'memberDown') this.#takeBack(facts.name, atMs, key);
     const id = last?.id ?? ++this.#lastId;
     this.#latestMs = atMs;
     // A correction of a fault, or the second step of a return, is no repeat.
@@ -42,6 +43,16 @@ export class NoticeList {
       facts,
     });
     if (this.#lines.size > 2 * NOTICES_KEPT) this.#trim();
+  }
+
+  /** Takes a member's fault out of the line that told it in other words than those of `key`. */
+  #takeBack(name: string, atMs: number, key: string): void {
+    for (const [other, line] of this.#lines) {
+      if (other === key || line.atMs !== atMs || line.facts.what !== 'memberDown' || line.facts.name !== name)
+        continue;
+      if (line.count === 1) this.#lines.delete(other);
+      else this.#lines.set(other, { ...line, count: line.count - 1, atMs: line.firstAtMs });
+    }
   }
 
   #sorted(): NoticeView[] {

@@ -106,7 +106,12 @@ it('tells a late member as silent, and corrects that when its end shows', async 
 
 it('ends a lost quorum once there is a leader, and a fault that an earlier run has left open', async () => {
   const { members, told, quorum, after } = watchMembers();
-  members.resume([{ atMs: 0, facts: { what: 'memberDown', name: 'zk-1', cause: null, reason: null } }]);
+  members.resume([
+    {
+      atMs: 0,
+      facts: { what: 'memberDown', name: 'zk-1', cause: null, condition: USUAL.memberDown!, reason: null },
+    },
+  ]);
   for (const kind of ['led', 'noQuorum', 'unknown'] as const) await quorum(kind, 5_000);
   expect(told.map(([what]) => what)).toEqual(['quorumLost']);
   await after(0, 'memberUp');

@@ -100,6 +100,7 @@ export const en = {
   'event.epoch': ({ epoch }) => `epoch ${epoch}`,
   'event.gap': ({ took }) => `writes stopped for ${took}`,
   'event.quorumLost': 'Quorum lost',
+  'event.orEarlier': 'perhaps earlier, while Vivarium did not run',
   'event.quorumBack': 'Quorum regained',
   'event.treeLost': 'The tree was lost or replaced',
   'event.memberBack': '\0 answered again',

@@ -234,7 +234,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
           ? t('members.became.serving', { names: '\0' })
           : at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
         facts.name,
-        facts.isUnobserved ? '' : at('event.away', { took: formatTook(facts.awayMs, t) }),
+        facts.isUnobserved ? at('event.orEarlier') : at('event.away', { took: formatTook(facts.awayMs, t) }),
       );
     case 'suspended': {
       const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
@@ -261,7 +261,11 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
     }
     case 'quorumLost':
     case 'quorumBack':
-      return plainLine(at(`event.${facts.what}`), '', at('ensemble'));
+      return plainLine(
+        at(`event.${facts.what}`),
+        'isUnobserved' in facts ? at('event.orEarlier') : '',
+        at('ensemble'),
+      );
     default:
       return treeLine(facts, at);
   }

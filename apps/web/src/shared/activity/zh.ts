@@ -98,6 +98,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.epoch': ({ epoch }) => `epoch ${epoch}`,
   'event.gap': ({ took }) => `写入中断 ${took}`,
   'event.quorumLost': '失去多数派',
+  'event.orEarlier': '也可能在 Vivarium 未运行期间就已恢复',
   'event.quorumBack': '多数派已恢复',
   'event.treeLost': '节点树已丢失或被替换',
   'event.memberBack': '\0 恢复应答',
