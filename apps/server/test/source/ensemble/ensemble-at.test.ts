@@ -115,11 +115,10 @@ describe('ZooKeeper before a change of an application', () => {
     expect(say(126)).toMatch(/^unobserved null/);
   });
 
-  it('was not observed if the network did not lead to a silent member', () => {
+  it('had a leader if the network did not lead to one follower', () => {
     const { at, say } = watched();
     at(100, 'silent', 'noAnswer', 'noConnection');
-    at(125);
-    expect(say(126)).toMatch(/^unobserved null/);
+    expect(say(126)).toMatch(/^led null/);
   });
 
   it('does not date an election that was not observed', () => {

@@ -5,7 +5,6 @@ import {
   type EnsembleView,
   FAILOVERS_KEPT,
   type FailoverRecord,
-  isUnreachable,
   type MemberView,
   SPANS_KEPT,
   type StateChange,
@@ -46,7 +45,10 @@ export function pastOf(view: EnsembleView): EnsemblePast {
     failovers.at(-FAILOVERS_KEPT)?.startedMs ?? 0,
     unobserved.at(-SPANS_KEPT)?.sinceMs ?? 0,
   );
+  // Without a witness, a break of our session may have been a pause.
+  const broken = members.length === 1 ? view.round?.contacts[members[0]?.id ?? 0]?.broken : undefined;
   const unseen = [
+    ...(broken ? [{ sinceMs: broken.afterMs, untilMs: broken.seenMs }] : []),
     ...unobserved,
     ...(suspension ? [{ sinceMs: suspension.sinceMs, untilMs: suspension.sinceMs + suspension.forMs }] : []),
     // Servers that are no ensemble have no common state.
@@ -82,7 +84,5 @@ function kindOf(change: StateChange, isAlone: boolean): Spell['kind'] | null {
   // A paused process still accepts connections, and so holds its clients. Those of a host that is gone move on.
   const isHung = name === 'silent' && (change.failure?.reason.code ?? 'noAnswer') === 'noAnswer';
   if (isHung || name === 'paused') return 'pause';
-  return isUnreachable({ condition: change }) || (isAlone && change.phase !== 'broadcast')
-    ? 'unobserved'
-    : null;
+  return change.reason === 'noWitness' || (isAlone && change.phase !== 'broadcast') ? 'unobserved' : null;
 }
