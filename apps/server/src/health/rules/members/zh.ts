@@ -28,7 +28,7 @@ const STALLS = {
 const ELECTION_CAUSES: CauseTexts = {
   ended: {
     seen: stateClause(zhStates, 'down', 'became', 'leader'),
-    fix: '停止运行的 leader 是被停止或崩溃了；如果不是计划内操作，原因见其日志。',
+    fix: 'leader 的进程结束，可能是计划内操作，也可能是崩溃；原因见其日志。',
   },
   silent: {
     seen: stateClause(zhStates, 'silent', 'became', 'leader'),
