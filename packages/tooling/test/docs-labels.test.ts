@@ -12,9 +12,10 @@ function textsIn(language: string): RegExp[] {
   const isTexts = new RegExp(
     `^apps/(web|server)/src/(.*[/-]${language}(-\\w+)?|.*(sign-in|texts)[^/]*)\\.ts$`,
   );
+  const states = `packages/timeline/src/readers/${language === 'zh' ? 'chinese' : 'english'}-states.ts`;
   return (
     sources
-      .filter((file) => isTexts.test(file))
+      .filter((file) => isTexts.test(file) || file === states)
       .flatMap((file) => [...text(file).matchAll(/(['"`])((?:\\.|(?!\1).)*)\1(:?)/g)])
       .filter(([, , , colonOfKey]) => colonOfKey === '')
       .map(([, , content = '']) => content.replaceAll('\\', '').split(PLACEHOLDER))

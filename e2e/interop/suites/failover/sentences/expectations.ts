@@ -16,6 +16,8 @@ import { type Check, says, type Visitor } from './visitor.ts';
 
 /** How far a told length may be from the witness's, which polls four times a second on a busy machine. */
 const ERROR_MS = 1_500;
+/** The witness's own error: a pause between two polls, and their answers. A bound may be off by no more. */
+const POLL_MS = 500;
 /** The rest of a member's name, and further names before their verb. */
 const AND_OTHERS = '\\S*(,? (and )?\\S*\\d\\S*| \\(the leader\\))*';
 
@@ -82,7 +84,7 @@ function adviceOn(member: MemberTruth, truth: Truth): string {
 }
 
 /** Reads the heading and the story of an outage, once all members serve again. */
-export async function readStory(told: Case, outage: Outage): Promise<void> {
+export async function readRecord(told: Case, outage: Outage): Promise<void> {
   const { visitor, how, victims, nameOf } = told;
   const { winner } = outage;
   const verb = endsProcess(how) ? '(went|was) down' : '(stopped answering|did not answer)';
@@ -111,7 +113,13 @@ function fits({ minMs, maxMs }: Outage, mayBeVague: boolean): Check {
       /(about|at least|at most) (?:(\d+) min )?([\d.]+) (m?s)/.exec(text) ?? [];
     const ms = 60_000 * Number(minutes) + Number(amount) * (unit === 's' ? 1_000 : 1);
     const errorOf = (bound: string): number =>
-      kind !== bound ? ERROR_MS : mayBeVague ? Number.POSITIVE_INFINITY : 3 * ERROR_MS;
+      kind === 'about'
+        ? ERROR_MS
+        : kind !== bound
+          ? POLL_MS
+          : mayBeVague
+            ? Number.POSITIVE_INFINITY
+            : 3 * ERROR_MS;
     return ms >= minMs - errorOf('at least') && ms <= maxMs + errorOf('at most')
       ? []
       : [`does not fit the witness's ${minMs} to ${maxMs} ms`];

@@ -12,7 +12,7 @@ import { SEED } from '../pace.ts';
 import { LOGS, type Row } from '../table.ts';
 import { acceptsWrites, describeTruth, leads, type Truth } from '../truth.ts';
 import type { Witnessed } from '../witnessed.ts';
-import { type Case, endsProcess, readAftermath, readPresent, readStory } from './expectations.ts';
+import { type Case, endsProcess, readAftermath, readPresent, readRecord } from './expectations.ts';
 import { INCIDENTS, type Incident, SCENES, type Scene } from './scenes.ts';
 import { says, Visitor } from './visitor.ts';
 
@@ -127,7 +127,7 @@ async function strikeAndMend(told: Case, members: Witnessed, forMs: number | und
   if (stopped < 0 || members.truth.members.length === 1) return;
   const term = members.terms.slice(known).at(-1);
   const endMs = term?.sinceMs ?? truths.slice(stopped).find(acceptsWrites)!.atMs;
-  await readStory(told, { minMs: endMs - struckMs, maxMs: endMs - sinceMs, winner: term?.leader ?? null });
+  await readRecord(told, { minMs: endMs - struckMs, maxMs: endMs - sinceMs, winner: term?.leader ?? null });
 }
 
 /** Writes a cell's log and a picture of its lanes, and returns its grade. */
