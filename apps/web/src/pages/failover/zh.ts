@@ -3,7 +3,7 @@ import { count } from '../../shared/i18n/plural.ts';
 import type { en } from './en.ts';
 
 /** A length may begin with a word such as 约, before which no space belongs. */
-const spaced = (took: string | number): string => String(took).replace(/^\d/, ' $&');
+const spaced = (took: unknown): string => String(took).replace(/^\d/, ' $&');
 
 export const zh: Record<keyof typeof en, Message> = {
   play: '播放',
