@@ -1,15 +1,10 @@
-import type { ChildProcess } from 'node:child_process';
-import { EventEmitter } from 'node:events';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { type APACHE_VERSIONS } from '../../../harness/apache-versions.ts';
-import { installApacheVersion, type NEWEST_APACHE } from '../../../harness/index.ts';
-import { type NetworkHost } from '../../../harness/network.ts';
+import type { APACHE_VERSIONS } from '../../../harness/apache-versions.ts';
+import { installApacheVersion } from '../../../harness/index.ts';
+import type { NetworkHost } from '../../../harness/network.ts';
 import { type Layout, type Pod, StatefulSet } from '../../../harness/stateful-set.ts';
-import { until } from '../../../harness/until.ts';
 import { terminate } from '../../../harness/vivarium-up.ts';
-import { type Answer, acceptsWrites, type Fault, isSettled, leads, type Term, type Truth } from './truth.ts';
+import { leads } from './truth.ts';
 import { type Strike, Witnessed, type WitnessOptions } from './witnessed.ts';
 
 const SHUTDOWN_MS = 3_000;

@@ -1,7 +1,7 @@
 import {
   asStoppable,
   changesOf,
-  drawnState,
+  type drawnState,
   type EnsembleView,
   isAnswering,
   isInSync,

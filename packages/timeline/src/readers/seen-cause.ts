@@ -1,7 +1,7 @@
 import { stateName } from '../model/condition.ts';
 import type { FailoverCause } from '../model/failover.ts';
 import { PROMPT_MS } from '../model/waiting-times.ts';
-import { type DrawnState } from './drawn-state.ts';
+import type { DrawnState } from './drawn-state.ts';
 import { type LaneRecord, recordedLanes } from './recorded-lanes.ts';
 
 /** What was seen to cause an election. `deliberate` is what a person did through Vivarium. */
