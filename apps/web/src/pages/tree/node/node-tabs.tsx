@@ -74,8 +74,10 @@ export function NodeTabs(props: NodeTabProps) {
 }
 
 /** A parent without data opens on Children. The choice is made once for each znode, so that no change switches it. */
-function useFirstTab({ path, stat }: NodeView) {
-  const isFolder = stat.dataLength === 0 && stat.numChildren > 0 && drafts.get(path) === undefined;
+function useFirstTab({ path, stat, data }: NodeView) {
+  // Curator, and with it Dubbo, stores the creator's IP address in a znode that was given no data.
+  const hasNoData = stat.dataLength === 0 || (stat.dataLength < 16 && /^\d+(\.\d+){3}$/.test(atob(data)));
+  const isFolder = hasNoData && stat.numChildren > 0 && drafts.get(path) === undefined;
   const now = { path, first: isFolder ? 'children' : 'data', isLeaf: stat.numChildren === 0 } as const;
   const [opened, setOpened] = useState(now);
   if (opened.path !== path) setOpened(now);
