@@ -44,7 +44,18 @@ export function pastedPath(text: string): PastedPath | null {
   const shortest = unpunctuated(clauses.at(-1) ?? path);
   const literal = [text, unescaped(text), text.trim(), unquoted(text.trim()), plain, bare].map(absolute);
   const guesses = inside === null ? glued(bare) : [shortest.replace(/(?<=\w)\p{Script=Han}[^/]*$/u, '')];
-  const readings = new Set([...literal, whole, path, unpunctuated(path), ...clauses, shortest, ...guesses]);
+  // The tree shows Dubbo's names decoded.
+  const encoded = path.replace(/[$:=&?,@]/g, encodeURIComponent);
+  const readings = new Set([
+    ...literal,
+    whole,
+    path,
+    encoded,
+    unpunctuated(path),
+    ...clauses,
+    shortest,
+    ...guesses,
+  ]);
   return { readings: [...readings], likeliest: inside === null ? path : shortest };
 }
 

@@ -7,6 +7,11 @@ async function opened(text: string, ...existing: string[]): Promise<string | nul
 }
 
 describe('a pasted path', () => {
+  it('opens an encoded name as the tree shows it, unless a znode has exactly that name', async () => {
+    const [shown, stored] = ['/dubbo/shop.App$Orders', '/dubbo/shop.App%24Orders'] as const;
+    expect([await opened(shown, stored), await opened(shown, stored, shown)]).toEqual([stored, shown]);
+  });
+
   it.each([
     '/app/db',
     '  /app/db \r\n',
