@@ -2,6 +2,7 @@ import { Download, Trash2, X } from 'lucide-react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { shortPath, visible } from '../../../shared/path.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { BesideTabs } from '../../../shared/ui/beside-tabs.tsx';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
@@ -21,12 +22,15 @@ export function SelectionBar() {
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
+  const place = nt('events.under', { path: shortPath(visible(scope.path), 24) });
   return (
     <BesideTabs>
       <div className={css.bar} data-testid="selection">
         <span role="status">
           <strong>{nt('selection.count', { n: countOf(selection) })}</strong>{' '}
-          {bytes > 0 ? <span className="soft unseen-on-phone">{formatBytes(bytes, t)}</span> : null}
+          <span className="soft unseen-on-phone">
+            {selection.isLeft ? place : bytes > 0 && formatBytes(bytes, t)}
+          </span>
         </span>
         <Button look="quiet" block={exportBlock} onClick={() => asked.set({ what: 'export', scope })}>
           <Download size={14} />
