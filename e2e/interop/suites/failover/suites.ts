@@ -19,7 +19,7 @@ export const failoverSuite: Suite = {
   },
 };
 
-/** The part of `failover` that grades what people read on the deployments  that most of them have. */
+/** The part of `failover` that grades what people read on the deployments that most of them have. */
 export const commonSetUpsSuite: Suite = {
   name: 'common set-ups',
   obstacle: whyNoNamespaces,

@@ -251,7 +251,12 @@ describe('limits', () => {
       'FIELD_LENGTH guard.reason 500',
       '500 characters',
     ],
-    ['large request', () => copy(long.repeat(7)), 'REQUEST 131072', '131,072 bytes'],
+    [
+      'large request',
+      () => asker.post('/api/bulk/delete-plan', { path: long.repeat(7) }),
+      'REQUEST 131072',
+      '131,072 bytes',
+    ],
     ['long address', () => asker.get(`/api/tree/node?path=${long.repeat(4)}`), 'ADDRESS', '64 KiB'],
   ])('are named in a refusal: %s', async (_, ask, about, limit) => {
     const meaning = expect.stringContaining(limit);
