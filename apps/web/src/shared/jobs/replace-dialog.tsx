@@ -65,7 +65,7 @@ export function ReplaceDialog({ search, matchCase, paths, onClose }: ReplaceDial
       {matchCase || query.toLowerCase() === query.toUpperCase() ? null : (
         <p className="soft">{t('replace.anyCase')}</p>
       )}
-      {search.itemsFound > search.items && !paths ? <p className="soft">{t('replace.listed')}</p> : null}
+      {search.itemsFound > search.items ? <p className="soft">{t('replace.listed')}</p> : null}
     </PlanDialog>
   );
 }
