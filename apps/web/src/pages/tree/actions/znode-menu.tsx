@@ -77,7 +77,8 @@ export function ZnodeMenu(props: ZnodeMenuProps) {
   const n = countOf(selection);
   const heading = nt('selection.count', { n });
   const [first] = byPaths(selection).picked.keys();
-  if (n === 1 && first !== undefined) return <MenuOfOne {...props} path={first} heading={heading} />;
+  if (n === 1 && first !== undefined)
+    return <MenuOfOne {...props} path={first} {...{ selection, heading }} />;
   return <MenuOfSeveral {...props} {...{ selection, heading }} />;
 }
 
@@ -105,13 +106,21 @@ function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection:
   return <ContextMenu {...menu} label={nt('selection.menu')} items={items} />;
 }
 
-function MenuOfOne({ path, facts: ofRow, ...menu }: PartProps) {
+function MenuOfOne({
+  path,
+  facts: ofRow,
+  selection,
+  ...menu
+}: PartProps & { readonly selection?: Selection }) {
   const nt = useNodeTexts();
   const { data: node, error } = useQuery(nodeQuery(path));
   const exists = error === null || faultOf(error).code !== 'NONODE';
   const facts = node === undefined ? ofRow : factsOf(node.stat);
   const isMasked = node?.isMasked === true;
-  const act = useDialogItems({ path }, isMasked);
+  const ofPath = useDialogItems({ path }, isMasked);
+  // A selection from a filtered table spares a znode that has changed since.
+  const ofSelection = useDialogItems(selection ? scopeOfSelection(selection) : { path }, isMasked);
+  const act = (what: NodeAct): MenuItem | false => (what === 'delete' ? ofSelection : ofPath)(what);
   const copyPaths = useCopyPaths();
   const copyValue = useCopyValueItem(node?.data && !isMasked ? () => bytesOfBase64(node.data) : null);
   const isFolder = exists && facts?.children !== 0;
@@ -140,6 +149,7 @@ function MenuOfOne({ path, facts: ofRow, ...menu }: PartProps) {
 /** Returns a function that makes the item of a dialog; false if the source has no such action. */
 function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => MenuItem | false {
   const nt = useNodeTexts();
+  const { path: open } = usePlace();
   const paths = scope.paths ?? [scope.path];
   const writeBlock = useWriteBlock('edit', ...paths);
   const hold = useHold('edit', ...paths);
@@ -150,7 +160,9 @@ function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => Men
   const maskBlock = isMasked ? revealBlock : null;
   return (what) => {
     const run = (): void => asked.set({ what, scope });
-    const item = { id: what, text: nt(`more.${what}`), ...(KEYS[what] && { keys: KEYS[what] }), run };
+    // Only Delete's key acts on the selection.
+    const keys = what === 'delete' || scope.path === open ? KEYS[what] : undefined;
+    const item = { id: what, text: nt(`more.${what}`), ...(keys && { keys }), run };
     if (what === 'export') return { ...item, block: exportBlock };
     if (!sourceHas('writes')) return false;
     // A copy writes only to its target, which may be in another ensemble. The dialog asks to unlock that.
@@ -195,7 +207,8 @@ function useRareItems(
         item('more.sizes', () =>
           navigate({ to: '/c/$conn/search', params, search: { under, view: 'sizes' } }),
         ),
-      isLive && item('more.compare', () => navigate({ to: '/c/$conn/compare', params, search: { path } })),
+      sourceHas('writes') &&
+        item('more.compare', () => navigate({ to: '/c/$conn/compare', params, search: { path } })),
       isLive && isFolder && item('more.cleanup', open({ tab: 'children', cleanup: '1', pane: 'node' })),
     ],
     tabs: isLive
