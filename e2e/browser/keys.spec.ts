@@ -131,7 +131,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
     expect(page.getByRole('region', { name: 'Node' }).locator(':focus')).toHaveCount(1),
   );
   await check('F6', () => expect(page.getByRole('button', { name: 'Events' })).toBeFocused());
-  await check('F6', () => expect(page.getByTestId('node-path').getByRole('button').first()).toBeFocused());
+  await check('F6', () => expect(page.getByRole('button', { name: 'Go to path' })).toBeFocused());
   await check('F6', () => expect(tree).toBeFocused());
   await row(page, '/keys').click();
   await page.keyboard.press('Insert');
@@ -148,7 +148,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
 
 /** Checks the path bar and the transaction timeline. */
 async function checkBars(page: Page, check: Check): Promise<void> {
-  await page.getByTestId('node-path').locator('b').click();
+  await page.getByRole('button', { name: 'Go to path' }).press('Enter');
   await page.getByRole('textbox', { name: 'Path of the znode' }).fill('/keys');
   await check('Enter', () => expect(page).toHaveURL(/path=\/keys(&|$)/));
   const slider = page.getByRole('slider', { name: /^Transaction history/ });

@@ -53,18 +53,16 @@ export function PathBar({ pane }: { readonly pane: Pane }) {
       ) : (
         <Crumbs path={path} onGo={(next) => void go({ path: next })} onEdit={() => setEditing(true)} />
       )}
-      {/* The live tree has its search field and its menu for these. */}
+      {/* The live tree has its search field and its menu for these. Only the keyboard cannot click the path. */}
+      <Button look="quiet" data-pane-focus data-for-keyboard={at === null} onClick={() => setEditing(true)}>
+        <Pencil size={14} />
+        <span className="unseen-on-phone">{nt('path.go')}</span>
+      </Button>
       {at === null ? null : (
-        <>
-          <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
-            <Pencil size={14} />
-            <span className="unseen-on-phone">{nt('path.go')}</span>
-          </Button>
-          <Button look="quiet" onClick={copy}>
-            <Copy size={14} />
-            <span className="unseen-on-phone">{nt('more.copyPath')}</span>
-          </Button>
-        </>
+        <Button look="quiet" onClick={copy}>
+          <Copy size={14} />
+          <span className="unseen-on-phone">{nt('more.copyPath')}</span>
+        </Button>
       )}
       <BookmarkMenu path={path} onGo={jump} />
     </div>
@@ -93,7 +91,7 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
     box.current?.scrollTo({ left: box.current.scrollWidth });
   }, [box, path, width]);
   return (
-    // biome-ignore lint/a11y: the keyboard opens a path through the search field, or the button beside it.
+    // biome-ignore lint/a11y: the keyboard has the button beside it.
     <div
       ref={box}
       className={`mono ${css.crumbs}`}
