@@ -45,12 +45,12 @@ export function pastedPath(text: string): PastedPath | null {
   const literal = [text, unescaped(text), text.trim(), unquoted(text.trim()), plain, bare].map(absolute);
   const guesses = inside === null ? glued(bare) : [shortest.replace(/(?<=\w)\p{Script=Han}[^/]*$/u, '')];
   // The tree shows Dubbo's names decoded.
-  const encoded = path.replace(/[$:=&?,@]/g, encodeURIComponent);
+  const encoded = bare.replace(/(?<=\/)[a-z][\w+.-]*:\/\/.*|[$:=&?,@]/gi, encodeURIComponent);
   const readings = new Set([
     ...literal,
     whole,
     path,
-    encoded,
+    absolute(encoded),
     unpunctuated(path),
     ...clauses,
     shortest,

@@ -8,6 +8,8 @@ async function opened(text: string, ...existing: string[]): Promise<string | nul
 
 describe('a pasted path', () => {
   it('opens an encoded name as the tree shows it, unless a znode has exactly that name', async () => {
+    const provider = '/providers/dubbo%3A%2F%2F10.0.0.7%3A20880%2Fx%3Fa%3D1';
+    expect(await opened(decodeURIComponent(provider), provider)).toBe(provider);
     const [shown, stored] = ['/dubbo/shop.App$Orders', '/dubbo/shop.App%24Orders'] as const;
     expect([await opened(shown, stored), await opened(shown, stored, shown)]).toEqual([stored, shown]);
   });
