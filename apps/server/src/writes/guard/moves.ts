@@ -10,7 +10,7 @@ import { JsonFile } from '../../storage/files/json-file.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
 import type { JobSpec } from '../jobs/job.ts';
 
-/** Moves to and fro can double the possible paths of a value each time, so the search ends at this many. */
+/** Moves to and fro can double the possible paths of a value each time, so the search ends at this many more than moves. */
 const PATHS_MAX = 1_000;
 /** Each check of a past value's mask reads all moves, so one job records at most this many. */
 const SOURCES_MAX = 200;
@@ -68,7 +68,7 @@ export class Moves {
         if (isWithin(each, from)) paths.add(movedPath(each, from, to));
         else if (isSubtree && isWithin(from, each)) paths.add(to);
       }
-      if (paths.size > PATHS_MAX) return null;
+      if (paths.size > PATHS_MAX + (this.#moves?.length ?? 0)) return null;
     }
     return [...paths].slice(1);
   };
