@@ -35,7 +35,6 @@ test('after a server restart an open page keeps its draft and shows the changes 
     const again = await second.client();
     await again.create('/kept/meanwhile');
     await again.close();
-    console.log(await page.getByRole('alert').allTextContents());
     // Each start prints a new sign-in link. Opening it in a second tab also signs in the first tab.
     await expect(page.getByRole('alert').filter({ hasText: 'NO_SESSION' }).first()).toBeVisible();
     const tab = await page.context().newPage();
