@@ -28,7 +28,7 @@ const WITHIN_WORD = new RegExp(
   'uy',
 );
 /** A dot continues a name that has dots itself, such as that of a host. */
-const WITHIN_DOTTED = new RegExp(String.raw`(?<=${LETTER})[-.]?${LETTER}|(?<=${LETTER}[-.])${LETTER}`, 'uy');
+const WITHIN_DOTTED = new RegExp(`(?<=${LETTER})[-.]?${LETTER}|(?<=${LETTER}[-.])${LETTER}`, 'uy');
 /** A place after an escaped separator, such as `\n` or `%2F`. */
 const AFTER_ESCAPE = /(?<=\\[nrt]|%[\dA-F]{2})/y;
 /** A place between the code points of one character: before an accent or a skin tone, or at a joiner. */
