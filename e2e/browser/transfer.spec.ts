@@ -193,6 +193,7 @@ test('the Undo of a message says first that it would widen ACLs', async ({ page,
   await vivarium.open(page, treeUrl('/pay'));
   await expect(page.getByTestId('node-version')).toBeVisible();
   await page.getByRole('button', { name: 'All actions' }).click();
+  await page.getByRole('menuitem', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Import…' }).click();
   const dialog = page.getByRole('dialog');
   const node = { path: '/pay', text: 'y', acl: ['world:anyone:r', 'ip:127.0.0.1:cdrwa'] };

@@ -22,7 +22,6 @@ test('the first change of a znode that is older than the history shows the old d
 
     await page.getByRole('tab', { name: 'History' }).click();
     const history = page.getByTestId('history');
-    await history.getByRole('button', { name: /^data written/ }).click();
     await expect(history.locator('li[data-change]')).toHaveCount(1);
     await expect(history).toContainText('− first');
 
