@@ -27,6 +27,9 @@ import type { TimeAxis } from './time-axis.ts';
 const WINDOW_MS = 300_000;
 /** The members' first answers arrive within this time, which the lanes leave out, ms. */
 const FIRST_ANSWERS_MS = 1_000;
+/** A member may report its role this long after the record of the first election has ended, ms. */
+const LATE_ROLE_MS = 5_000;
+const ROLES: readonly DrawnState[] = ['leader', 'follower', 'observer'];
 
 /** A stretch of a lane. It ends where the next one begins. */
 export interface Band<State> {
@@ -92,7 +95,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
  */
 export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): Chart {
   const drawn = lanesUntil(ensemble, nowMs, lostAtMs);
-  const live = liveAxis(drawn, startOf(ensemble, nowMs), nowMs);
+  const live = liveAxis(drawn, startOf(ensemble, drawn, nowMs), nowMs);
   const placed = <State>(changes: readonly LaneChange<State>[]): Band<State>[] =>
     joined(
       changes.map(({ state, tMs }, at) => {
@@ -173,11 +176,15 @@ function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
 }
 
 /** The first election of members that Vivarium starts is no outage, so the lanes begin after it. */
-function startOf({ members, failovers }: EnsembleView, nowMs: number): number {
+function startOf({ members, failovers }: EnsembleView, drawn: DrawnLanes, nowMs: number): number {
   const known = members.flatMap(({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? []);
   const firstMs = Math.min(...known.map(({ sinceMs }) => sinceMs + FIRST_ANSWERS_MS));
   const startedMs = failovers.findLast(({ cause }) => cause.kind === 'started')?.endedAtMs ?? 0;
-  return Math.min(nowMs - 1, Math.max(firstMs, startedMs + 1, nowMs - WINDOW_MS));
+  const joinedMs = drawn.members.map(
+    ({ changes }) =>
+      changes.find(({ state, tMs }) => ROLES.includes(state) && tMs < startedMs + LATE_ROLE_MS)?.tMs ?? 0,
+  );
+  return Math.min(nowMs - 1, Math.max(firstMs, Math.max(startedMs, ...joinedMs) + 1, nowMs - WINDOW_MS));
 }
 
 /** Agreeing on the epoch is the first step of syncing. */

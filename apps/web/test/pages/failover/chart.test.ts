@@ -89,6 +89,27 @@ describe('the lanes of an election', () => {
     },
   );
 
+  it.each([-5, 5, 800])('begin after a role that is reported %i ms after the first election', (lateMs) => {
+    const members = [1, 2, 3].map((id) => {
+      const mode = id === 2 ? 'leader' : 'follower';
+      return member(id, {
+        mode,
+        changes: [
+          { state: 'notServing', reason: 'saysSo', phase: 'synchronization', sinceMs: 0 },
+          { state: 'serving', reason: 'answers', phase: 'broadcast', mode, sinceMs: 2_000 + id * lateMs },
+        ],
+      });
+    });
+    const cause = { ...summary.cause, kind: 'started' } as const;
+    const failovers = [{ ...summary, cause, startedAtMs: 0, endedAtMs: 2_000, gapSinceMs: 0, gapMs: 1_900 }];
+    expect(statesOf(liveChart(ensemble({ members, failovers }), 60_000, null))).toEqual([
+      'follower',
+      'leader',
+      'follower',
+      'writable',
+    ]);
+  });
+
   it('leave out the votes that members repeat during a long outage', () => {
     const repeated = Array.from({ length: 20 }, (_, at) => ({
       ...(view.marks[3] as FailoverMark),
