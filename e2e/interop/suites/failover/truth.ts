@@ -1,6 +1,6 @@
 export type Answer = 'leader' | 'follower' | 'observer' | 'standalone' | 'not serving' | 'none';
 
-/** What the test has done to a member. A partitioned member reaches the dashboard, but no other member. */
+/** A fault that the test has caused in a member. A partitioned member reaches the dashboard, but no other member. */
 export type Fault = 'stopped' | 'frozen' | 'powered off' | 'partitioned';
 
 export interface MemberTruth {

@@ -6,7 +6,7 @@ import type { NetworkHost } from '../../../harness/network.ts';
 import { until } from '../../../harness/until.ts';
 import { type Answer, acceptsWrites, type Fault, isSettled, type Term, type Truth } from './truth.ts';
 
-/** What an operator, or an accident, does to a member. */
+/** An operator's action on a member, or an accident. */
 export type Strike = 'stop' | 'kill' | 'freeze' | 'power off' | 'reboot';
 
 export interface WitnessOptions {

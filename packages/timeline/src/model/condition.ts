@@ -27,7 +27,7 @@ export type Judgement = {
 /** A member's state, its reason, and since when it has lasted by the wall clock; null before anything is known. */
 export type Condition = Judgement & { readonly sinceMs: number | null };
 
-/** What people are told of a member. `readers/english-states.ts` has the words for each. */
+/** A member's state as it is shown to people. `readers/english-states.ts` has the words for each. */
 export type StateName = MemberState | 'paused' | 'behind';
 
 interface Meaning {
@@ -40,7 +40,7 @@ interface Meaning {
   readonly isInferred?: true;
 }
 
-/** What each reason means to all readers. A member is called down only if its end was seen. */
+/** The meaning of each reason for all readers. A member is called down only if its end was seen. */
 const MEANINGS: Readonly<Record<StateReason, Meaning>> = {
   answers: { name: 'serving', answers: true },
   leaderLost: { name: 'serving', answers: true, isStale: true },

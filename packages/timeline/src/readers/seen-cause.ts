@@ -4,7 +4,7 @@ import { PROMPT_MS } from '../model/waiting-times.ts';
 import type { DrawnState } from './drawn-state.ts';
 import { type LaneRecord, recordedLanes } from './recorded-lanes.ts';
 
-/** What was seen to cause an election. `deliberate` is what a person did through Vivarium. */
+/** The observed cause of an election. `deliberate` is an action taken through Vivarium. */
 export type SeenCause =
   | 'ended'
   | 'silent'

@@ -3,7 +3,7 @@ import type { StateName } from '../model/condition.ts';
 /** Whether a state lasts, lasted at some time, or began then. */
 export type Tense = 'are' | 'were' | 'became';
 
-/** What follows the name of one member, and the names of several if that differs. */
+/** The words after one member's name, and those after several names if they differ. */
 type Predicate = readonly [one: string, several?: string];
 
 /** The words for each state in one language. Headings, lanes, events, stories, findings and `status` all use them. */

@@ -2,7 +2,7 @@ import { tabStorage } from '../browser-storage.ts';
 import type { TreeSearch } from '../url/tree-search.ts';
 import { keyHere } from '../wire/address.ts';
 
-/** What the address of Tree does not say about the user's place. */
+/** The parts of the user's place in Tree that are not in the URL. */
 interface TreePlace {
   /** The expanded znodes. */
   readonly open: readonly string[];

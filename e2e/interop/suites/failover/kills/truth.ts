@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import type { Ensemble, EnsembleMember } from '../../../../harness/index.ts';
 import { PATIENCE_MS } from '../../../../harness/page.ts';
 
-/** What follows from the configuration of an ensemble. */
+/** The rules that follow from an ensemble's configuration. */
 export interface Rules {
   /** Whether the leader answers `srvr` with its mode. */
   readonly isLeaderSeen: boolean;

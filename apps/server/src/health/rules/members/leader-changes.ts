@@ -26,7 +26,7 @@ export const leaderChanges = defineRule({
         each.cause.kind !== 'started' && hasResult && isElection(each) && nowMs - each.startedAtMs < WINDOW_MS
       );
     });
-    // What a person did through Vivarium says nothing about the stability of the ensemble.
+    // Ignore actions taken through Vivarium, because they do not show that the ensemble is unstable.
     const causes = changes.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
     const counts = [...new Set(causes)].map(
       (cause): CauseCount => [cause, causes.filter((each) => each === cause).length],

@@ -18,7 +18,7 @@ export interface Asked extends Pick<CopyDialogProps, 'foreign'> {
 /** The action whose dialog is open. */
 export const asked = createStore<Asked | null>(null);
 
-/** What a row knows of its znode. It decides the entries of the menu until the znode has been read. */
+/** A row's facts about its znode. They decide the entries of the menu until the znode has been read. */
 export interface RowFacts {
   readonly bytes: number;
   readonly children: number;

@@ -9,7 +9,7 @@ import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 const PAUSE_MS = 250;
 const PATHS_PER_READ = 200;
 
-/** What is known about one search besides its first results. */
+/** The checks of one search since its first results. */
 interface Checks {
   readonly key: string;
   /** Null for a znode that is gone or does not match. */

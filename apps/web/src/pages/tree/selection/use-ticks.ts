@@ -11,7 +11,7 @@ import { byPaths, hasPath, NOTHING, type Selection, withPaths } from './selectio
 export const isTickable = (row: Row): row is NodeRow =>
   row.kind === 'node' && row.depth > 0 && row.hit !== null && row.mark !== 'deleted';
 
-/** Where a range begins, the selection without that range, and the one with it. */
+/** The start of a range, the selection without that range, and the one with it. */
 interface Anchor {
   readonly path: string;
   readonly base: Selection;
