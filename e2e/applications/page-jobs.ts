@@ -37,6 +37,7 @@ type Proof = (report: SuiteReport, site: Site, user: User) => Promise<void>;
 function onThePage(name: string, kind: string, prove: Proof): Suite {
   return {
     name,
+    tag: 'release',
     timeoutMinutes: 20,
     async run(report) {
       const server = await startServer({ kind: 'apache' });

@@ -29,6 +29,7 @@ function chosen(usual: readonly Driver[]): readonly Driver[] {
 /** Compares Health with the applications' own health checks, through five routine operations and three faults each. */
 export const verdictsSuite: Suite = {
   name: 'verdicts',
+  tag: 'release',
   timeoutMinutes: 90,
   async run(report) {
     report.note('| Application | Event | Its own check | Health |\n|---|---|---|---|');
@@ -42,6 +43,7 @@ export const verdictsSuite: Suite = {
  */
 export const applicationsSuite: Suite = {
   name: 'applications',
+  tag: 'release',
   timeoutMinutes: 60,
   async run(report) {
     const heading = ['Application', 'Outage', ...STEPS];

@@ -40,7 +40,11 @@ test('a node that may not be read shows its ACL, and opens after authenticating 
   await expect(row(page, '/denied/kept')).not.toContainText('no permission to read');
 });
 
-test('the Overview links a path that may not be read to its ACL', async ({ page, vivarium, other }) => {
+test('the Overview links a path that may not be read to its ACL @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/closed', '', { acl: [{ scheme: 'world', id: 'anyone', perms: ADMIN }] });
   for (const width of [390, 1_440]) {
     await page.setViewportSize({ width, height: 900 });
@@ -69,7 +73,7 @@ test('a write refused by the ACL keeps its text and offers to authenticate @ci',
   await expect(page.getByTestId('acl-perms')).toHaveText('--r--');
 });
 
-test('a missing node can be created from its error page', async ({ page, vivarium, other }) => {
+test('a missing node can be created from its error page @release', async ({ page, vivarium, other }) => {
   await vivarium.open(page, treeUrl('/not-there/yet'));
   const refused = page.getByTestId('refused');
   await expect(refused.getByRole('alert')).toContainText('NONODE');
@@ -81,7 +85,7 @@ test('a missing node can be created from its error page', async ({ page, vivariu
   expect(await other.exists('/not-there/yet')).not.toBeNull();
 });
 
-test('an unknown address shows an error and a link back', async ({ page, vivarium }) => {
+test('an unknown address shows an error and a link back @release', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/nowhere');
   await expect(page.getByTestId('not-found')).toContainText('/c/local/nowhere');
   await vivarium.open(page, '/c/elsewhere/tree');

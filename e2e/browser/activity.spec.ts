@@ -4,7 +4,7 @@ import { expect, test } from './vivarium.ts';
 
 mayRepeat('waits for the list to follow the timeline');
 
-test('opens a moment of the timeline, and lists only what matches a filter', async ({
+test('opens a moment of the timeline, and lists only what matches a filter @release', async ({
   page,
   vivarium,
   other,

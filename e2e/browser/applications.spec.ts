@@ -8,7 +8,7 @@ const pageOf = (root: string) => `/c/local/applications?app=${encodeURIComponent
 const pane = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const partitions = (page: Page) => pane(page, 'Partitions').locator('tr[data-status]');
 
-test('an outage of an application appears, is found in the past, and ends', async ({
+test('an outage of an application appears, is found in the past, and ends @release', async ({
   page,
   vivarium,
   other,
@@ -46,7 +46,7 @@ test('an outage of an application appears, is found in the past, and ends', asyn
   await expect(page).toHaveURL(new RegExp(`/tree\\?path=/outage/brokers/topics/orders.*at=${at}`));
 });
 
-test('the units of an application are paged, and filtered by text and by process', async ({
+test('the units of an application are paged, and filtered by text and by process @release', async ({
   page,
   vivarium,
   other,
@@ -76,7 +76,7 @@ test('the units of an application are paged, and filtered by text and by process
   await expect(partitions(page)).toHaveCount(2);
 });
 
-test('the address of Kafka leads to its application, and eight applications are chosen from a list', async ({
+test('the address of Kafka leads to its application, and eight applications are chosen from a list @release', async ({
   page,
   vivarium,
   other,
@@ -98,7 +98,7 @@ test('the address of Kafka leads to its application, and eight applications are 
   await expect(page.getByRole('link', { name: 'Open /old-5 in Tree' })).toBeVisible();
 });
 
-test('a znode of an application is explained, and changed only after its name is typed', async ({
+test('a znode of an application is explained, and changed only after its name is typed @release', async ({
   page,
   vivarium,
   other,

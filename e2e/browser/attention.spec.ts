@@ -1,6 +1,6 @@
 import { expect, test } from './vivarium.ts';
 
-test('many routine writes never push an important event out of the overview', async ({
+test('many routine writes never push an important event out of the overview @release', async ({
   page,
   vivarium,
   other,

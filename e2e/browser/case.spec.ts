@@ -35,7 +35,7 @@ test('the overview shows znodes created by other clients and links to the tree @
   await expect(page).toHaveURL(/\/c\/local\/tree\?path=\/garden\/leaf$/);
 });
 
-test('the drawn tree is one tab stop, and keys open and close its branches', async ({
+test('the drawn tree is one tab stop, and keys open and close its branches @release', async ({
   page,
   vivarium,
   other,
@@ -68,7 +68,7 @@ test('the drawn tree is one tab stop, and keys open and close its branches', asy
   ).toBeVisible();
 });
 
-test('the overview draws many similar siblings as one node with a count', async ({
+test('the overview draws many similar siblings as one node with a count @release', async ({
   page,
   vivarium,
   other,
@@ -82,7 +82,7 @@ test('the overview draws many similar siblings as one node with a count', async 
   await expect(page).toHaveURL(/\/tree\?path=\/many$/);
 });
 
-test('a deleted node disappears from the overview', async ({ page, vivarium, other }) => {
+test('a deleted node disappears from the overview @release', async ({ page, vivarium, other }) => {
   await other.create('/passing');
   await vivarium.open(page, '/c/local');
   const node = branchAt(page, '/passing');

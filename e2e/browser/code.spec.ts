@@ -26,7 +26,7 @@ async function serveNewer(page: Page, gone: RegExp): Promise<void> {
   );
 }
 
-test('a page whose code was removed by an upgrade reloads at the requested address', async ({
+test('a page whose code was removed by an upgrade reloads at the requested address @release', async ({
   vivarium,
   page,
 }) => {
@@ -41,7 +41,7 @@ test('a page whose code was removed by an upgrade reloads at the requested addre
   await expect(page.getByTestId('version-note')).toHaveCount(0);
 });
 
-test('a dialog whose code was removed by an upgrade reports that and keeps unsaved input', async ({
+test('a dialog whose code was removed by an upgrade reports that and keeps unsaved input @release', async ({
   vivarium,
   other,
   page,
@@ -62,7 +62,7 @@ test('a dialog whose code was removed by an upgrade reports that and keeps unsav
   await page.getByRole('button', { name: 'Discard' }).click();
 });
 
-test('the code editor does not replace the plain field while the user is typing', async ({
+test('the code editor does not replace the plain field while the user is typing @release', async ({
   vivarium,
   other,
   page,
@@ -93,7 +93,7 @@ test('the code editor does not replace the plain field while the user is typing'
   await page.getByRole('button', { name: 'Discard' }).click();
 });
 
-test('in YAML, the line after a comment at the end of a block keeps its indentation', async ({
+test('in YAML, the line after a comment at the end of a block keeps its indentation @release', async ({
   page,
   vivarium,
   other,

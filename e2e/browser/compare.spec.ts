@@ -40,7 +40,7 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   await inBothStyles(page, () => expectClean(page));
 });
 
-test('Apply leaves a znode that changed after the preview, and offers to compare again', async ({
+test('Apply leaves a znode that changed after the preview, and offers to compare again @release', async ({
   page,
   vivarium,
   other,

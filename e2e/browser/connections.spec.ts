@@ -3,7 +3,7 @@ import { startEnsemble } from '../harness/index.ts';
 import { openPage, unfold } from './menu.ts';
 import { expect, test, Vivarium } from './vivarium.ts';
 
-test('all data sources of the embedded ensemble are on, and a server is tested step by step', async ({
+test('all data sources of the embedded ensemble are on, and a server is tested step by step @release', async ({
   page,
   vivarium,
   strays,
@@ -24,7 +24,9 @@ test('all data sources of the embedded ensemble are on, and a server is tested s
   expect(strays).toEqual([]);
 });
 
-test('an ensemble that runs elsewhere hides what its data sources cannot provide', async ({ page }) => {
+test('an ensemble that runs elsewhere hides what its data sources cannot provide @release', async ({
+  page,
+}) => {
   const ensemble = await startEnsemble({
     members: ['vivarium', 'vivarium', 'vivarium'],
     // Allow only `srvr`, as ZooKeeper does by default.

@@ -33,7 +33,7 @@ async function expectLed(page: Page): Promise<void> {
   await expect(page.getByTestId('verdict')).toHaveAttribute('data-kind', 'led');
 }
 
-test('killing the leader from the page shows the new modes, the failover times, and its return @journey', async ({
+test('killing the leader from the page shows the new modes, the failover times, and its return', async ({
   page,
   vivarium,
 }) => {
@@ -100,7 +100,7 @@ test('a failover record is stepped through event by event @ci', async ({ page, v
   await expect(page).toHaveURL(/\/c\/local\/ensemble$/);
 });
 
-test('isolating members loses the quorum, and reconnecting them restores it', async ({
+test('isolating members loses the quorum, and reconnecting them restores it @release', async ({
   page,
   vivarium,
   other,
@@ -192,7 +192,7 @@ test('each member shows whether it may be stopped, and the address keeps its ope
   expect(strays).toEqual([]);
 });
 
-test('a link is cut and restored with the keyboard', async ({ page, vivarium }) => {
+test('a link is cut and restored with the keyboard @release', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
   const follower = page.locator('tr[data-kind=follower]').first();
@@ -217,7 +217,7 @@ test('a link is cut and restored with the keyboard', async ({ page, vivarium }) 
   await expect(page.locator('line[data-look=cut]')).toHaveCount(0);
 });
 
-test('messages are animated between members, and counted on the links while paused', async ({
+test('messages are animated between members, and counted on the links while paused @release', async ({
   page,
   vivarium,
   other,
@@ -257,7 +257,7 @@ test('messages are animated between members, and counted on the links while paus
   expect(strays).toEqual([]);
 });
 
-test('the leader hands over from its row, and another one leads', async ({ page, vivarium }) => {
+test('the leader hands over from its row, and another one leads @release', async ({ page, vivarium }) => {
   await vivarium.open(page, ENSEMBLE);
   const leader = page.locator('[data-testid^=member-card-][data-leads=true]');
   await expect(leader).toHaveCount(1);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { expectClean, LAPTOP, scrollProblems } from './page-checks.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
 
-test('an ensemble can be added, found, switched to, changed and removed', async ({
+test('an ensemble can be added, found, switched to, changed and removed @release', async ({
   page,
   vivarium,
   other,

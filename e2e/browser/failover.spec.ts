@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { confirm, expect, found, test } from './vivarium.ts';
 
-test('a failover is replayed, compared with another, saved as a file and opened again @journey', async ({
+test('a failover is replayed, compared with another, saved as a file and opened again', async ({
   page,
   vivarium,
 }) => {

@@ -1,6 +1,6 @@
 import { amber, expect, pressAtOnce, row, test, treeUrl, Vivarium } from './vivarium.ts';
 
-test('the printed URL opens the overview, and a shortcut opens the tree @journey', async ({
+test('the printed URL opens the overview, and a shortcut opens the tree', async ({
   page,
   vivarium,
   strays,

@@ -2,7 +2,7 @@ import { confirm, expect, found, test, treeUrl } from './vivarium.ts';
 
 const RAIL = { name: 'Pages' } as const;
 
-test('the navigation can be collapsed, stays collapsed after a reload, and keeps its link names', async ({
+test('the navigation can be collapsed, stays collapsed after a reload, and keeps its link names @release', async ({
   page,
   vivarium,
 }) => {
@@ -24,7 +24,7 @@ test('the navigation can be collapsed, stays collapsed after a reload, and keeps
   await expect.poll(width).toBe(196);
 });
 
-test('a tab marks its menu entry, and keeps its selection while another tab is open', async ({
+test('a tab marks its menu entry, and keeps its selection while another tab is open @release', async ({
   page,
   vivarium,
 }) => {
@@ -38,7 +38,7 @@ test('a tab marks its menu entry, and keeps its selection while another tab is o
   await expect(page.getByTestId('node-path')).toHaveText('/zookeeper/quota');
 });
 
-test('a phone has the main entries in a bar, all other pages and settings behind More, and at least 80 % for the page', async ({
+test('a phone has the main entries in a bar, all other pages and settings behind More, and at least 80 % for the page @release', async ({
   browser,
   vivarium,
 }) => {
@@ -92,7 +92,7 @@ test('a phone has the main entries in a bar, all other pages and settings behind
   await context.close();
 });
 
-test('the transaction timeline explains each bar by pointer and keyboard, and links to a failover', async ({
+test('the transaction timeline explains each bar by pointer and keyboard, and links to a failover @release', async ({
   page,
   vivarium,
   other,
@@ -139,7 +139,10 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   await expect(page.getByRole('heading', { level: 1 })).toContainText(/became leader|elected again/);
 });
 
-test('a page in Chinese stays visible until the next one is ready', async ({ browser, vivarium }) => {
+test('a page in Chinese stays visible until the next one is ready @release', async ({
+  browser,
+  vivarium,
+}) => {
   const context = await browser.newContext({ locale: 'zh-CN' });
   const page = await context.newPage();
   // After each DOM change, record the URL path if the heading has disappeared. A screen reader would find no heading at

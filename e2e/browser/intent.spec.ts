@@ -38,7 +38,10 @@ test('killing the leader needs a confirmation, and another one if it would stop 
   await expect(verdict).toContainText('by 3 of 3 voters');
 });
 
-test('Enter in the palette does not pause a member before it is confirmed', async ({ page, vivarium }) => {
+test('Enter in the palette does not pause a member before it is confirmed @release', async ({
+  page,
+  vivarium,
+}) => {
   await vivarium.open(page, '/c/local/ensemble');
   await expect(page.getByTestId('verdict')).toContainText('by 3 of 3 voters');
   await runCommand(page, 'Pause zk-1');
@@ -49,7 +52,7 @@ test('Enter in the palette does not pause a member before it is confirmed', asyn
   await expect(dialog).toHaveCount(0);
 });
 
-test('text typed right after Ctrl K goes to the palette, also while the page loads', async ({
+test('text typed right after Ctrl K goes to the palette, also while the page loads @release', async ({
   page,
   vivarium,
 }) => {
@@ -73,7 +76,11 @@ test('text typed right after Ctrl K goes to the palette, also while the page loa
   await expect(page).toHaveURL(/\/c\/local$/);
 });
 
-test('text typed before a dialog opens goes to its first field', async ({ page, vivarium, other }) => {
+test('text typed before a dialog opens goes to its first field @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/typed-ahead');
   await vivarium.open(page, treeUrl('/typed-ahead'));
   await page.route(/\/assets\/create-dialog-.*\.js$/, async (route) => {
@@ -87,7 +94,7 @@ test('text typed before a dialog opens goes to its first field', async ({ page, 
   await expect(page.getByRole('dialog').getByLabel('Name')).toHaveValue('child');
 });
 
-test('the delete dialog says what will be deleted, not what was deleted', async ({
+test('the delete dialog says what will be deleted, not what was deleted @release', async ({
   page,
   vivarium,
   other,

@@ -31,7 +31,7 @@ const CHECKED_IN: Readonly<Record<string, string>> = {
 /** Presses a key, waits for its effect, and notes it as checked. */
 type Check = (key: string, effect: () => Promise<unknown>) => Promise<void>;
 
-test('every key that the page announces has a check, and does what is announced', async ({
+test('every key that the page announces has a check, and does what is announced @release', async ({
   page,
   vivarium,
   other,

@@ -17,7 +17,7 @@ function marksOf(page: Page, path: string) {
   );
 }
 
-test('changes by other clients appear without a reload @journey', async ({ page, vivarium, other }) => {
+test('changes by other clients appear without a reload', async ({ page, vivarium, other }) => {
   await other.create('/live');
   await vivarium.open(page, treeUrl('/live/box'));
   await expect(row(page, '/live')).toBeVisible();
@@ -35,7 +35,7 @@ test('changes by other clients appear without a reload @journey', async ({ page,
   await expect(page.getByText('Deleted. This is its last known state.')).toBeVisible();
 });
 
-test('an ephemeral node disappears when its session ends', async ({ page, vivarium, other }) => {
+test('an ephemeral node disappears when its session ends @release', async ({ page, vivarium, other }) => {
   await other.create('/sessions');
   await vivarium.open(page, treeUrl('/sessions'));
   await row(page, '/sessions').dblclick();
@@ -46,7 +46,7 @@ test('an ephemeral node disappears when its session ends', async ({ page, vivari
   await expect(row(page, '/sessions/worker')).toHaveCount(0);
 });
 
-test('the tree can be navigated, opened and closed with the keyboard alone', async ({
+test('the tree can be navigated, opened and closed with the keyboard alone @release', async ({
   page,
   vivarium,
   other,
@@ -69,7 +69,7 @@ test('the tree can be navigated, opened and closed with the keyboard alone', asy
   await expect(row(page, '/keys/beta')).toHaveCount(0);
 });
 
-test('thousands of children load in pages, and only visible ones are rendered', async ({
+test('thousands of children load in pages, and only visible ones are rendered @release', async ({
   page,
   vivarium,
   other,
@@ -88,7 +88,7 @@ test('thousands of children load in pages, and only visible ones are rendered', 
   await expect(row(page, '/many/n00500')).toBeAttached();
 });
 
-test('children can be sorted newest first with the observer tap, and the address keeps the order', async ({
+test('children can be sorted newest first with the observer tap, and the address keeps the order @release', async ({
   page,
   vivarium,
   other,

@@ -39,7 +39,7 @@ test('under the pointer, a table keeps its order but shows every change @ci', as
   await expect(names).toHaveText(['a', 'c']);
 });
 
-test('a page whose messages arrive late says how old it is, and calls no member safe to stop', async ({
+test('a page whose messages arrive late says how old it is, and calls no member safe to stop @release', async ({
   page,
   vivarium,
 }) => {

@@ -31,7 +31,7 @@ test('the page reconnects after a lost connection and shows the changes made mea
   expect(lines.length).toBe(2);
 });
 
-test('the page connects again by itself after a busy server did not answer in time', async ({
+test('the page connects again by itself after a busy server did not answer in time @release', async ({
   page,
   vivarium,
   other,

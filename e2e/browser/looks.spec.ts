@@ -4,7 +4,7 @@ import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
 mayRepeat('measures the layout of a live page');
 
-test('theme and language can be changed and persist after a reload', async ({ page, vivarium }) => {
+test('theme and language can be changed and persist after a reload @release', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/'));
   await expect(row(page, '/zookeeper')).toBeVisible();
   const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
@@ -20,7 +20,11 @@ test('theme and language can be changed and persist after a reload', async ({ pa
   await expect.poll(ground).toBe(light);
 });
 
-test('at 390 by 844 px the list and the node are each one tap away', async ({ page, vivarium, other }) => {
+test('at 390 by 844 px the list and the node are each one tap away @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/narrow', 'small');
   await page.setViewportSize(PHONE);
   await vivarium.open(page, treeUrl('/narrow'));
@@ -36,7 +40,7 @@ test('at 390 by 844 px the list and the node are each one tap away', async ({ pa
   expect(await accessibilityProblems(page)).toEqual([]);
 });
 
-test('nothing is animated with reduced motion', async ({ page, vivarium, other }) => {
+test('nothing is animated with reduced motion @release', async ({ page, vivarium, other }) => {
   await other.create('/still');
   await vivarium.open(page, treeUrl('/still'));
   await row(page, '/still').dblclick();

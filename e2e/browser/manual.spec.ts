@@ -1,7 +1,7 @@
 import { expectClean } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
 
-test('the manual opens from the palette, and has navigation, translations and a search', async ({
+test('the manual opens from the palette, and has navigation, translations and a search @release', async ({
   page,
   vivarium,
 }) => {

@@ -25,7 +25,7 @@ test('records figures from the start, and says since when @ci', async ({ page, v
   await expect(chart(page, 'znodes')).not.toContainText('no answer');
 });
 
-test('charts a recorded day', async ({ page }) => {
+test('charts a recorded day @release', async ({ page }) => {
   const dataDir = mkdtempSync(join(tmpdir(), 'vivarium-metrics-'));
   const nowMs = Date.now();
   await recordDay(dataDir, nowMs);

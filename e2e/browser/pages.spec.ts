@@ -84,7 +84,7 @@ test.describe.configure({ mode: 'parallel' });
 
 // Split into two tests, so that two workers can run them in parallel.
 for (const half of [0, 1]) {
-  test(`pages in both themes and languages, half ${half + 1}: accessible, nothing too wide`, async ({
+  test(`pages in both themes and languages, half ${half + 1}: accessible, nothing too wide @release`, async ({
     page,
     vivarium,
     other,
@@ -100,7 +100,7 @@ for (const half of [0, 1]) {
   });
 }
 
-test('no page scrolls sideways or has a needless scrollbar at 1366 by 650', async ({
+test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @release', async ({
   page,
   vivarium,
   other,

@@ -1,7 +1,7 @@
 import { chooseMore } from './node-menu.ts';
 import { expect, row, runCommand, test } from './vivarium.ts';
 
-test('the palette opens pages, completes paths, and explains what a command will do', async ({
+test('the palette opens pages, completes paths, and explains what a command will do @release', async ({
   page,
   vivarium,
   other,
@@ -31,7 +31,7 @@ test('the palette opens pages, completes paths, and explains what a command will
   await expect(input).toHaveCount(0);
 });
 
-test('the palette finds znodes by a part of their name, members, and sessions whose id stays out of addresses', async ({
+test('the palette finds znodes by a part of their name, members, and sessions whose id stays out of addresses @release', async ({
   page,
   vivarium,
   other,
@@ -61,7 +61,11 @@ test('the palette finds znodes by a part of their name, members, and sessions wh
   await expect(page).toHaveURL(/\/c\/local\/ensemble\?member=2$/);
 });
 
-test('the palette opens the path in a pasted Chinese log line', async ({ page, vivarium, other }) => {
+test('the palette opens the path in a pasted Chinese log line @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   for (const path of ['/配置', '/配置/数据库']) await other.create(path);
   await vivarium.open(page, '/c/local');
   await expect(page.getByTestId('verdict')).toContainText('Quorum held');
@@ -72,7 +76,7 @@ test('the palette opens the path in a pasted Chinese log line', async ({ page, v
   await expect(page).toHaveURL((url) => url.searchParams.get('path') === '/配置/数据库');
 });
 
-test('the palette offers bookmarked znodes on other pages', async ({ page, vivarium, other }) => {
+test('the palette offers bookmarked znodes on other pages @release', async ({ page, vivarium, other }) => {
   await other.create('/favourite');
   await vivarium.open(page, '/c/local/tree');
   await row(page, '/favourite').click({ button: 'right' });

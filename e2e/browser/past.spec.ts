@@ -4,7 +4,7 @@ import { openPage } from './menu.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, recording, row, test, treeUrl } from './vivarium.ts';
 
-test('a changed znode and a deleted subtree are found in the past and restored', async ({
+test('a changed znode and a deleted subtree are found in the past and restored @release', async ({
   page,
   vivarium,
   other,
@@ -46,7 +46,7 @@ test('a changed znode and a deleted subtree are found in the past and restored',
   expect(Buffer.from((await other.getData('/shop/release')).data ?? []).toString()).toBe('forty-one');
 });
 
-test('a backup is searched, and a subtree is restored from it after a warning', async ({
+test('a backup is searched, and a subtree is restored from it after a warning @release', async ({
   page,
   vivarium,
   other,
@@ -78,7 +78,7 @@ test('a backup is searched, and a subtree is restored from it after a warning', 
   for (const path of ['config', 'brokers/ids', 'brokers']) await other.delete(`/saved/${path}`);
 });
 
-test('the time bar steps through the changes of a subtree, and Esc returns to the live znode', async ({
+test('the time bar steps through the changes of a subtree, and Esc returns to the live znode @release', async ({
   page,
   vivarium,
   other,
@@ -106,7 +106,7 @@ test('the time bar steps through the changes of a subtree, and Esc returns to th
   await expect(page).not.toHaveURL(/at=/);
 });
 
-test('two moments in the past are compared', async ({ page, vivarium, other }) => {
+test('two moments in the past are compared @release', async ({ page, vivarium, other }) => {
   await vivarium.open(page, treeUrl('/'));
   await recording(vivarium);
   await other.create('/pair', 'one');
@@ -130,7 +130,7 @@ test('two moments in the past are compared', async ({ page, vivarium, other }) =
   await inBothStyles(page, async () => expectClean(page));
 });
 
-test('other pages stay at the moment, and a time before the first record offers that record', async ({
+test('other pages stay at the moment, and a time before the first record offers that record @release', async ({
   page,
   vivarium,
   other,

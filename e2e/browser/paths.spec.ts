@@ -10,7 +10,7 @@ const NAMES = [
   'quote\'"back\\slash',
 ];
 
-test('nodes with unusual names survive the URL, a reload and an edit', async ({
+test('nodes with unusual names survive the URL, a reload and an edit @release', async ({
   page,
   vivarium,
   other,
@@ -40,7 +40,7 @@ test('nodes with unusual names survive the URL, a reload and an edit', async ({
   expect(strays).toEqual([]);
 });
 
-test('a pasted path opens its node, also if the name ends with a blank', async ({
+test('a pasted path opens its node, also if the name ends with a blank @release', async ({
   page,
   vivarium,
   other,
@@ -59,7 +59,7 @@ test('a pasted path opens its node, also if the name ends with a blank', async (
   }
 });
 
-test('hidden characters and those that change the text direction are escaped', async ({
+test('hidden characters and those that change the text direction are escaped @release', async ({
   page,
   vivarium,
   other,

@@ -8,7 +8,7 @@ mayRepeat('waits for watch events and elections');
 const recipes = (kind: string, path?: string) =>
   `/c/local/recipes/${kind}${path === undefined ? '' : `?path=${encodeURIComponent(path)}`}`;
 
-test('a lock is found, and the next client is shown when its holder releases it', async ({
+test('a lock is found, and the next client is shown when its holder releases it @release', async ({
   page,
   vivarium,
   other,
@@ -35,7 +35,7 @@ test('a lock is found, and the next client is shown when its holder releases it'
   await second.close();
 });
 
-test('several clients that watch one node are shown as a thundering herd', async ({
+test('several clients that watch one node are shown as a thundering herd @release', async ({
   page,
   vivarium,
   other,
@@ -50,7 +50,7 @@ test('several clients that watch one node are shown as a thundering herd', async
   await expect(page.getByTestId('recipe')).toContainText('2 clients watch __WRIT__0000');
 });
 
-test('the recipes page says that it found nothing, and shows a given node as a chosen recipe', async ({
+test('the recipes page says that it found nothing, and shows a given node as a chosen recipe @release', async ({
   page,
   vivarium,
   other,
@@ -68,7 +68,11 @@ test('the recipes page says that it found nothing, and shows a given node as a c
   await expect(page.getByTestId('recipe')).toContainText('Queue length');
 });
 
-test('the holder of a lock is shown as unconfirmed without a quorum', async ({ page, vivarium, other }) => {
+test('the holder of a lock is shown as unconfirmed without a quorum @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   const lease = await new Lock(other, '/unsure/locks/one').acquire({ data: 'me' });
   await vivarium.open(page, recipes('locks', '/unsure/locks/one'));
   const recipe = page.getByTestId('recipe');
@@ -98,14 +102,18 @@ test('the holder of a lock is shown as unconfirmed without a quorum', async ({ p
   await lease.release().catch(() => undefined);
 });
 
-test('the demo is hidden if there is none', async ({ page, vivarium }) => {
+test('the demo is hidden if there is none @release', async ({ page, vivarium }) => {
   await vivarium.open(page, '/c/local/recipes/locks');
   await expect(page.getByText('Nothing here looks like a lock.').first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'Pause demo' })).toHaveCount(0);
   await expect(page.getByText('Try an example')).toHaveCount(0);
 });
 
-test('recipes have no accessibility problems and fit the screen', async ({ page, vivarium, other }) => {
+test('recipes have no accessibility problems and fit the screen @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   test.slow();
   const base = '/axe';
   for (const path of [base, `${base}/locks`, `${base}/elections`, `${base}/queue`, `${base}/members`])

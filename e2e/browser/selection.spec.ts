@@ -39,7 +39,7 @@ test('the table, the tree and the results share a selection, on which the menu a
   expect(left).toEqual([['port'], ['host'], ['port']]);
 });
 
-test('a znode has the same nine entries everywhere, and a folder at most 25 controls', async ({
+test('a znode has the same nine entries everywhere, and a folder at most 25 controls @release', async ({
   page,
   vivarium,
   other,
@@ -73,7 +73,7 @@ test('a znode has the same nine entries everywhere, and a folder at most 25 cont
   await expect(searchField(page)).toHaveValue('');
 });
 
-test('a value is edited in its cell, with the review, the undo and the conflict of the editor', async ({
+test('a value is edited in its cell, with the review, the undo and the conflict of the editor @release', async ({
   page,
   vivarium,
   other,
@@ -107,7 +107,11 @@ test('a value is edited in its cell, with the review, the undo and the conflict 
   await expect(cell).toHaveText('theirs');
 });
 
-test('open branches and scroll positions survive a reload and Back', async ({ page, vivarium, other }) => {
+test('open branches and scroll positions survive a reload and Back @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await createFolders(other);
   await Promise.all(Array.from({ length: 200 }, (_, at) => other.create(`/b/k${at}`, 'v')));
   await vivarium.open(page, treeUrl('/b'));

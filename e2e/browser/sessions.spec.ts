@@ -53,7 +53,7 @@ test('a session is found from its znode, shows what will be deleted with it, and
   expect(strays).toEqual([]);
 });
 
-test('a session is named by its role in an application, and found by it', async ({
+test('a session is named by its role in an application, and found by it @release', async ({
   page,
   vivarium,
   other,
@@ -80,7 +80,7 @@ test('a session is named by its role in an application, and found by it', async 
   await expect(page.getByTestId('group-127.0.0.1')).toBeVisible();
 });
 
-test('sessions are chosen with the keyboard, and folded groups show as many as fit', async ({
+test('sessions are chosen with the keyboard, and folded groups show as many as fit @release', async ({
   page,
   vivarium,
   other,
@@ -124,7 +124,11 @@ test('sessions are chosen with the keyboard, and folded groups show as many as f
   await Promise.all(clients.map((client) => client.close()));
 });
 
-test('a client that went away is listed with what it had held', async ({ page, vivarium, other }) => {
+test('a client that went away is listed with what it had held @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/left');
   const leaving = await vivarium.client();
   await leaving.create('/left/node', null, { mode: 'ephemeral' });
@@ -139,7 +143,7 @@ test('a client that went away is listed with what it had held', async ({ page, v
   await expect(row).toContainText('closed · held 1 ephemeral node');
 });
 
-test('the session search is kept in the address and after a reload', async ({ page, vivarium }) => {
+test('the session search is kept in the address and after a reload @release', async ({ page, vivarium }) => {
   await vivarium.open(page, SESSIONS);
   const table = page.getByTestId('sessions');
   await expect(table).toContainText('Vivarium’s own');
@@ -152,7 +156,7 @@ test('the session search is kept in the address and after a reload', async ({ pa
   await expect(table.getByRole('rowheader').first()).toBeVisible();
 });
 
-test('sessions are found by id, log line and znode, and the summary is shown until one is chosen', async ({
+test('sessions are found by id, log line and znode, and the summary is shown until one is chosen @release', async ({
   page,
   vivarium,
   other,
@@ -199,7 +203,7 @@ test('sessions are found by id, log line and znode, and the summary is shown unt
   await expect(row).toBeVisible();
 });
 
-test('the last known sessions are shown with their age without a quorum, and cannot be closed', async ({
+test('the last known sessions are shown with their age without a quorum, and cannot be closed @release', async ({
   page,
   vivarium,
   other,
@@ -234,7 +238,7 @@ test('the last known sessions are shown with their age without a quorum, and can
   await expect(page.getByTestId('verdict')).toContainText('Quorum held by 3 of 3 voters.');
 });
 
-test('sessions, watches and four-letter commands of a member have no accessibility problems', async ({
+test('sessions, watches and four-letter commands of a member have no accessibility problems @release', async ({
   page,
   vivarium,
 }) => {

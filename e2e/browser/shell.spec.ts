@@ -47,7 +47,7 @@ test('the shell lists its commands, answers like zkCli.sh, and links paths to th
   expect(strays).toEqual([]);
 });
 
-test('the shell completes commands and paths with Tab, and recalls lines after a reload', async ({
+test('the shell completes commands and paths with Tab, and recalls lines after a reload @release', async ({
   page,
   vivarium,
   other,
@@ -91,7 +91,7 @@ test('the shell completes commands and paths with Tab, and recalls lines after a
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
 });
 
-test('the shell explains errors and commands that need a terminal, and shows watch events', async ({
+test('the shell explains errors and commands that need a terminal, and shows watch events @release', async ({
   page,
   vivarium,
   other,
@@ -110,7 +110,7 @@ test('the shell explains errors and commands that need a terminal, and shows wat
   await expect(log(page)).toContainText('WatchedEvent state:SyncConnected type:NodeDataChanged path:/told');
 });
 
-test('pasted shell lines run one by one, confirm writes, and stop at the first error', async ({
+test('pasted shell lines run one by one, confirm writes, and stop at the first error @release', async ({
   page,
   vivarium,
   other,
@@ -148,7 +148,10 @@ test('pasted shell lines run one by one, confirm writes, and stop at the first e
   await expect(last(page)).toContainText('[]');
 });
 
-test('text typed after a click into the shell output goes to the input', async ({ page, vivarium }) => {
+test('text typed after a click into the shell output goes to the input @release', async ({
+  page,
+  vivarium,
+}) => {
   await vivarium.open(page, SHELL);
   await expect(log(page).getByRole('button', { name: 'help' })).toBeVisible();
   await log(page).click();
@@ -161,7 +164,11 @@ test('text typed after a click into the shell output goes to the input', async (
   await expect(field(page)).toHaveValue('get /');
 });
 
-test('a shell command for a protected path requires typing the prefix', async ({ page, vivarium, other }) => {
+test('a shell command for a protected path requires typing the prefix @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/zookeeper/quota/mine');
   await vivarium.open(page, SHELL);
   await type(page, 'delete /zookeeper/quota/mine');
@@ -177,7 +184,7 @@ for (const [colorScheme, locale, width] of [
   ['dark', 'en-US', 1440],
   ['light', 'zh-CN', 390],
 ] as const) {
-  test(`the shell has no accessibility problems and fits: ${colorScheme}, ${locale}, ${width}`, async ({
+  test(`the shell has no accessibility problems and fits: ${colorScheme}, ${locale}, ${width} @release`, async ({
     browser,
     vivarium,
   }) => {

@@ -68,7 +68,7 @@ async function signInAtProvider(page: Page): Promise<void> {
 
 const isLive = (page: Page) => expect(page.locator('[data-link=live]').first()).toBeVisible();
 
-test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both', async ({
+test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both @release', async ({
   page,
 }) => {
   await page.goto(`${origin}/c/prod/tree?path=%2Fzookeeper`);
@@ -95,7 +95,7 @@ test('a person signs in at an OpenID provider, opens the wanted page, and signs 
   await expect(page.getByRole('heading', { name: 'Sign in' })).toBeVisible();
 });
 
-test('a wrong answer of the provider is explained on the page for signing in', async ({ page }) => {
+test('a wrong answer of the provider is explained on the page for signing in @release', async ({ page }) => {
   provider.fault = 'expired';
   await page.goto(origin);
   await signInAtProvider(page);
@@ -137,7 +137,9 @@ test('a local account is invited by a link, signs in, and loses its page when it
   );
 });
 
-test('the page for signing in is clean in both themes and languages, and on a phone', async ({ browser }) => {
+test('the page for signing in is clean in both themes and languages, and on a phone @release', async ({
+  browser,
+}) => {
   for (const [locale, colorScheme] of [
     ['en-US', 'light'],
     ['zh-CN', 'dark'],

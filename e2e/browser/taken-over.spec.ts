@@ -20,7 +20,7 @@ async function write(port: number, path: string, times: number): Promise<void> {
   await client.close();
 }
 
-test('if another ensemble answers at the known address, the page stops writing and asks which it is', async ({
+test('if another ensemble answers at the known address, the page stops writing and asks which it is @release', async ({
   page,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), 'vivarium-taken-over-'));
@@ -56,7 +56,11 @@ test('if another ensemble answers at the known address, the page stops writing a
   }
 });
 
-test('resuming a job needs another review of what it does and where', async ({ page, vivarium, other }) => {
+test('resuming a job needs another review of what it does and where @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await vivarium.open(page, '/c/local/jobs');
   // This job fails, because its source does not exist yet.
   const started = await page.request.post(`${vivarium.origin}/api/bulk/copy`, {

@@ -116,7 +116,7 @@ test('actions that a role lacks are disabled and say why @ci', async ({ page }) 
   await screenshots(page, 'locked');
 });
 
-test('the second person sees the plan before approving, and the author cannot approve', async ({
+test('the second person sees the plan before approving, and the author cannot approve @release', async ({
   page,
   other,
 }) => {
@@ -151,7 +151,10 @@ test('the second person sees the plan before approving, and the author cannot ap
   await expect(page.getByRole('menu')).not.toContainText('Download');
 });
 
-test('the second person sees the values of a copy, and that it widens access', async ({ page, other }) => {
+test('the second person sees the values of a copy, and that it widens access @release', async ({
+  page,
+  other,
+}) => {
   await other.create('/pay/config/closed', null, { acl: [{ scheme: 'ip', id: '127.0.0.1', perms: 31 }] });
   await other.create('/pay/config/a/url', 'db.example');
   await openAs(page, 'eve', '/c/pay/tree?path=/pay/config/a');
@@ -180,7 +183,7 @@ test('the second person sees the values of a copy, and that it widens access', a
   expect(await other.exists('/pay/config/closed/a/url')).not.toBeNull();
 });
 
-test('an admin is warned about a mask that matches no znode, and can dismiss the warning', async ({
+test('an admin is warned about a mask that matches no znode, and can dismiss the warning @release', async ({
   page,
 }) => {
   await openAs(page, 'ada', '/c/prod/tree');

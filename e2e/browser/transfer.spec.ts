@@ -5,7 +5,11 @@ import { expect, keepMessages, test, treeUrl, type Vivarium } from './vivarium.t
 
 const NAMES = ['__proto__', 'constructor', '中文 节点', '100%25', '<script>alert(1)', 'a b', 'ü€'];
 
-test('an export is imported unchanged, with unusual node names', async ({ page, vivarium, other }) => {
+test('an export is imported unchanged, with unusual node names @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/away');
   for (const name of NAMES) await other.create(`/away/${name}`, `data of ${name}`);
   await other.create('/away/binary', Buffer.from([0, 255, 1, 254]));
@@ -48,7 +52,7 @@ test('an export is imported unchanged, with unusual node names', async ({ page, 
   expect(Buffer.from((await other.getData('/back/a b')).data ?? []).toString()).toBe('changed since');
 });
 
-test('a file that cannot be imported is refused with the cause', async ({ page, vivarium }) => {
+test('a file that cannot be imported is refused with the cause @release', async ({ page, vivarium }) => {
   const dialog = await uploadAt(page, vivarium, '/', 'tree.yaml', Buffer.from('a:\n\tb: 1\n'));
   await expect(dialog.getByRole('alert')).toHaveText('BAD_UPLOAD A tab indents line 2. YAML needs spaces.');
 });
@@ -69,7 +73,7 @@ async function textAt(client: ZooKeeper, path: string): Promise<string> {
   return Buffer.from((await client.getData(path)).data ?? []).toString();
 }
 
-test('a properties file in Latin-1 is imported below the selected znode, in the encoding shown', async ({
+test('a properties file in Latin-1 is imported below the selected znode, in the encoding shown @release', async ({
   page,
   vivarium,
   other,
@@ -91,7 +95,7 @@ test('a properties file in Latin-1 is imported below the selected znode, in the 
   expect(await textAt(other, '/shop/db.url')).toBe('jdbc:mysql://db1:3306/shop');
 });
 
-test("lines that fit both zkui's form and path=value wait for a choice", async ({
+test("lines that fit both zkui's form and path=value wait for a choice @release", async ({
   page,
   vivarium,
   other,
@@ -106,7 +110,7 @@ test("lines that fit both zkui's form and path=value wait for a choice", async (
   expect(await textAt(other, '/ldap/dn')).toBe('cn=admin');
 });
 
-test('a typed name is imported below the open znode, and Enter starts the job', async ({
+test('a typed name is imported below the open znode, and Enter starts the job @release', async ({
   page,
   vivarium,
   other,
@@ -170,7 +174,7 @@ test('an import keeps ACLs, and lists a znode that changed after the preview @ci
   await expect(dialog.getByTestId('changed-lines')).toHaveText([/− hotfix/]);
 });
 
-test('an import that replaces ACLs warns that access widens', async ({ page, vivarium, other }) => {
+test('an import that replaces ACLs warns that access widens @release', async ({ page, vivarium, other }) => {
   const dialog = await previewStaging(page, vivarium, other);
   await dialog.getByLabel('Replace their ACLs too').check();
   await expect(dialog.locator('[data-warning=wider]')).toContainText('Access widens: 3 znodes');
@@ -187,7 +191,11 @@ test('an import that replaces ACLs warns that access widens', async ({ page, viv
   expect((await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
 });
 
-test('the Undo of a message says first that it would widen ACLs', async ({ page, vivarium, other }) => {
+test('the Undo of a message says first that it would widen ACLs @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await keepMessages(page);
   await other.create('/pay', 'x');
   await vivarium.open(page, treeUrl('/pay'));

@@ -6,7 +6,7 @@ for (const [colorScheme, locale, width] of [
   ['dark', 'en-US', 1_440],
   ['light', 'zh-CN', 390],
 ] as const) {
-  test(`node dialogs have no accessibility problems and fit: ${colorScheme}, ${locale}, ${width} px`, async ({
+  test(`node dialogs have no accessibility problems and fit: ${colorScheme}, ${locale}, ${width} px @release`, async ({
     browser,
     vivarium,
     other,
@@ -46,7 +46,11 @@ for (const [colorScheme, locale, width] of [
   });
 }
 
-test('all actions for a node can be reached with the keyboard', async ({ page, vivarium, other }) => {
+test('all actions for a node can be reached with the keyboard @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/by-keys');
   await vivarium.open(page, treeUrl('/by-keys'));
   await expect(row(page, '/by-keys')).toBeVisible();

@@ -37,7 +37,7 @@ async function download(page: Page, role: 'button' | 'menuitem'): Promise<readon
   return [file.suggestedFilename(), readFileSync(await file.path())];
 }
 
-test('Latin-1 is edited only after a question, and never gets a character that it lacks', async ({
+test('Latin-1 is edited only after a question, and never gets a character that it lacks @release', async ({
   page,
   vivarium,
   other,
@@ -61,7 +61,7 @@ test('Latin-1 is edited only after a question, and never gets a character that i
   expect((await stored(other, '/latin1')).toString('latin1')).toBe('name=Müller\ncity=Köln\ntown=Zürich');
 });
 
-test('a counter shows as a number, and its bytes are edited, reviewed and undone', async ({
+test('a counter shows as a number, and its bytes are edited, reviewed and undone @release', async ({
   page,
   vivarium,
   other,
@@ -84,7 +84,7 @@ test('a counter shows as a number, and its bytes are edited, reviewed and undone
   await expect(page.getByTestId('integer')).toContainText('1234567');
 });
 
-test('edits of 1 MB of bytes by two users are merged', async ({ page, vivarium, other }) => {
+test('edits of 1 MB of bytes by two users are merged @release', async ({ page, vivarium, other }) => {
   const bytes = Buffer.from(Uint8Array.from({ length: 1_000_000 }, (_, at) => (at * at) >> 3));
   await other.create('/bytes', bytes);
   await vivarium.open(page, treeUrl('/bytes'));
@@ -97,7 +97,11 @@ test('edits of 1 MB of bytes by two users are merged', async ({ page, vivarium, 
   expect((await stored(other, '/bytes')).equals(Buffer.concat([bytes, Buffer.from([0xab])]))).toBe(true);
 });
 
-test('a value is loaded from a file and saved as one, byte for byte', async ({ page, vivarium, other }) => {
+test('a value is loaded from a file and saved as one, byte for byte @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   const [first, text, packed] = [Buffer.from('<a/>'), Buffer.from('\ufeff<b>\r\n</b>\n'), gzipSync('<c/>')];
   await other.create('/config.xml', first);
   await vivarium.open(page, treeUrl('/config.xml'));
@@ -131,7 +135,7 @@ test('a value is loaded from a file and saved as one, byte for byte', async ({ p
   expect(await stored(other, '/config.xml/packed')).toEqual(packed);
 });
 
-test('a phone shows the warning about a broken text together with the operation and Save', async ({
+test('a phone shows the warning about a broken text together with the operation and Save @release', async ({
   page,
   vivarium,
   other,
@@ -161,7 +165,7 @@ test('a phone shows the warning about a broken text together with the operation 
   }
 });
 
-test('the main button of a conflict merges, and returns the keys to the editor', async ({
+test('the main button of a conflict merges, and returns the keys to the editor @release', async ({
   page,
   vivarium,
   other,
@@ -179,7 +183,7 @@ test('the main button of a conflict merges, and returns the keys to the editor',
   expect(String(await stored(other, '/both'))).toBe('A\nb\nc!');
 });
 
-test('the last keys in a large text survive a reload, another znode, a conflict and Ctrl S', async ({
+test('the last keys in a large text survive a reload, another znode, a conflict and Ctrl S @release', async ({
   page,
   vivarium,
   other,
@@ -203,7 +207,11 @@ test('the last keys in a large text survive a reload, another znode, a conflict 
   expect(String(await stored(other, '/large')) === `theirs\n${text}1234`).toBe(true);
 });
 
-test('a serialized Java object opens with its class and its strings', async ({ page, vivarium, other }) => {
+test('a serialized Java object opens with its class and its strings @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create(
     '/java',
     Buffer.from('aced000573720003412e4200000000000000010200014c00016e7400014c7870740002686f', 'hex'),
@@ -212,7 +220,7 @@ test('a serialized Java object opens with its class and its strings', async ({ p
   await expect(page.getByTestId('plain')).toHaveText('A.B\n  n: "ho"');
 });
 
-test('Compare marks the changed word of JSON, and recognises equal packed content', async ({
+test('Compare marks the changed word of JSON, and recognises equal packed content @release', async ({
   page,
   vivarium,
   other,

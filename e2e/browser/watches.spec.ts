@@ -5,7 +5,7 @@ mayRepeat('waits for figures that are polled');
 
 const WATCHERS = 12;
 
-test('watches are listed by path and session, very many only on request, and a thundering herd is named', async ({
+test('watches are listed by path and session, very many only on request, and a thundering herd is named @release', async ({
   page,
   vivarium,
   other,

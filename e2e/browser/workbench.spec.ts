@@ -9,7 +9,7 @@ import { editor, expect, keepMessages, row, test, treeUrl, Vivarium } from './vi
 const widthOf = async (element: Locator): Promise<number> =>
   Math.round((await element.boundingBox())?.width ?? 0);
 
-test('the editor gets half of a laptop’s window; divider and Events remember a choice', async ({
+test('the editor gets half of a laptop’s window; divider and Events remember a choice @release', async ({
   page,
   vivarium,
   other,
@@ -38,7 +38,7 @@ test('the editor gets half of a laptop’s window; divider and Events remember a
   await expect.poll(node).toBe(717);
 });
 
-test('a small value on a laptop has at least 20 lines and at most 45 controls', async ({ page }) => {
+test('a small value on a laptop has at least 20 lines and at most 45 controls @release', async ({ page }) => {
   // On the shared server, each failover of an earlier test would add a link to the zxid strip.
   const vivarium = await Vivarium.start();
   try {
@@ -75,7 +75,11 @@ test('a small value on a laptop has at least 20 lines and at most 45 controls', 
   }
 });
 
-test('XML is formatted as an edit, and the root can be copied', async ({ page, vivarium, other }) => {
+test('XML is formatted as an edit, and the root can be copied @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/xml', '<a><b> c </b></a>');
   await vivarium.open(page, treeUrl('/xml'));
   for (const name of ['Format XML', 'Review changes', 'Save'])
@@ -92,7 +96,7 @@ test('XML is formatted as an edit, and the root can be copied', async ({ page, v
   );
 });
 
-test('a name that does not fit is shown whole for the mouse and the keyboard', async ({
+test('a name that does not fit is shown whole for the mouse and the keyboard @release', async ({
   page,
   vivarium,
   other,
@@ -112,7 +116,11 @@ test('a name that does not fit is shown whole for the mouse and the keyboard', a
   await expect(page.getByTestId('node-path')).toHaveText(`/${name}`);
 });
 
-test('a row has the menu of its znode, for the mouse and for a finger', async ({ page, vivarium, other }) => {
+test('a row has the menu of its znode, for the mouse and for a finger @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   for (const path of ['/first', '/second']) await other.create(path);
   await vivarium.open(page, treeUrl('/first'));
   const items = page.getByRole('menuitem');
@@ -131,7 +139,7 @@ test('a row has the menu of its znode, for the mouse and for a finger', async ({
   await expect(page.getByLabel('New name')).toHaveValue('first');
 });
 
-test('a bookmark survives a reload, opens its znode, and says when that is gone', async ({
+test('a bookmark survives a reload, opens its znode, and says when that is gone @release', async ({
   page,
   vivarium,
   other,
@@ -155,7 +163,7 @@ test('a bookmark survives a reload, opens its znode, and says when that is gone'
   await expect(row(page, '/apps/pay')).toHaveAttribute('aria-selected', 'true');
 });
 
-test('the row of a pasted path comes into view from beyond the loaded children', async ({
+test('the row of a pasted path comes into view from beyond the loaded children @release', async ({
   page,
   vivarium,
   other,
@@ -171,7 +179,7 @@ test('the row of a pasted path comes into view from beyond the loaded children',
   await expect(page.getByRole('button', { name: 'Show 699 more children' })).toBeInViewport();
 });
 
-test('a subtree is copied to another ensemble, whose page has the job and the undo', async ({
+test('a subtree is copied to another ensemble, whose page has the job and the undo @release', async ({
   page,
   vivarium,
   other,

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { chooseDelete } from './node-menu.ts';
 import { editor, expect, keepMessages, row, test, treeUrl } from './vivarium.ts';
 
-test('a node is created, edited after a review of the exact operation, and deleted @journey', async ({
+test('a node is created, edited after a review of the exact operation, and deleted', async ({
   page,
   vivarium,
   other,
@@ -34,7 +34,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   expect(await other.exists('/writes/made')).toBeNull();
 });
 
-test('a conflict keeps the text that was typed @journey', async ({ page, vivarium, other }) => {
+test('a conflict keeps the text that was typed', async ({ page, vivarium, other }) => {
   await other.create('/conflict', 'base');
   await vivarium.open(page, treeUrl('/conflict'));
   await editor(page).fill('mine');
@@ -85,7 +85,7 @@ test('a draft is kept while another node is open, and when its node is deleted @
   await expect(editor(page)).toHaveText('a long thought');
 });
 
-test('an error shows its code, its meaning and the next step', async ({ page, vivarium, other }) => {
+test('an error shows its code, its meaning and the next step @release', async ({ page, vivarium, other }) => {
   await other.create('/full');
   await other.create('/full/child');
   await vivarium.open(page, treeUrl('/full'));
@@ -119,7 +119,7 @@ test('edits of different lines by two users are merged without a loss @ci', asyn
   expect(Buffer.from(data ?? []).toString()).toBe('mine\ntwo\nthree\nfour\ntheirs');
 });
 
-test('a write can be undone from its notification @journey', async ({ page, vivarium, other }) => {
+test('a write can be undone from its notification', async ({ page, vivarium, other }) => {
   await other.create('/undone', 'before');
   await keepMessages(page);
   await vivarium.open(page, treeUrl('/undone'));
@@ -132,7 +132,7 @@ test('a write can be undone from its notification @journey', async ({ page, viva
   expect(Buffer.from((await other.getData('/undone')).data ?? []).toString()).toBe('before');
 });
 
-test('Ctrl S right after a letter opens the review', async ({ page, vivarium, other }) => {
+test('Ctrl S right after a letter opens the review @release', async ({ page, vivarium, other }) => {
   await other.create('/quick', 'a');
   await vivarium.open(page, treeUrl('/quick'));
   await editor(page).click();
@@ -166,7 +166,7 @@ test('GBK text is read, edited and saved as GBK @ci', async ({ page, vivarium, o
   expect([...((await other.getData('/gbk')).data ?? [])]).toEqual([0xc5, 0xe4]);
 });
 
-test('compressed data are shown decompressed, and steps chosen by hand stay with their path', async ({
+test('compressed data are shown decompressed, and steps chosen by hand stay with their path @release', async ({
   page,
   vivarium,
   other,
@@ -201,7 +201,7 @@ test('Windows line ends are kept when a node is saved @ci', async ({ page, vivar
   expect(Buffer.from((await other.getData('/crlf')).data ?? []).toString()).toBe('xa\r\nb\r\n');
 });
 
-test('the ACL editor explains what an ACL means', async ({ page, vivarium, other }) => {
+test('the ACL editor explains what an ACL means @release', async ({ page, vivarium, other }) => {
   await other.create('/acl');
   await vivarium.open(page, treeUrl('/acl', '&tab=acl'));
   await page.getByRole('button', { name: 'Edit ACL' }).click();
@@ -221,7 +221,7 @@ test('the ACL editor explains what an ACL means', async ({ page, vivarium, other
   expect((await other.getACL('/acl')).acl.map(({ scheme }) => scheme)).toEqual(['world', 'ip']);
 });
 
-test('a quota is set after confirming its protected prefix, and bars show its use', async ({
+test('a quota is set after confirming its protected prefix, and bars show its use @release', async ({
   page,
   vivarium,
   other,
@@ -264,7 +264,7 @@ test('writing in locked mode is off until the connection’s name is typed @ci',
   await expect(page.getByRole('button', { name: 'Create child' })).toBeEnabled();
 });
 
-test('a node that may not be read shows an error', async ({ page, vivarium, other }) => {
+test('a node that may not be read shows an error @release', async ({ page, vivarium, other }) => {
   await other.create('/locked', 's', { acl: [{ scheme: 'world', id: 'anyone', perms: 8 }] });
   await vivarium.open(page, treeUrl('/locked'));
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();

@@ -13,6 +13,7 @@ const MAX_DIFFERENCES = 20;
  */
 export const differentialSuite: Suite = {
   name: 'differential',
+  tag: 'ci',
   async run(report) {
     const result = await differentialOnServers({
       seed: SEED,

@@ -22,6 +22,7 @@ const DRILLS = Object.entries({
 /** Leads Apache's members from an outage back to serving, by the procedure that `vivarium open` names. */
 export const recoverySuite: Suite = {
   name: 'recovery drills',
+  tag: 'release',
   async run(report) {
     await Promise.all(
       DRILLS.map(([name, cause]) =>

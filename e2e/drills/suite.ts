@@ -18,6 +18,7 @@ const OPTIONS: CheckOptions = {
 /** Stages five incidents side by side, and requires `vivarium doctor` to name each and nothing else. */
 export const drillsSuite: Suite = {
   name: 'drills',
+  tag: 'release',
   mayRepeat: 'doctor watches for a fixed time while other suites share the processor',
   async run(report) {
     const check = (name: string): Promise<void> =>

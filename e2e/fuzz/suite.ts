@@ -8,6 +8,7 @@ const FRAMES = 200_000;
 /** Sends mutated frames to a real server process, and checks that it keeps serving a well-behaved client meanwhile. */
 export const fuzzSuite: Suite = {
   name: 'fuzz',
+  tag: 'release',
   async run(report) {
     const { problems, frames, connections, neighbourAnswers, growthKiB } = await fuzzServer(
       subject,

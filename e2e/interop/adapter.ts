@@ -14,17 +14,17 @@ const RESULTS = join(import.meta.dirname, '../../test-results/interop');
  * Registers a suite as one test of vitest, because its checks share servers and depend on their order. Whether it passes,
  * fails or runs out of time, its processes end with it. Only a failed suite keeps the traces of its browsers.
  */
-export function register(suite: Suite, tags: readonly string[] = []): void {
+export function register(suite: Suite): void {
   const minutes = isRelease ? LONG_FORM_MINUTES : (suite.timeoutMinutes ?? SHORT_FORM_MINUTES);
   const options = {
     concurrent: suite.runsAlone !== true,
     timeout: minutes * MINUTE_MS,
-    tags: suite.mayRepeat === undefined ? [...tags] : [...tags, 'may-repeat'],
+    tags: suite.mayRepeat === undefined ? [suite.tag] : [suite.tag, 'may-repeat'],
   };
   it(suite.name, options, async ({ task, skip, onTestFinished }) => {
     const obstacle = (await suite.obstacle?.()) ?? null;
     if (obstacle !== null) {
-      if (tags.includes('ci')) throw new Error(`CI needs this suite, but it cannot run here: ${obstacle}`);
+      if (suite.tag === 'ci') throw new Error(`CI needs this suite, but it cannot run here: ${obstacle}`);
       // The JSON report has a test's metadata, but not the note of `skip`.
       Object.assign(task.meta, { obstacle });
       skip(obstacle);

@@ -63,8 +63,8 @@ import { wipeSuite } from './suites/wipe.ts';
 import { zkCliSuite } from './suites/zkcli.ts';
 import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 
-/** The suites whose short form runs in CI. The longest come first, so that the lanes end together. */
-export const CI_SUITES: readonly Suite[] = [
+/** All suites in the order in which they start. Among those of CI, the longest come first, so that the lanes end together. */
+export const SUITES: readonly Suite[] = [
   kazooSuite,
   podsSuite,
   failoverSuite,
@@ -76,10 +76,7 @@ export const CI_SUITES: readonly Suite[] = [
   embeddedKillsSuite,
   killsSuite,
   differentialSuite,
-];
 
-/** The suites that run in the release check, and when they are named. */
-export const RELEASE_SUITES: readonly Suite[] = [
   adminServerSuite,
   applicationsSuite,
   auditAddressesSuite,

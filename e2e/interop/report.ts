@@ -85,6 +85,8 @@ const secondsSince = (ms: number): string => `${((performance.now() - ms) / 1_00
 
 export interface Suite {
   readonly name: string;
+  /** With `ci`, the short form runs in CI. With `release`, the suite runs only in the release check, or when it is named. */
+  readonly tag: 'ci' | 'release';
   /** Set if the suite keeps all cores busy, or has short timeouts that another suite could make it miss. */
   readonly runsAlone?: true;
   /** Time limit of the short form, if ten minutes are not enough. */

@@ -4,7 +4,7 @@ import { GATE_STAGES, LONG_STAGES } from '../../packages/tooling/scripts/steps/r
 import { removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { useQuickJava } from '../harness/quick-java.ts';
 import { register } from './adapter.ts';
-import { CI_SUITES, RELEASE_SUITES } from './catalog.ts';
+import { SUITES } from './catalog.ts';
 import { requirePackages, USUAL_PACKAGES } from './debian-packages.ts';
 import { isRelease } from './form.ts';
 import playwright from './playwright.config.ts';
@@ -34,11 +34,10 @@ it('the release check runs each suite that CI leaves out', { tags: ['ci'] }, () 
   const specs = readdirSync(new URL(playwright.testDir!, import.meta.url)).filter((file) =>
     file.endsWith('.spec.ts'),
   );
-  const known = [...CI_SUITES, ...RELEASE_SUITES].map(({ name }) => name);
+  const known = SUITES.map(({ name }) => name);
   const others = staged.filter((name = '') => !known.includes(name));
-  expect(RELEASE_SUITES.filter(({ name }) => !staged.includes(name))).toEqual([]);
+  expect(SUITES.filter(({ name, tag }) => tag === 'release' && !staged.includes(name))).toEqual([]);
   expect(new Set(others.map((name) => `${name?.replaceAll(' ', '-')}.spec.ts`))).toEqual(new Set(specs));
 });
 
-for (const suite of CI_SUITES) register(suite, ['ci']);
-for (const suite of RELEASE_SUITES) register(suite);
+for (const suite of SUITES) register(suite);

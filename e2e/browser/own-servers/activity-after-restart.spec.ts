@@ -10,7 +10,7 @@ function fieldTime(ms: number): string {
 /** Returns the server id of the leader, read from the page's heading. */
 const leaderOf = (page: Page) => found(page.getByTestId('verdict'), /(?<=zk-)\d(?= leads)/);
 
-test('says after a restart what changed between two minutes, and who did it', async ({ page }) => {
+test('says after a restart what changed between two minutes, and who did it @release', async ({ page }) => {
   const first = await Vivarium.start();
   let second: Vivarium | null = null;
   try {

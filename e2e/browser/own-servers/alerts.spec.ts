@@ -7,7 +7,9 @@ import { expectClean, inBothStyles } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
 
-test('a problem is shown with its messages, and each destination can be tested', async ({ page }, info) => {
+test('a problem is shown with its messages, and each destination can be tested @release', async ({
+  page,
+}, info) => {
   const received: string[] = [];
   const receiver = createServer(async (request, response) => {
     let text = '';

@@ -2,7 +2,7 @@ import { startServer } from '../../harness/index.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
 
-test('a wrong chroot is explained on every page in both languages, and step by step on Settings', async ({
+test('a wrong chroot is explained on every page in both languages, and step by step on Settings @release', async ({
   page,
 }) => {
   const server = await startServer({ kind: 'vivarium' });

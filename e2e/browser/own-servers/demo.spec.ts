@@ -21,7 +21,7 @@ const clientsOf = (page: Page, actor: string) =>
     .filter({ hasText: actor })
     .getByText(/^Clients/);
 
-test('the demo’s locks, leaders and waiting clients are shown', async ({ page }) => {
+test('the demo’s locks, leaders and waiting clients are shown @release', async ({ page }) => {
   await withDemo.open(page, '/c/local/recipes/locks?path=/demo/locks/orders');
   const recipe = page.getByTestId('recipe');
   await expect(recipe.getByText(/^held for/).first()).toBeVisible();
@@ -43,7 +43,7 @@ test('the demo’s locks, leaders and waiting clients are shown', async ({ page 
   await expect(recipe.getByRole('link', { name: /^0x/ }).first()).toBeVisible();
 });
 
-test('a scenario runs and lists its events as they happen', async ({ page }) => {
+test('a scenario runs and lists its events as they happen @release', async ({ page }) => {
   await withDemo.open(page, '/c/local/recipes/elections');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   const facts = page.getByRole('table', { name: 'Events of the example' });
@@ -55,7 +55,9 @@ test('a scenario runs and lists its events as they happen', async ({ page }) => 
   await expect(page.getByTestId('scenario-state')).toHaveAttribute('data-state', 'done');
 });
 
-test('a demo client is switched off and on, and the demo is paused and resumed', async ({ page }) => {
+test('a demo client is switched off and on, and the demo is paused and resumed @release', async ({
+  page,
+}) => {
   await withDemo.open(page, '/c/local');
   await page.getByRole('button', { name: 'Demo clients' }).click();
   await expect(clientsOf(page, 'Work queue')).toHaveText('Clients 3/3');
@@ -72,7 +74,7 @@ test('a demo client is switched off and on, and the demo is paused and resumed',
   await expect(page.getByRole('button', { name: 'Pause demo' })).toBeVisible();
 });
 
-test('the overview acquires and releases a lock, and opens a configuration in the editor', async ({
+test('the overview acquires and releases a lock, and opens a configuration in the editor @release', async ({
   page,
 }) => {
   await withDemo.open(page, '/c/local');
@@ -98,7 +100,9 @@ test('the overview acquires and releases a lock, and opens a configuration in th
   await expect(page).toHaveURL(/\/tree\?path=\/demo\/config\/app\.json/);
 });
 
-test('names in the overview never cover each other, with the demo at any width', async ({ page }) => {
+test('names in the overview never cover each other, with the demo at any width @release', async ({
+  page,
+}) => {
   await withDemo.open(page, '/c/local');
   await expect(branchAt(page, '/demo/kafka')).toBeVisible();
   // Check several times, because the demo keeps changing the tree.
@@ -111,7 +115,7 @@ test('names in the overview never cover each other, with the demo at any width',
   }
 });
 
-test('the demo’s Kafka data are shown and labelled as simulated', async ({ page }) => {
+test('the demo’s Kafka data are shown and labelled as simulated @release', async ({ page }) => {
   await withDemo.open(page, '/c/local/kafka?root=/demo/kafka&topic=orders');
   await expect(page.getByText('Simulated by the demo: no Kafka runs here.')).toBeVisible();
   await expect(page.getByTestId('application-verdict')).toContainText(/\d is the controller/);
@@ -134,7 +138,7 @@ test('the demo’s Kafka data are shown and labelled as simulated', async ({ pag
   await expect(partitions.getByTitle('2: down').first()).toBeVisible();
 });
 
-test('deleting the demo lists its data first and then removes them', async ({ page }) => {
+test('deleting the demo lists its data first and then removes them @release', async ({ page }) => {
   await withDemo.open(page, '/c/local');
   const client = await withDemo.client();
   await expect.poll(async () => (await client.exists('/demo')) !== null).toBe(true);

@@ -3,7 +3,9 @@ import { startEnsemble } from '../../harness/index.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
-test('the first change of a znode that is older than the history shows the old data', async ({ page }) => {
+test('the first change of a znode that is older than the history shows the old data @release', async ({
+  page,
+}) => {
   const ensemble = await startEnsemble({ members: ['vivarium', 'vivarium', 'vivarium'], label: 'older' });
   let vivarium: Vivarium | undefined;
   try {

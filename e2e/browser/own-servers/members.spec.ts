@@ -4,7 +4,7 @@ import { replaceMember } from '../replace-member.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
 
-test('a member is replaced step by step, and the page follows the ensemble', async ({ page }) => {
+test('a member is replaced step by step, and the page follows the ensemble @release', async ({ page }) => {
   test.setTimeout(480_000);
   await replaceMember(page, 'vivarium', async () => {
     expect(await accessibilityProblems(page)).toEqual([]);
@@ -14,7 +14,7 @@ test('a member is replaced step by step, and the page follows the ensemble', asy
   });
 });
 
-test('without reconfigEnabled the page shows what to write into zoo.cfg, and follows the restarts', async ({
+test('without reconfigEnabled the page shows what to write into zoo.cfg, and follows the restarts @release', async ({
   page,
 }) => {
   test.setTimeout(480_000);

@@ -22,7 +22,7 @@ async function tornFolder(dataDir: string): Promise<void> {
   truncateSync(log, readFileSync(log).indexOf('forty-three'));
 }
 
-test('a damaged folder is shown read-only up to its last good transaction, with its past', async ({
+test('a damaged folder is shown read-only up to its last good transaction, with its past @release', async ({
   page,
 }) => {
   const dir = mkdtempSync(join(tmpdir(), 'vivarium-opened-'));
@@ -61,7 +61,7 @@ test('a damaged folder is shown read-only up to its last good transaction, with 
   }
 });
 
-test('the Files page names a wrong checksum, lists what a repair loses, and writes the copy', async ({
+test('the Files page names a wrong checksum, lists what a repair loses, and writes the copy @release', async ({
   page,
 }) => {
   const dir = mkdtempSync(join(tmpdir(), 'vivarium-opened-'));

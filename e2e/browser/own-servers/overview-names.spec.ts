@@ -8,7 +8,7 @@ mayRepeat('measures the layout of a live page');
 
 const WIDTHS = [1024, 1280, 1440, 1920];
 
-test('names in the overview never cover each other in a tree of several thousand znodes', async ({
+test('names in the overview never cover each other in a tree of several thousand znodes @release', async ({
   page,
 }) => {
   const vivarium = await Vivarium.start();
@@ -45,7 +45,7 @@ test('names in the overview never cover each other in a tree of several thousand
   }
 });
 
-test('names in the overview never cover each other with the large demo, in both languages', async ({
+test('names in the overview never cover each other with the large demo, in both languages @release', async ({
   page,
 }) => {
   const vivarium = await Vivarium.up('--demo', 'large');

@@ -4,7 +4,7 @@ import { showWatches } from '../node-menu.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
-test('the review names a recursive watch on a parent', async ({ page }) => {
+test('the review names a recursive watch on a parent @release', async ({ page }) => {
   const server = await startServer({ kind: 'vivarium' });
   const client = new ZooKeeper(server.address);
   const vivarium = await Vivarium.connectedTo(server.address);

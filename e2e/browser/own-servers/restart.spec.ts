@@ -53,7 +53,7 @@ test('after a server restart an open page keeps its draft and shows the changes 
   }
 });
 
-test('a page requested while the server is down loads when it returns, and names a damaged file', async ({
+test('a page requested while the server is down loads when it returns, and names a damaged file @release', async ({
   page,
 }) => {
   const first = await start();

@@ -4,7 +4,9 @@ import { expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 const CHILDREN = 100_000;
 const AT_ONCE = 1_000;
 
-test('a node with 100,000 children opens immediately and renders only visible ones', async ({ page }) => {
+test('a node with 100,000 children opens immediately and renders only visible ones @release', async ({
+  page,
+}) => {
   // Start a separate Vivarium, so that no other test has to wait until 100,000 znodes are deleted.
   const vivarium = await Vivarium.start('--members', '1');
   try {

@@ -4,7 +4,7 @@ import { Relay } from '../../harness/relay.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, treeUrl, Vivarium } from '../vivarium.ts';
 
-test('says so when it falls behind on a slow link, keeps the open znode current, and saves', async ({
+test('says so when it falls behind on a slow link, keeps the open znode current, and saves @release', async ({
   page,
 }) => {
   const server = await startServer({ kind: 'vivarium' });

@@ -2,7 +2,9 @@ import { expectClean, PHONE } from '../page-checks.ts';
 import { test } from '../reused-page.ts';
 import { expect, Vivarium } from '../vivarium.ts';
 
-test('Health compares the embedded members, and shows a lost quorum as one problem', async ({ page }) => {
+test('Health compares the embedded members, and shows a lost quorum as one problem @release', async ({
+  page,
+}) => {
   const vivarium = await Vivarium.start('--members', '3');
   try {
     await vivarium.open(page, '/c/local/health');

@@ -19,7 +19,9 @@ const parentAt = (at: number): string => `/locks/${nameAt(at)}`;
 
 test.use({ actionTimeout: PATIENCE_MS });
 
-test('leaked lock parents are cleaned up while a client takes locks among them', async ({ page }) => {
+test('leaked lock parents are cleaned up while a client takes locks among them @release', async ({
+  page,
+}) => {
   test.setTimeout(5 * PATIENCE_MS);
   const ensemble = await startEnsemble({
     members: ['apache', 'apache'],

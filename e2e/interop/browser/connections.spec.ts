@@ -25,11 +25,13 @@ test.beforeAll(async () => {
 
 test.afterAll(() => set.end());
 
-test('a flag, a file and the page give the same capabilities and checks', async () => {
+test('a flag, a file and the page give the same capabilities and checks @release', async () => {
   console.log(await compareWays());
 });
 
-test('after npm start, one pasted address gives all modes, the tap and an edit', async ({ page }) => {
+test('after npm start, one pasted address gives all modes, the tap and an edit @release', async ({
+  page,
+}) => {
   const other = new ZooKeeper(set.pods.map(({ port }) => `127.0.0.1:${port}`).join());
   await other.create('/flag', 'before');
   const laptop = await laptopIn(set);

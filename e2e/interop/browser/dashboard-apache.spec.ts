@@ -30,7 +30,7 @@ test.afterAll(async () => {
   await ensemble.end();
 });
 
-test('the tree shows another client’s changes by itself', async ({ page }) => {
+test('the tree shows another client’s changes by itself @release', async ({ page }) => {
   await vivarium.open(page, treeUrl('/seen'));
   await row(page, '/seen').dblclick();
   await other.create('/seen/child', 'new');
@@ -39,7 +39,7 @@ test('the tree shows another client’s changes by itself', async ({ page }) => 
   await expect(row(page, '/seen/child')).toHaveCount(0);
 });
 
-test('a znode is edited against its version', async ({ page }) => {
+test('a znode is edited against its version @release', async ({ page }) => {
   await vivarium.open(page, treeUrl('/seen'));
   const { version } = (await other.getData('/seen')).stat;
   const text = `written over version ${version}`;
@@ -56,7 +56,7 @@ test('a znode is edited against its version', async ({ page }) => {
   expect(Buffer.from(data ?? []).toString()).toBe(text);
 });
 
-test('modes are those of zkServer.sh status', async ({ page }) => {
+test('modes are those of zkServer.sh status @release', async ({ page }) => {
   await vivarium.open(page, '/c/local/ensemble');
   const theirs = await statusModes(ensemble);
   for (const { sid, server } of ensemble.members) {
@@ -66,7 +66,7 @@ test('modes are those of zkServer.sh status', async ({ page }) => {
   }
 });
 
-test('the page says what it cannot see', async ({ page }) => {
+test('the page says what it cannot see @release', async ({ page }) => {
   await vivarium.open(page, '/c/local/connections');
   const main = page.getByRole('main');
   await expect(page.getByTestId('unseen-election-probe')).toContainText('--probe');
@@ -74,8 +74,8 @@ test('the page says what it cannot see', async ({ page }) => {
   await expect(main).toContainText('4lw.commands.whitelist=srvr, mntr');
 });
 
-test('one field of a zlib-packed state.json is changed, and all other bytes stay', ({ page }) =>
+test('one field of a zlib-packed state.json is changed, and all other bytes stay @release', ({ page }) =>
   editPackedState(page, vivarium, other));
 
-test('a member of Apache’s newest release is replaced through the page', ({ page }) =>
+test('a member of Apache’s newest release is replaced through the page @release', ({ page }) =>
   replaceMember(page, NEWEST_KIND));

@@ -44,7 +44,7 @@ test.afterAll(async () => {
 });
 
 for (const [name, task] of Object.entries({ ...READING, ...WRITING, ...SLIPS }))
-  test(name, async ({ page }) => {
+  test(`${name} @release`, async ({ page }) => {
     await vivarium.open(page, '/c/mall/tree');
     await task(new User(page, other));
   });

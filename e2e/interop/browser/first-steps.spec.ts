@@ -38,13 +38,13 @@ test.afterAll(async () => {
   await ensemble.end();
 });
 
-test('npm start, kill the leader, read the failover', ({ page }) =>
+test('npm start, kill the leader, read the failover @release', ({ page }) =>
   started(page, `${example(PAGE, 'npm start\n').trim()} --`, killLeader));
 
-test('connect locked, read Health, change a znode and undo it', ({ page }) =>
+test('connect locked, read Health, change a znode and undo it @release', ({ page }) =>
   started(page, command('locked\n'), changeAndUndo));
 
-test('doctor checks the ensemble, and no command is blocked', async () => {
+test('doctor checks the ensemble, and no command is blocked @release', async () => {
   // The short report can leave out the line about a blocked command.
   const doctor = (time: string) =>
     run('bash', ['-c', `${command('doctor')} --for ${time} --verbose`], { cwd: ROOT });
@@ -58,7 +58,7 @@ test('doctor checks the ensemble, and no command is blocked', async () => {
   expect(stdout).not.toContain(WHITELIST_KEY);
 });
 
-test('with the tap, a deleted subtree is restored as the manual says', ({ page }) =>
+test('with the tap, a deleted subtree is restored as the manual says @release', ({ page }) =>
   started(page, command('--tap'), restoreSubtree));
 
 /** Returns a command as the manual prints it, with the addresses of the test's ensemble. */

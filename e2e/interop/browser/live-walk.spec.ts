@@ -27,7 +27,7 @@ for (const [version, inRelease] of [
   ['3.4.14', 20],
 ] as const) {
   const seeds = GIVEN.length > 1 ? GIVEN.length : isRelease ? inRelease : 2 * LANES.length;
-  test(`what the page shows is what Apache ${version} stores, after ${seeds} random walks`, async () => {
+  test(`what the page shows is what Apache ${version} stores, after ${seeds} random walks @release`, async () => {
     test.setTimeout(600_000 + 30_000 * seeds);
     await installApacheVersion(version);
     useQuickJava();

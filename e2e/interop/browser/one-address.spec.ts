@@ -11,7 +11,7 @@ import { expect, test } from './test.ts';
 
 test.use({ viewport: LAPTOP });
 
-test('one address of stock members is enough, also while that member is down', async ({ page }) => {
+test('one address of stock members is enough, also while that member is down @release', async ({ page }) => {
   expect(await whyNoNamespaces()).toBeNull();
   const set = await StatefulSet.start(NEWEST_KIND, []);
   const typed = set.pods[0]!;

@@ -20,7 +20,7 @@ import { subject } from '../subject.ts';
 const reference: ServerKind = NEWEST_KIND;
 
 /** Sends every command to Apache's AdminServer and ours, and restores each server from a snapshot of the other. */
-export const adminServerSuite: Suite = { name: 'AdminServer', run: compareServers };
+export const adminServerSuite: Suite = { name: 'AdminServer', tag: 'release', run: compareServers };
 
 const COMMANDS = [
   ['configuration', 'conf', 'config', 'connections', 'cons', 'dirs', 'dump', 'environment', 'env', 'envi'],

@@ -16,6 +16,7 @@ const PATIENCE_MS = 60_000;
  */
 export const auditAddressesSuite: Suite = {
   name: 'audit-addresses',
+  tag: 'release',
   async run(report) {
     const ensemble = await startEnsemble({
       members: ['apache', 'apache'],

@@ -23,7 +23,7 @@ const LOCK = `<ObjectLockConfiguration xmlns="http://s3.amazonaws.com/doc/2006-0
 </ObjectLockConfiguration>`;
 
 /** Backs up to SeaweedFS on loopback. It needs `micromamba` or the program's path in `VIVARIUM_WEED`. */
-export const backupsS3Suite: Suite = { name: 'backups to S3', run: backUpToSeaweed };
+export const backupsS3Suite: Suite = { name: 'backups to S3', tag: 'release', run: backUpToSeaweed };
 
 async function startSeaweed(dir: string) {
   const credentials = [{ accessKey: KEYS.accessKeyId, secretKey: KEYS.secretAccessKey }];

@@ -25,7 +25,7 @@ const PATHS = ['/app', '/app/n-0000000001', '/app/é'];
 const BALLAST = 40;
 
 /** Backs up three members of Apache's from each source, and starts Apache's server on each backup. */
-export const backupsSuite: Suite = { name: 'backups', run: backUpApache };
+export const backupsSuite: Suite = { name: 'backups', tag: 'release', run: backUpApache };
 
 async function backUpApache(report: SuiteReport): Promise<void> {
   await Promise.all([installApacheVersion(NEWEST_APACHE), installAdminServer()]);

@@ -31,6 +31,7 @@ interface Ports {
 /** Tests `vivarium serve` in a real Chromium, behind nginx with TLS and a URL path prefix. */
 export const behindProxySuite: Suite = {
   name: 'behind a proxy',
+  tag: 'release',
   async run(report) {
     const member = await startServer({ kind: 'vivarium' });
     const ports = { own: await freePort(), proxy: await freePort(), careless: await freePort() };

@@ -19,6 +19,7 @@ interface Step {
 /** Compares the output of Apache's C shell on both servers. */
 export const cliMtSuite: Suite = {
   name: 'cli_mt',
+  tag: 'release',
   mayRepeat: 'the C shell prints from several threads',
   run: compareAnswers,
 };

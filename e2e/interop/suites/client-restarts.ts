@@ -22,6 +22,7 @@ const QUICK_JAVA = { JDK_JAVA_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:+UseSerialGC
  */
 export const clientRestartsSuite: Suite = {
   name: 'client restarts',
+  tag: 'release',
   async run(report) {
     await Promise.all([...new Set([subject, reference])].map((kind) => surviveRestarts(report, kind)));
   },

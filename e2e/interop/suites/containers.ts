@@ -16,6 +16,7 @@ const MANIFEST = new URL('../../../apps/server/container/kubernetes.yaml', impor
 /** Builds the image and the archive, and follows the manual's commands for them under a real container engine. */
 export const containersSuite: Suite = {
   name: 'containers',
+  tag: 'release',
   timeoutMinutes: 45,
   obstacle: whyNoNamespaces,
   async run(report) {

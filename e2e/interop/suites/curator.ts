@@ -4,7 +4,7 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { subject } from '../subject.ts';
 
 /** Runs Curator's locks, latches and caches, unchanged, on our server. */
-export const curatorSuite: Suite = { name: 'curator', run: proveRecipes };
+export const curatorSuite: Suite = { name: 'curator', tag: 'release', run: proveRecipes };
 
 const untilEnd = /^restart$|^(ok|failed) curator cache follows over a restart.*$/m;
 

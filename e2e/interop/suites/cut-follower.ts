@@ -12,6 +12,7 @@ const HEALTHY_MS = 21_000;
 /** Holds locks through a follower, and silently cuts it off while other clients wait for them at the leader. */
 export const cutFollowerSuite: Suite = {
   name: 'cut follower',
+  tag: 'release',
   runsAlone: true,
   async run(report) {
     await Promise.all(

@@ -258,6 +258,7 @@ async function checkCases(apache: Apache, report: SuiteReport): Promise<void> {
 /** Damages folders that Apache wrote, and compares the verdict on each with a start of Apache's server. */
 export const damagedFoldersSuite: Suite = {
   name: 'damaged folders',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(VERSION);
     const apache = new Apache();

@@ -37,6 +37,7 @@ const COUNTED = { import: 'created', delete: 'deleted', copy: 'copied' } as cons
 /** Kills the dashboard while it writes, restarts it, and checks that its records match what was written. */
 export const dashboardKillsSuite: Suite = {
   name: 'dashboard kill -9',
+  tag: 'ci',
   async run(report) {
     const seed = Number(process.env.VIVARIUM_KILL_SEED ?? Date.now() % 1_000_000);
     report.note(`VIVARIUM_KILL_SEED=${seed}`);

@@ -42,6 +42,7 @@ interface Setup {
 /** Edits a copy of the checkout while `npm run dev` serves it to Chromium. Prints the times without judging them. */
 export const devServerSuite: Suite = {
   name: 'npm run dev',
+  tag: 'release',
   async run(report) {
     const copy = new CheckoutCopy();
     const cwd = copy.folder;

@@ -16,7 +16,7 @@ import { compareTools } from './file-tools.ts';
 type Ending = 'stop' | 'kill';
 
 /** Runs Apache's server and ours in turn on the same data directory; clients must see no difference. */
-export const directoriesSuite: Suite = { name: 'directories', run: exchangeAll };
+export const directoriesSuite: Suite = { name: 'directories', tag: 'release', run: exchangeAll };
 
 async function exchangeAll(report: SuiteReport): Promise<void> {
   const program = await compileJava('DirectoryExchange');

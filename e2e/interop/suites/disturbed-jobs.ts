@@ -44,6 +44,7 @@ interface Bench {
 /** Disturbs jobs on Apache's servers, with a busy client or with slow disks and a killed follower, and undoes them. */
 export const disturbedJobsSuite: Suite = {
   name: 'disturbed jobs',
+  tag: 'release',
   async run(report) {
     const stack = new CloseStack();
     try {

@@ -26,6 +26,7 @@ const CONNECTED_PAUSE_MS = 200;
 /** Runs the examples exactly as the manual shows them, replacing only paths, ports and tokens. */
 export const documentedExamplesSuite: Suite = {
   name: 'documented examples',
+  tag: 'release',
   async run(report) {
     await report.check('vivarium up starts an ensemble, and connects to a running one', tryUp);
     await report.check('the HTTP API by curl', tryHttpApi);

@@ -20,7 +20,7 @@ const readyTimeoutMs = 180_000;
  * Kills the process of a whole embedded ensemble under load, so that all members crash at once.
  * Acknowledged writes must survive.
  */
-export const embeddedKillsSuite: Suite = { name: 'embedded kill -9', run: killUnderLoad };
+export const embeddedKillsSuite: Suite = { name: 'embedded kill -9', tag: 'ci', run: killUnderLoad };
 
 async function killUnderLoad(report: SuiteReport): Promise<void> {
   const recoveriesMs: number[] = [];

@@ -13,6 +13,7 @@ const names = ['zk1', 'zk2', 'zk3'];
 /** Sets up three servers like the manuals do: a zoo.cfg and a myid per host, then `zkServer.sh start`. */
 export const deploymentSuite: Suite = {
   name: 'ensemble deployment',
+  tag: 'release',
   run: deploy,
 };
 

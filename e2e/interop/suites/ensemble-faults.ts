@@ -24,7 +24,12 @@ const SYNC_LIMIT = 5;
 const untilNoticedMs = SYNC_LIMIT * tickTimeMs;
 
 /** Tests kill -9, SIGSTOP and partitions under load, on real processes, and checks that all replies are consistent. */
-export const ensembleFaultsSuite: Suite = { name: 'ensemble faults', timeoutMinutes: 25, run: injectFaults };
+export const ensembleFaultsSuite: Suite = {
+  name: 'ensemble faults',
+  tag: 'release',
+  timeoutMinutes: 25,
+  run: injectFaults,
+};
 
 interface Injected {
   readonly kind: string;

@@ -9,6 +9,7 @@ import { compareKazoo, type KazooRun } from './kazoo.ts';
  */
 export const ensembleKazooSuite: Suite = {
   name: 'ensemble kazoo',
+  tag: 'release',
   timeoutMinutes: 30,
   run: (report) => compareKazoo(report, threeMembers),
 };

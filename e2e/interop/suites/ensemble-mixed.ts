@@ -50,7 +50,7 @@ const releaseScenarios: readonly Scenario[] = [
 const leaderKills = isRelease ? 20 : 1;
 
 /** Runs our members and Apache's in one ensemble, in several combinations, with either kind as the leader. */
-export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', run: mixAll };
+export const mixedEnsemblesSuite: Suite = { name: 'mixed ensembles', tag: 'ci', run: mixAll };
 
 async function mixAll(report: SuiteReport): Promise<void> {
   await installApacheVersion(NEWEST_APACHE);

@@ -28,6 +28,7 @@ type Member = Awaited<ReturnType<typeof writeConfig>>;
 /** Fills a real disk that holds the data and the default log of a server that `zkServer.sh start` has started. */
 export const fullDiskSuite: Suite = {
   name: 'full disk',
+  tag: 'release',
   async run(report) {
     await report.check('a single server serves again, with every acknowledged write', () =>
       onSmallDisks(report, 1),

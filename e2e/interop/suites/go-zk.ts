@@ -18,6 +18,7 @@ const SUITE_MS = 900_000;
 /** Runs the Go client's tests on Apache's servers and on ours; a test that passes on Apache's must pass on ours. */
 export const goZkSuite: Suite = {
   name: 'go-zk',
+  tag: 'release',
   // Its tests choose ports from 10,000 to 16,000 without checking that they are free.
   runsAlone: true,
   timeoutMinutes: 30,

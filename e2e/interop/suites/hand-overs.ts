@@ -19,6 +19,7 @@ const HAND_OVERS = 5;
 /** Tests leader hand-overs under load, in ensembles of only our members and with Apache followers. */
 export const handOversSuite: Suite = {
   name: 'hand-overs',
+  tag: 'release',
   run: async (report) => {
     await installApacheVersion(NEWEST_APACHE);
     for (const members of [

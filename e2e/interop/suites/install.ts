@@ -28,6 +28,7 @@ const GIT_ENV = {
 /** Follows a new user's steps in empty folders outside the checkout: install, open the page, use the library. */
 export const installSuite: Suite = {
   name: 'install',
+  tag: 'ci',
   async run(report) {
     const tarball = await packed();
     const global = freshDirectory('global');
@@ -54,6 +55,7 @@ export const installSuite: Suite = {
 /** Installs from the source in both ways, and beside Jest. Each takes long, so only the release check runs them. */
 export const npmStartSuite: Suite = {
   name: 'npm start',
+  tag: 'release',
   timeoutMinutes: 30,
   async run(report) {
     await report.check('Jest and TypeScript 5 find both entry points', async () => checkJest(await packed()));

@@ -20,6 +20,7 @@ const PHASE_MS = 12_000;
  */
 export const kafkaSuite: Suite = {
   name: 'kafka',
+  tag: 'release',
   async run(report) {
     const vivarium = await Vivarium.start('--members', '3');
     const zookeeper = await vivarium.client();

@@ -12,6 +12,7 @@ import { compareKazoo, type KazooRun } from './kazoo.ts';
 /** Runs kazoo's `reconfig` tests on three of Apache's members and on three of ours. */
 export const kazooReconfigSuite: Suite = {
   name: 'kazoo reconfig',
+  tag: 'release',
   run: async (report) => {
     await installApacheVersion(NEWEST_APACHE);
     await compareKazoo(report, reconfigurable);

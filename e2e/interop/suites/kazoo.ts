@@ -91,6 +91,7 @@ const standalone: KazooRun = {
  */
 export const kazooSuite: Suite = {
   name: 'kazoo',
+  tag: 'ci',
   runsAlone: true,
   async run(report) {
     if (isRelease) await report.check("the record has Apache's results", () => checkRecord(report));

@@ -28,6 +28,7 @@ const PATIENCE_MS = 120_000;
 /** Logs in at Apache's server with tickets of a real KDC: through the library, `vivarium cli` and the dashboard. */
 export const kerberosSuite: Suite = {
   name: 'kerberos',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(NEWEST_APACHE);
     const short = `+requires_preauth -maxlife "${SHORT_LIFE_S} seconds"`;

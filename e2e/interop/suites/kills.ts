@@ -8,7 +8,7 @@ const kills = isRelease ? 60 : 10;
 const acknowledgedInTotal = kills * 1_700;
 
 /** Kills the server under load again and again; acknowledged writes must exist after each restart. */
-export const killsSuite: Suite = { name: 'kill -9', run: killUnderLoad };
+export const killsSuite: Suite = { name: 'kill -9', tag: 'ci', run: killUnderLoad };
 
 async function killUnderLoad(report: SuiteReport): Promise<void> {
   const server = await startServer({ kind: subject });

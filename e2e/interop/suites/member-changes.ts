@@ -28,6 +28,7 @@ const APPLIED_MS = 60_000;
  */
 export const memberChangesSuite: Suite = {
   name: 'member changes',
+  tag: 'release',
   run: async (report) => {
     await installApacheVersion(NEWEST_APACHE);
     for (const members of [

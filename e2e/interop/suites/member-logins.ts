@@ -17,6 +17,7 @@ const theirs: ServerKind = NEWEST_KIND;
 /** Tests that Apache's members and ours authenticate each other with SASL DIGEST-MD5, whichever of them leads. */
 export const memberLoginsSuite: Suite = {
   name: 'member logins',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(NEWEST_APACHE);
     const config = {

@@ -20,7 +20,7 @@ const PATIENCE_MS = 60_000;
  * Migrates an ensemble of Apache's members and ours to TLS, one member at a time, following Apache's manual: first
  * every port accepts both plain text and TLS, then members connect with TLS, then they accept only TLS.
  */
-export const membersWithTlsSuite: Suite = { name: 'members with TLS', run: changeToTls };
+export const membersWithTlsSuite: Suite = { name: 'members with TLS', tag: 'release', run: changeToTls };
 
 /**
  * Migration steps: the id of the server to restart, and the line to add to its zoo.cfg. The restarts make leadership

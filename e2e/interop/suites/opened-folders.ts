@@ -27,6 +27,7 @@ const CHILDREN = 30;
 /** Opens the files of Apache's servers, and compares them with what those servers showed. */
 export const openedFoldersSuite: Suite = {
   name: 'opened folders',
+  tag: 'release',
   async run(report) {
     await Promise.all(Object.keys(VERSIONS).map((version) => report.check(version, () => check(version))));
   },

@@ -20,7 +20,7 @@ import { subject } from '../subject.ts';
  * Runs our recipes and Curator's on one server: they must exclude each other, elect one leader, and read each other's
  * data.
  */
-export const recipesCuratorSuite: Suite = { name: 'recipes-curator', run };
+export const recipesCuratorSuite: Suite = { name: 'recipes-curator', tag: 'release', run };
 
 /** How long a client tries to get a lock or leadership before the test concludes that it is blocked, ms. */
 const REFUSED_MS = 300;

@@ -4,7 +4,7 @@ import type { Suite, SuiteReport } from '../report.ts';
 import { reference, subject } from '../subject.ts';
 
 /** Runs every scenario on three Apache members and on three of ours, and kills a member in the middle of each. */
-export const recipesScenariosSuite: Suite = { name: 'recipes-scenarios', run };
+export const recipesScenariosSuite: Suite = { name: 'recipes-scenarios', tag: 'release', run };
 
 /** The timeout is longer than an election on a busy machine, so that only killed clients lose their session. */
 const SESSION_TIMEOUT_MS = 20_000;

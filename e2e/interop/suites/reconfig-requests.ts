@@ -20,6 +20,7 @@ const silenceMs = 10_000;
 /** Sends the same `reconfig` requests to Apache's ensemble and to ours; all replies must be equal. */
 export const reconfigRequestsSuite: Suite = {
   name: 'reconfig requests',
+  tag: 'release',
   mayRepeat: "Apache's members drop connections while they reconfigure",
   run: compareAnswers,
 };

@@ -20,6 +20,7 @@ const BETWEEN = { line: 'printwatches', answer: 'printwatches is on' };
 /** Reconfigures an Apache ensemble once with zkCli.sh and once with `vivarium cli`; the output must be the same. */
 export const reconfigurationSuite: Suite = {
   name: 'reconfiguration',
+  tag: 'release',
   mayRepeat: "Apache's members drop connections while they reconfigure",
   run: compareShells,
 };

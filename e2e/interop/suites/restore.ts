@@ -40,6 +40,7 @@ type Tree = Record<string, string>;
 /** Three members of Apache lose a subtree and then all their disks, and are restored. */
 export const restoreSuite: Suite = {
   name: 'restore',
+  tag: 'ci',
   async run(report) {
     await Promise.all([NEWEST_APACHE, '3.4.14'].map(installApacheVersion));
     const ensemble = await startEnsemble({ members: [APACHE, APACHE, APACHE], label: 'restore' });

@@ -41,11 +41,13 @@ const OLD: Host = { version: '3.4.14', config: { 'snapshot.trust.empty': 'true' 
  */
 export const rollingReplacementSuite: Suite = {
   name: 'rolling replacement',
+  tag: 'release',
   run: (report) => replaceAll(report, DYNAMIC),
 };
 
 export const oldMembersSuite: Suite = {
   name: 'rolling replacement 3.4',
+  tag: 'release',
   run: (report) => replaceAll(report, OLD),
 };
 

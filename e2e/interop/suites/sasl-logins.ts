@@ -22,6 +22,7 @@ const reference: ServerKind = `apache-${VERSION}`;
 /** Logs in with SASL DIGEST-MD5 at Apache's server and at ours; all answers must be equal. */
 export const saslLoginsSuite: Suite = {
   name: 'sasl logins',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(VERSION);
     const env = environment();

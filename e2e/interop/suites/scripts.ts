@@ -39,6 +39,7 @@ const verbs: readonly Verb[] = [
 /** Compares zkServer.sh of Apache and ours: commands, output and exit codes. */
 export const scriptsSuite: Suite = {
   name: 'zkServer.sh',
+  tag: 'release',
   run: compareVerbs,
 };
 

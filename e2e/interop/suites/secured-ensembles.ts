@@ -28,6 +28,7 @@ const KIND = `apache-${VERSION}` as const;
  */
 export const securedEnsemblesSuite: Suite = {
   name: 'secured ensembles',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(VERSION);
     const folder = await makeCertificates();

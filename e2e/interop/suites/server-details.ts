@@ -60,6 +60,7 @@ const DELIBERATE: Readonly<Record<string, readonly [apache: string, ours: string
 /** Sends unusual requests and settings to Apache's server and ours. Answers must be equal, or differ as documented. */
 export const serverDetailsSuite: Suite = {
   name: 'server details',
+  tag: 'release',
   async run(report) {
     await Promise.all([installApacheVersion(VERSION), installAdminServer()]);
     const [theirs, ours] = await Promise.all([answersOf(reference), answersOf(subject)]);

@@ -26,6 +26,7 @@ const SETTLE_MS = 40_000;
 /** Connects the dashboard to a three-member ensemble of each minor version of Apache ZooKeeper. */
 export const serverVersionsSuite: Suite = {
   name: 'server versions',
+  tag: 'release',
   timeoutMinutes: 30,
   async run(report) {
     const quiet = report.check(

@@ -21,6 +21,7 @@ const EDITED = '/edited';
 /** A user edits a znode while the index reads a Kafka cluster over a slow link. */
 export const slowIndexSuite: Suite = {
   name: 'first read over a narrow link',
+  tag: 'release',
   timeoutMinutes: 30,
   async run(report) {
     await installApacheVersion(VERSION);

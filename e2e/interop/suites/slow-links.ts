@@ -53,6 +53,7 @@ type Watcher = (load: AbortSignal) => Promise<void>;
 /** Dashboards, a shell and `doctor`, each behind its own slow link. They share one busy server, and its heap limit. */
 export const slowLinksSuite: Suite = {
   name: 'slow links',
+  tag: 'release',
   runsAlone: true,
   async run(report) {
     await installApacheVersion(VERSION);

@@ -54,6 +54,7 @@ require('node:module').syncBuiltinESMExports();
 /** The dashboard and `vivarium cli` reach three Apache members through a real `ssh -D`. */
 export const socksProxySuite: Suite = {
   name: 'ssh -D',
+  tag: 'release',
   async run(report) {
     const [folder] = await Promise.all([
       makeCertificates(),

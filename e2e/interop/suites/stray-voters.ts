@@ -32,6 +32,7 @@ const quorumOf = (ensemble: Ensemble): EnsembleMember[] => ensemble.members.slic
 
 export const strayVotersSuite: Suite = {
   name: 'stray voters',
+  tag: 'release',
   runsAlone: true,
   async run(report) {
     await installApacheVersion(NEWEST_APACHE);

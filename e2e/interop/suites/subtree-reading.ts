@@ -22,6 +22,7 @@ const DENIED = [{ perms: Perms.all, scheme: 'digest', id: 'nobody:AAAAAAAAAAAAAA
 /** Reads one tree with the reader of subtrees from servers with and without `multiRead`. */
 export const subtreeReadingSuite: Suite = {
   name: 'subtree reading',
+  tag: 'release',
   async run(report) {
     for (const kind of ['apache-3.4.14', 'apache-3.6.4', NEWEST_KIND, 'vivarium'] as const)
       await report.check(`${kind}: small, large, denied and vanished znodes`, () => readFrom(kind, false));

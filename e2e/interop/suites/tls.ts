@@ -20,7 +20,7 @@ const session = fileURLToPath(new URL('../kazoo/tls_session.py', import.meta.url
  * Runs kazoo, zkCli.sh and `vivarium cli` over the TLS port. Their output, their authenticated identities and the
  * refused connections must be the same as with Apache.
  */
-export const tlsSuite: Suite = { name: 'tls', run: compareSessions };
+export const tlsSuite: Suite = { name: 'tls', tag: 'release', run: compareSessions };
 
 async function compareSessions(report: SuiteReport): Promise<void> {
   const folder = await makeCertificates();

@@ -17,6 +17,7 @@ const kind = `apache-${VERSION}` as const;
 /** Dashboards on load balancers and on the members themselves, over restarts and the loss of all data. */
 export const wipeSuite: Suite = {
   name: 'wipe',
+  tag: 'release',
   async run(report) {
     await installApacheVersion(VERSION);
     const config = { '4lw.commands.whitelist': 'srvr,mntr,conf' };

@@ -57,6 +57,7 @@ const leftOut = new Set(['a number that is none ends the shell', 'watches']);
 /** Checks that `vivarium cli` prints the same as zkCli.sh, on Apache's server and on ours. */
 export const zkCliTranscriptsSuite: Suite = {
   name: 'vivarium cli',
+  tag: 'release',
   mayRepeat: 'zkCli.sh prints watch events from another thread, and may exit first',
   run: compareShells,
 };

@@ -41,7 +41,7 @@ export interface Answers {
 }
 
 /** Runs the same commands in Apache's zkCli.sh against Apache's server and ours, and compares the output. */
-export const zkCliSuite: Suite = { name: 'zkCli.sh', run: compareSessions };
+export const zkCliSuite: Suite = { name: 'zkCli.sh', tag: 'release', run: compareSessions };
 
 async function compareSessions(report: SuiteReport): Promise<void> {
   const [theirs, ours] = await Promise.all([answersOf('reference'), answersOf('subject')]);

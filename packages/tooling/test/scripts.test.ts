@@ -56,7 +56,7 @@ beforeEach(() => {
     cpSync(join(root, folder), join(clone, folder), { recursive: true });
   const report = (place: string, value: object): string =>
     `process.getBuiltinModule('fs').writeFileSync(${place}, '${JSON.stringify(value)}');`;
-  put('e2e/browser/write.spec.ts', '@journey');
+  put('e2e/browser/write.spec.ts', "test('a znode is edited', () => {});");
   put(`${SCRIPTS}/steps/build.mjs`, 'export const ensureBuilt = () => {}, ensureRunnable = () => {};');
   put(
     'node_modules/vitest/vitest.mjs',

@@ -27,6 +27,7 @@ const FILES = { '/secrets/admin/password': PASSWORD };
 /** Runs the container that the Helm chart renders beside Apache's pods, behind a forwarded port and behind nginx. */
 export const chartSuite: Suite = {
   name: 'chart',
+  tag: 'release',
   obstacle: whyNoNamespaces,
   async run(report) {
     const port = await freePort();

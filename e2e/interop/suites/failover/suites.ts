@@ -10,6 +10,7 @@ import { runRows, runTable } from './table.ts';
 /** Causes faults on Apache's members, and compares what Vivarium says with what they do. */
 export const failoverSuite: Suite = {
   name: 'failover',
+  tag: 'ci',
   obstacle: async () => (isRelease ? whyNoNamespaces() : null),
   async run(report) {
     const browser = await startChromium();
@@ -22,6 +23,7 @@ export const failoverSuite: Suite = {
 /** The part of `failover` that grades what people read on the deployments that most of them have. */
 export const commonSetUpsSuite: Suite = {
   name: 'common set-ups',
+  tag: 'ci',
   obstacle: whyNoNamespaces,
   run: (report) => (isRelease ? runTable(report, COMMON_SET_UPS, 2) : runTable(report, SHORT_FORM, 0)),
 };
@@ -29,6 +31,7 @@ export const commonSetUpsSuite: Suite = {
 /** The same for pods that are watched in several ways at once, also while the network or DNS fails. */
 export const podsSuite: Suite = {
   name: 'pods',
+  tag: 'ci',
   obstacle: whyNoNamespaces,
   run: (report) => (isRelease ? runTable(report, POD_SET_UPS, 2) : runTable(report, SHORT_FORM_OF_PODS, 0)),
 };

@@ -16,6 +16,7 @@ export const platformSuites: readonly Suite[] = [
   mainUses('wine', withFirefox, underWine),
   {
     name: 'workflow',
+    tag: 'release',
     run: (report) =>
       report.check('actionlint accepts the workflows', async () => {
         await command(await condaProgram('actionlint', 'actionlint'), [], { cwd: root });
@@ -26,6 +27,7 @@ export const platformSuites: readonly Suite[] = [
 function mainUses(name: string, withBrowser: WithBrowser, withVivarium: typeof onThisNode): Suite {
   return {
     name,
+    tag: 'release',
     run: (report) =>
       withVivarium((vivarium) => withBrowser((browser) => checkMainUses(report, browser, vivarium))),
   };

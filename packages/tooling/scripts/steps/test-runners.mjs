@@ -54,13 +54,14 @@ export async function runVitest(tally, args, env) {
   tally.addReport('vitest', report, code);
 }
 
+const UNTAGGED = /^ *test\((?!.*@(?:ci|release))/m;
 const tagged = (tag) => [`--grep=${tag}`, ...testsIn('e2e/browser', new RegExp(tag))];
 
 /** Selects the browser tests of each stage by the tags in their titles. */
 export const BROWSER_STAGES = {
-  journeys: () => tagged('@journey'),
+  journeys: () => ['--grep-invert=@ci|@release', ...testsIn('e2e/browser', UNTAGGED)],
   browser: () => tagged('@ci'),
-  'release-browser': () => ['--grep-invert=@ci|@journey'],
+  'release-browser': () => tagged('@release'),
 };
 
 export async function runBrowserTests(tally, stage) {
