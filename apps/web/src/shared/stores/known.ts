@@ -21,6 +21,7 @@ export interface Known {
   more: boolean;
   /** Name of one such child that has a row nevertheless, because it was selected by its path. */
   pinned: string | null;
+  /** The server's last count of the children. Events do not change it, because a stat may overtake them. */
   total: number;
   open: boolean;
   loading: boolean;
@@ -60,6 +61,11 @@ export interface NoteRow {
 }
 
 export type Row = NodeRow | NoteRow;
+
+/** Returns the number of children that have not been fetched. */
+export function unlistedOf({ more, total, names }: Readonly<Known>): number {
+  return more ? Math.max(0, total - (names?.length ?? 0)) : 0;
+}
 
 /** Returns the existing row if nothing has changed, so that components can compare it by identity. */
 export function rowOf(node: Known, depth: number, position: number, setSize: number): NodeRow {

@@ -1,7 +1,7 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
-import { blank, type Known, type Mark, type NoteRow, type Row, rowOf } from './known.ts';
+import { blank, type Known, type Mark, type NoteRow, type Row, rowOf, unlistedOf } from './known.ts';
 
 /** Sort order of children: by name, by creation (newest or oldest first), or by last data change (newest first). */
 export type ChildrenOrder = 'name' | 'newest' | 'oldest' | 'changed';
@@ -146,9 +146,10 @@ export class TreeModel {
     const wasInSight = (name: string) =>
       wasListed && (wasWhole || (end !== undefined && compareNames(name, end) <= 0));
     for (const row of page.rows) this.#place(page.path, row, wasInSight(row.name), nowMs);
-    node.names = [...before.filter(isBefore), ...names, ...before.filter(isBehind)];
+    const behind = before.filter(isBehind);
+    node.names = [...before.filter(isBefore), ...names, ...behind];
     node.kids = null;
-    node.more = node.names.length < page.total;
+    if (behind.length === 0) node.more = page.more;
     this.#changed();
   }
 
@@ -158,14 +159,8 @@ export class TreeModel {
     const name = nameOf(path);
     const at = this.#placeOf(parent.names, name);
     const isNew = parent.names[at] !== name;
-    if (isNew) {
-      parent.total += 1;
-      if (at === parent.names.length && parent.more) {
-        this.#changed();
-        return;
-      }
-      parent.names.splice(at, 0, name);
-    }
+    if (at === parent.names.length && parent.more) return;
+    if (isNew) parent.names.splice(at, 0, name);
     const known = this.#known.get(path);
     const node = known === undefined || known.mark === 'deleted' ? blank(path) : known;
     node.isUnread = node.stat === null;
@@ -193,11 +188,11 @@ export class TreeModel {
   stat(path: string, stat: StatView | null): void {
     const node = this.#known.get(path);
     if (node === undefined || stat === null) return;
-    if (JSON.stringify(stat) === JSON.stringify(node.stat)) return;
+    if ((!node.more || stat.numChildren === node.total) && JSON.stringify(stat) === JSON.stringify(node.stat))
+      return;
     node.stat = stat;
-    const total = node.names === null ? node.total : Math.max(stat.numChildren, node.names.length);
-    const isListedAnew = node.open && (node.names === null || total !== node.total);
-    node.total = total;
+    const isListedAnew = node.open && (node.names === null || (node.more && stat.numChildren !== node.total));
+    node.total = stat.numChildren;
     if (isListedAnew) this.#changed();
     else this.#redraw(node);
   }
@@ -283,9 +278,6 @@ export class TreeModel {
       if (parent.names[at] === nameOf(path)) {
         parent.names.splice(at, 1);
         parent.kids?.splice(at, 1);
-        // The parent's stat has usually counted the deletion already.
-        const counted = parent.more ? (parent.stat?.numChildren ?? 0) : 0;
-        parent.total = Math.max(parent.total - 1, parent.names.length, counted);
       }
     }
     this.#forget(path);
@@ -308,7 +300,7 @@ export class TreeModel {
       node.names.push(row.name);
       node.kids?.push(child);
     }
-    node.more = node.names.length < page.total;
+    node.more = page.more;
     this.#changed();
   }
 
@@ -393,17 +385,18 @@ export class TreeModel {
     };
     if (node.fault !== null) note('fault', 0);
     else if (node.names === null) note('loading', node.stat?.numChildren ?? 0);
+    const count = this.#kidsOf(node).length + unlistedOf(node);
     let at = 0;
     for (const child of this.#kidsOf(node)) {
       at += 1;
-      this.#flattenInto(rows, child, depth + 1, at, node.total);
+      this.#flattenInto(rows, child, depth + 1, at, count);
     }
     if (!node.more) return;
     const isPinned = node.pinned !== null && node.names?.includes(node.pinned) === false;
     const pinned = isPinned ? this.#known.get(joinPath(node.path, node.pinned ?? '')) : undefined;
-    const left = node.total - at - (pinned === undefined ? 0 : 1);
+    const left = count - at - (pinned === undefined ? 0 : 1);
     if (left > 0 || pinned === undefined) note('more', left);
-    if (pinned !== undefined) this.#flattenInto(rows, pinned, depth + 1, 0, node.total);
+    if (pinned !== undefined) this.#flattenInto(rows, pinned, depth + 1, 0, count);
   }
 }
 

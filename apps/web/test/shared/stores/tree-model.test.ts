@@ -105,6 +105,7 @@ describe('tree model', () => {
     tree = new TreeModel();
     tree.page(pageOf('/', ['a', 'b'], 1_000, true), undefined, 0);
     tree.created('/z', 0);
+    tree.stat('/', stat(1_001));
     expect(drawn()).toEqual(['/', '  a', '  b', '  (more 999)']);
   });
 

@@ -11,7 +11,7 @@ import {
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
 import { remembered } from '../../../shared/remembered.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
-import type { Known } from '../../../shared/stores/known.ts';
+import { type Known, unlistedOf } from '../../../shared/stores/known.ts';
 import { CHARS_MAX } from './layout.ts';
 
 /** Znodes of ZooKeeper and of Vivarium, which are not drawn. */
@@ -72,7 +72,7 @@ function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(pat
     kind: 'znode',
     path,
     label,
-    count: node?.names ? node.total : (node?.stat?.numChildren ?? 0),
+    count: node?.open && node.names ? node.names.length + unlistedOf(node) : (node?.stat?.numChildren ?? 0),
     isEphemeral: isEphemeral(node),
     isOpen,
     rows: source.rowsOf(path),
@@ -80,7 +80,8 @@ function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(pat
   };
 }
 
-function childrenOf({ path, names, total, fault }: Readonly<Known>, source: BranchSource): Branch[] {
+function childrenOf(node: Readonly<Known>, source: BranchSource): Branch[] {
+  const { path, names, fault } = node;
   if (fault?.code === 'NOAUTH') return [{ ...PLAIN, id: `${path}//denied`, kind: 'denied', path }];
   // Children that could not be read again stay, but do not pass for current.
   const failed: Branch[] = fault === null ? [] : [{ ...PLAIN, id: `${path}//failed`, kind: 'failed', path }];
@@ -104,7 +105,7 @@ function childrenOf({ path, names, total, fault }: Readonly<Known>, source: Bran
     const count = paths.length;
     return [{ ...PLAIN, id, kind: 'group', path, label, count, isEphemeral: areEphemeral, isOpen, children }];
   });
-  return [...failed, ...limited(branches, { id: path, path, unlisted: total - names.length }, source)];
+  return [...failed, ...limited(branches, { id: path, path, unlisted: unlistedOf(node) }, source)];
 }
 
 function limited(
