@@ -1,9 +1,6 @@
 import type { CreateKind } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import type { Replica, ReplicaSource } from './replica.ts';
-
-/** Longest time to wait for a replica that has not yet received the node's creation, ms. */
-const CATCH_UP_MS = 1_000;
+import { CATCH_UP_MS, type Replica, type ReplicaSource } from './replica.ts';
 
 export interface NodeKind {
   readonly kind: Extract<CreateKind, 'persistent' | 'ephemeral' | 'container' | 'ttl'>;

@@ -8,6 +8,9 @@ export type { ChildrenAsked, TextHit, WalkedNode as ReplicaNode } from '@vivariu
  */
 export type Replica = ReplicaReader;
 
+/** Longest time for which a request waits until the replica has a known transaction, ms. */
+export const CATCH_UP_MS = 1_000;
+
 /** Returns the replica; null if there is none, and then reads use the client connection. */
 export type ReplicaSource = () => Replica | null;
 

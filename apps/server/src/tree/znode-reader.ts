@@ -12,13 +12,20 @@ import {
   type StatView,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import { compareNames, joinPath, sortByName } from '@vivarium/jute';
+import { compareNames, counterOf, joinPath, sortByName } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
 import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
-import type { AgedReplica, ChildrenAsked, LastKnownSource, Replica, ReplicaSource } from './replica.ts';
+import {
+  type AgedReplica,
+  CATCH_UP_MS,
+  type ChildrenAsked,
+  type LastKnownSource,
+  type Replica,
+  type ReplicaSource,
+} from './replica.ts';
 import { preferReplica, replicaTree } from './replica-tree.ts';
 import { type MatchMasks, matchesAmong } from './search-matcher.ts';
 import { statViewOf } from './stat-view.ts';
@@ -50,6 +57,8 @@ export interface ZnodeReaderDeps {
   /** Not needed for a tree that never changes. */
   readonly observer?: Pick<TreeObserver, 'watching' | 'isConnected' | 'list' | 'watchNode'>;
   readonly lastKnown?: LastKnownSource;
+  /** Returns the newest zxid that an answer of `tree` has carried. */
+  readonly seenZxid?: () => number;
   /** Returns the server that answers `tree` at this moment. */
   readonly server?: () => NodeView['server'];
 }
@@ -189,6 +198,9 @@ export class ZnodeReader {
     const known = unlessMissing(await this.#deps.tree.stat(path));
     const replica = this.#deps.replica();
     if (known === null || replica === null) return null;
+    // The stream may have sent newer stats of the children already. The first zxid of an epoch has no transaction.
+    const seen = this.#deps.seenZxid?.() ?? 0;
+    if (counterOf(seen) > 0 && !(await replica.reaches(seen, CATCH_UP_MS))) return null;
     try {
       const children = replica.children(path, wanted);
       if (children.stat.pzxid < known.pzxid || children.stat.czxid !== known.czxid) return null;

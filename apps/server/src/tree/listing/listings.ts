@@ -10,7 +10,7 @@ import {
 import { joinPath, nameOf, parentOf, type Stat } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { TAP_WITHIN_MS } from '../changed-nodes.ts';
-import type { Replica, ReplicaSource } from '../replica.ts';
+import { CATCH_UP_MS, type Replica, type ReplicaSource } from '../replica.ts';
 import { preferReplica } from '../replica-tree.ts';
 import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
 import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
@@ -171,7 +171,7 @@ export class Listings {
   async open(path: string, evenMany: boolean, hasFew = false): Promise<ListingView> {
     const { tree, wallMs } = this.#deps;
     const readAtMs = wallMs();
-    if (this.#zxid !== null) await this.#deps.replica()?.reaches(this.#zxid, TAP_WITHIN_MS);
+    if (this.#zxid !== null) await this.#deps.replica()?.reaches(this.#zxid, CATCH_UP_MS);
     const copied = await this.#fromReplica(path);
     const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
     const parent = copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path));

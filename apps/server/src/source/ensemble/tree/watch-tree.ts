@@ -66,7 +66,15 @@ export function watchTree(
   };
   const ensembleTree = clientTree(client);
   const server = () => tree.session.peer ?? undefined;
-  const reader = new ZnodeReader({ tree: ensembleTree, observer: tree, wallMs, replica, lastKnown, server });
+  const reader = new ZnodeReader({
+    tree: ensembleTree,
+    observer: tree,
+    wallMs,
+    replica,
+    lastKnown,
+    server,
+    seenZxid: () => tree.session.lastZxid,
+  });
   const readChanged = changedNodes(replica, ensembleTree, hides);
   const feed = new TreeFeed(hub, async (path, zxid, wanted) => {
     tree.watchNode(path);
