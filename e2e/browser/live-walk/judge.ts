@@ -41,8 +41,8 @@ export class Judge {
     return this.#found;
   }
 
-  async #tree({ tree, matches }: Screen): Promise<void> {
-    this.#same('tree', 'has rows', tree.length + matches.length > 0, true);
+  async #tree({ tree, hasRows }: Screen): Promise<void> {
+    this.#same('tree', 'has rows', hasRows, true);
     for (const { path, ...shown } of this.#own(tree)) {
       const [stored, parent] = await Promise.all([this.#read(path), this.#read(parentOf(path))]);
       const expected = stored &&

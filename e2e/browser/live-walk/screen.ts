@@ -20,6 +20,7 @@ function inPage() {
     search: Object.fromEntries(new URLSearchParams(location.search)),
     isTreePage: location.pathname.endsWith('/tree'),
     isLive: all('[data-link=live]').length > 0,
+    hasRows: all('#tree [role=treeitem]').length > 0,
     tree: all('#tree [role=treeitem]:not([data-hit])').map((row) => {
       const [, children, size] = all(':scope > .mono', row);
       return {

@@ -129,7 +129,9 @@ export class Walk {
     await expect(async () => {
       // A write may still have been under way at the first attempt.
       if (++attempts % 5 === 0) judge = new Judge(this.#here.client, this.#root);
-      expect(await judge.differences(await readScreen(this.#page)), message).toEqual([]);
+      const differences = await judge.differences(await readScreen(this.#page));
+      // The summary of a run keeps only the first line of an error.
+      expect(differences, `${differences[0]}; ${message}`).toEqual([]);
     }).toPass({ timeout: QUIET_MS, intervals: [400, 800] });
     for (const [view, n] of judge.compared) this.#count(`facts of ${view}`, n);
   }
