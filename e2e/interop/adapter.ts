@@ -15,6 +15,7 @@ const RESULTS = join(import.meta.dirname, '../../test-results/interop');
  * fails or runs out of time, its processes end with it. Only a failed suite keeps the traces of its browsers.
  */
 export function register(suite: Suite): void {
+  if (suite.isEmpty) return;
   const minutes = isRelease ? LONG_FORM_MINUTES : (suite.timeoutMinutes ?? SHORT_FORM_MINUTES);
   const options = {
     concurrent: suite.runsAlone !== true,

@@ -27,7 +27,7 @@ import { deploymentSuite } from './suites/ensemble-deployment.ts';
 import { ensembleFaultsSuite } from './suites/ensemble-faults.ts';
 import { ensembleKazooSuite } from './suites/ensemble-kazoo.ts';
 import { mixedEnsemblesSuite } from './suites/ensemble-mixed.ts';
-import { commonSetUpsSuite, failoverSuite, podsSuite } from './suites/failover/suites.ts';
+import { failoverSuite } from './suites/failover/suite.ts';
 import { fullDiskSuite } from './suites/full-disk.ts';
 import { goZkSuite } from './suites/go-zk.ts';
 import { handOversSuite } from './suites/hand-overs.ts';
@@ -66,10 +66,10 @@ import { zkCliTranscriptsSuite } from './suites/zkcli-transcripts.ts';
 /** All suites in the order in which they start. Among those of CI, the longest come first, so that the lanes end together. */
 export const SUITES: readonly Suite[] = [
   kazooSuite,
-  podsSuite,
-  failoverSuite,
+  failoverSuite.pods,
+  failoverSuite.kills,
   mixedEnsemblesSuite,
-  commonSetUpsSuite,
+  failoverSuite.commonSetUps,
   restoreSuite,
   installSuite,
   dashboardKillsSuite,
@@ -99,6 +99,7 @@ export const SUITES: readonly Suite[] = [
   dubboOverrideSuite,
   ensembleFaultsSuite,
   ensembleKazooSuite,
+  failoverSuite.sentences,
   fullDiskSuite,
   fuzzSuite,
   goZkSuite,

@@ -84,9 +84,12 @@ export function firstDifference(apache: readonly string[], vivarium: readonly st
 const secondsSince = (ms: number): string => `${((performance.now() - ms) / 1_000).toFixed(1)} s`;
 
 export interface Suite {
+  /** A part of a suite is called `SUITE: PART`, and either name selects it. */
   readonly name: string;
   /** With `ci`, the short form runs in CI. With `release`, the suite runs only in the release check, or when it is named. */
   readonly tag: 'ci' | 'release';
+  /** Set if the form or the environment chooses none of its checks, so that it is not registered. */
+  readonly isEmpty?: boolean;
   /** Set if the suite keeps all cores busy, or has short timeouts that another suite could make it miss. */
   readonly runsAlone?: true;
   /** Time limit of the short form, if ten minutes are not enough. */

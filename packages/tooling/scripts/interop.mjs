@@ -21,12 +21,15 @@ const specOf = (name) => `${name.replaceAll(' ', '-')}.spec.ts`;
 const isSpec = (name) => existsSync(join(root, 'e2e/interop/browser', specOf(name)));
 const others = names.filter((name) => !isSpec(name));
 const literally = (text) => text.replace(/[^\w -]/g, '\\$&');
-const filter =
-  names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=^(${others.map(literally).join('|')})$`;
+/** Matches the titles of these suites, of their parts, and of parts with these names. */
+const patternOf = (suites) => `^(.+: )?(${suites.map(literally).join('|')})(: .+)?$`;
+const filter = names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=${patternOf(others)}`;
 const tally = new Tally();
 if (names.length === 0 || others.length > 0)
   await runVitest(tally, [...projects('interop'), filter, '--hideSkippedTests'], env);
-for (const name of others) if (!tally.titles.has(name)) tally.addFailure(`no suite is called "${name}"`);
+for (const name of others)
+  if (![...tally.titles].some((title) => title.match(patternOf([name]))))
+    tally.addFailure(`no suite is called "${name}", or none of its checks is chosen`);
 for (const spec of names.filter(isSpec).map(specOf))
   await runPlaywright(tally, `interop/${spec}`, ['--config=e2e/interop', spec], env);
 tally.close();

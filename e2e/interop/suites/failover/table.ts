@@ -20,11 +20,11 @@ export interface Row {
   run(): AsyncIterable<Cell>;
 }
 
-export function runTable(report: SuiteReport, setUps: readonly SetUp[], unknownsMax: number): Promise<void> {
-  const rows = setUps
+/** Returns a row for each set-up, as far as `VIVARIUM_SET_UP` chooses its cells. */
+export function tableRows(setUps: readonly SetUp[]): Row[] {
+  return setUps
     .flatMap(chosenPart)
     .map((setUp) => ({ name: [setUp.name, ...setUp.ways].join(', '), run: () => cellsOf(setUp) }));
-  return runRows(report, rows, unknownsMax);
 }
 
 /** Grades the cells of these rows and prints them. Fails for any false statement, and for too many unknowns. */

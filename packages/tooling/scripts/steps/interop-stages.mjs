@@ -21,8 +21,12 @@ const plainSuites = (...suites) =>
 
 /** The interop suites in the dashboard's half of the release check. */
 export const DASHBOARD_SUITES = [
-  { name: 'modes and failovers on common set-ups', runsAlone: true, gate: longForm('common set-ups') },
-  { name: 'pods, watched in every way to connect', runsAlone: true, gate: longForm('pods') },
+  {
+    name: 'modes and failovers on common set-ups',
+    runsAlone: true,
+    gate: longForm('failover: common set-ups'),
+  },
+  { name: 'pods, watched in every way to connect', runsAlone: true, gate: longForm('failover: pods') },
   { name: 'dashboards behind slow links', runsAlone: true, ...bothForms('slow links') },
   {
     name: 'a first read behind a slow link',
@@ -39,7 +43,12 @@ export const DASHBOARD_SUITES = [
   {
     name: 'failovers as the dashboard records them',
     runsAlone: true,
-    ...seeded('failover', 'VIVARIUM_KILL_SEED'),
+    ...seeded('failover: kills', 'VIVARIUM_KILL_SEED'),
+  },
+  {
+    name: 'sentences about failovers',
+    runsAlone: true,
+    ...seeded('failover: sentences', 'VIVARIUM_KILL_SEED'),
   },
   { name: 'kill -9 of a dashboard that writes', ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED') },
   {

@@ -19,15 +19,20 @@ import type { Kill, Moment, Stage, Watcher } from './watcher.ts';
 const PAUSE_MAX_MS = 2_500;
 /** Longest time between resuming a paused member and the kill. */
 const AFTER_PAUSE_MAX_MS = 300;
+const HAS_JOURNEY = (process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey';
 
 /** Kills the leaders of real ensembles, and compares what each way of observing them says with what the members do. */
 export async function runKills(report: SuiteReport, browser: Browser): Promise<void> {
   for (const setUp of chosenSetUps())
     await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
-  if ((process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey')
+  if (HAS_JOURNEY)
     await report.check('the page Failover shows a kill and a return in one window', () =>
       watchJourney(browser),
     );
+}
+
+export function hasChosenKills(): boolean {
+  return HAS_JOURNEY || chosenSetUps().length > 0;
 }
 
 function chosenSetUps(): readonly SetUp[] {

@@ -20,13 +20,18 @@ import { says, Visitor } from './visitor.ts';
 const REST_MS = 4_000;
 
 const cellName = (scene: Scene, incident: string): string => `sentences, ${scene.name}: ${incident}`;
+const isChosen = (scene: Scene, incident: string): boolean =>
+  new RegExp(process.env.VIVARIUM_SET_UP ?? '').test(cellName(scene, incident));
+
+export function hasChosenSentences(): boolean {
+  return SCENES.some((scene) => scene.incidents.some((each) => isChosen(scene, each)));
+}
 
 /** Returns the rows whose cells are graded by the sentences in a browser, as far as `VIVARIUM_SET_UP` chooses them. */
 export function sentenceRows(browser: Browser): Row[] {
-  const pattern = new RegExp(process.env.VIVARIUM_SET_UP ?? '');
   return SCENES.flatMap((scene, at) => {
     const random = new Random(SEED * SCENES.length + at);
-    const incidents = shuffled(scene.incidents, random).filter((each) => pattern.test(cellName(scene, each)));
+    const incidents = shuffled(scene.incidents, random).filter((each) => isChosen(scene, each));
     return incidents.length === 0
       ? []
       : { name: scene.name, run: () => cellsOf({ ...scene, incidents }, browser, random) };
