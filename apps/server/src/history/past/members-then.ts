@@ -1,6 +1,7 @@
 import type { PastMembers } from '@vivarium/contract';
 import { isOut, type MemberView } from '@vivarium/timeline';
 import type { LoggedEvent } from '../activity/event-log.ts';
+import { releasedLinesAt, releasedRole } from './released-roles.ts';
 
 const EPOCH = 2 ** 32;
 
@@ -19,15 +20,19 @@ export function membersThen(
   members: readonly MemberView[],
 ): PastMembers {
   const epoch = Math.floor(zxid / EPOCH);
-  const leader = leaderOf(epoch, events);
-  if (leader === null) return { epoch, leader, members: [] };
+  const led = leaderOf(epoch, events);
+  if (led === null) return { epoch, leader: null, members: [] };
+  const { leader } = led;
+  const released = releasedLinesAt(timeMs ?? led.atMs, events);
   return {
     epoch,
     leader,
-    members: members.map(({ name }): PastMembers['members'][number] => {
+    members: members.map((member): PastMembers['members'][number] => {
+      const { name } = member;
       const change = timeMs === null ? undefined : changeAt(name, timeMs, events);
       // The leader has committed this very transaction, even if a poll showed its role only later.
       if (name === leader) return { name, role: 'leader' };
+      if (released !== null) return { name, role: releasedRole(member, timeMs, released) };
       if (change === undefined || change.mode === 'leader') return { name, role: 'unknown' };
       const condition = { state: change.state, reason: change.reason, sinceMs: change.atMs };
       return { name, role: change.mode ?? (isOut({ condition }) ? 'down' : 'unknown'), condition };
@@ -35,12 +40,14 @@ export function membersThen(
   };
 }
 
-function leaderOf(epoch: number, events: readonly LoggedEvent[]): string | null {
+function leaderOf(epoch: number, events: readonly LoggedEvent[]): { leader: string; atMs: number } | null {
   for (const event of events) {
-    if (event.kind === 'leader' && event.epoch === epoch) return event.name;
+    const { atMs } = event;
+    if (event.kind === 'leader' && event.epoch === epoch) return { leader: event.name, atMs };
     if (event.kind !== 'notice') continue;
     const { facts } = event;
-    if (facts.what === 'elected' && facts.epoch === epoch && facts.name !== '') return facts.name;
+    if (facts.what === 'elected' && facts.epoch === epoch && facts.name !== '')
+      return { leader: facts.name, atMs };
   }
   return null;
 }

@@ -25,8 +25,8 @@ const MEMBERS = [1, 2, 3].map((id) => ({
   name: `zk-${id}`,
   role: id === 3 ? ('observer' as const) : ('voter' as const),
 }));
-const rolesAt = (epoch: number, timeMs: number) => {
-  const { leader, members } = membersThen({ zxid: epoch * 2 ** 32 + 7, timeMs }, EVENTS, MEMBERS);
+const rolesAt = (epoch: number, timeMs: number | null, events = EVENTS) => {
+  const { leader, members } = membersThen({ zxid: epoch * 2 ** 32 + 7, timeMs }, events, MEMBERS);
   return [leader, ...members.map(({ role }) => role)];
 };
 
@@ -43,4 +43,19 @@ it('knows nothing of an epoch without a record', () => {
 it('assumes no role for a member before it was seen, or while Vivarium did not run', () => {
   expect(rolesAt(4, 500)).toEqual(['zk-1', 'leader', 'unknown', 'unknown']);
   expect(rolesAt(5, 30_000)).toEqual(['zk-2', 'unknown', 'leader', 'unknown']);
+});
+
+it('reads the roles from the events of a release that logged no states', () => {
+  const upgraded = [
+    event(100, { kind: 'leader', name: 'zk-1', epoch: 3 }),
+    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', cause: null, reason: null } }),
+    event(500, { kind: 'notice', facts: { what: 'memberBack', name: 'zk-2', awayMs: 200 } }),
+    event(500, { kind: 'statesEnd' }),
+    ...EVENTS,
+  ];
+  for (const timeMs of [null, 200, 500, 900])
+    expect(rolesAt(3, timeMs, upgraded)).toEqual(['zk-1', 'leader', 'follower', 'observer']);
+  expect(rolesAt(3, 400, upgraded)).toEqual(['zk-1', 'leader', 'down', 'observer']);
+  for (const timeMs of [null, 7_000, 30_000])
+    expect(rolesAt(5, timeMs, upgraded)).toEqual(rolesAt(5, timeMs));
 });
