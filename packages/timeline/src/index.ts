@@ -82,7 +82,7 @@ export type { StateChange } from './model/state-change.ts';
 export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS, UNIT_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type SilentMember, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes, type VoteDecision } from './model/vote-order.ts';
-export { LATE_MS, WITNESS_MS } from './model/waiting-times.ts';
+export { LATE_MS, PAUSE_MS, WITNESS_MS } from './model/waiting-times.ts';
 export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,

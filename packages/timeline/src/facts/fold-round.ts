@@ -7,7 +7,7 @@ import {
 import type { DatedEvent } from '../model/event-times.ts';
 import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
-import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PAUSE_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
 
 /** Whether a member has answered every request since `sinceMs`. */
 export function hasAnsweredSince({ round, suspension }: EnsembleView, id: number, sinceMs: number): boolean {
@@ -119,6 +119,7 @@ function contactAfter(
         // An answer can be overtaken by the end of the connection.
         ledUntilMs: askedMs < (known?.broken?.seenMs ?? 0) ? known?.ledUntilMs : undefined,
         still: stillAfter(known, view, event),
+        pause: pauseAfter(known, view, event),
         ...(figures === undefined ? {} : { countedMs: wallMs - (atMs - figures.atMs) }),
       };
     }
@@ -150,6 +151,16 @@ function contactAfter(
     default:
       return known;
   }
+}
+
+function pauseAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['pause'] {
+  const { askedMs } = event.times;
+  const broken = known?.broken;
+  // A read that our session has waited for prompts the request, and dates the silence.
+  const isPrompted = broken !== undefined && askedMs - broken.seenMs <= IN_FLIGHT_MS;
+  const fromMs = isPrompted ? Math.min(broken.sinceMs, askedMs) : askedMs;
+  const isPause = event.wallMs - fromMs >= PAUSE_MS && hasAnsweredSince(view, event.member, fromMs);
+  return isPause ? { fromMs, toMs: event.wallMs } : known?.pause;
 }
 
 function stillAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['still'] {

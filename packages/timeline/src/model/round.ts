@@ -20,6 +20,8 @@ export interface Contact {
   readonly ledUntilMs?: number | undefined;
   /** Set while it shows the same zxid although the leader has shown a later one: the first and the last such reading. */
   readonly still?: { readonly zxid: number; readonly sinceMs: number; readonly untilMs: number } | undefined;
+  /** The latest time in which it left our requests waiting, and then answered them. */
+  readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** When its metrics were read. */
   readonly countedMs?: number;
   /** The latest break of our session at this member, which happened between `afterMs` and `seenMs`. */

@@ -40,6 +40,8 @@ export const STEADY_MS = 2_500;
 export const STALL_MS = 3_000;
 /** A follower is behind if it lacks a commit this long and applies no other. That takes three readings of its zxid. */
 export const BEHIND_MS = 1_500;
+/** A silence of this length counts as a pause: it is half of the shortest session timeout by default. */
+export const PAUSE_MS = 2_000;
 /** A member that is late for this long gets an event, although no request to it has timed out yet. */
 export const LATE_MS = 3_000;
 /** Members are polled fast for at most this long to find a witness for one that does not answer. */

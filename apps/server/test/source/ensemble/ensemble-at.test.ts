@@ -6,6 +6,8 @@ import {
   unknownMember,
 } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
+import { STATUS } from '../../../../../packages/timeline/test/events.ts';
+import { Watched } from '../../../../../packages/timeline/test/watched.ts';
 import { describeEnsembleAt, ensembleAt } from '../../../src/source/ensemble/past/ensemble-at.ts';
 import { pastOf } from '../../../src/source/ensemble/past/ensemble-past.ts';
 
@@ -113,6 +115,21 @@ describe('ZooKeeper before a change of an application', () => {
     at(100, 'unreachable', 'noWitness');
     at(125);
     expect(say(126)).toMatch(/^unobserved null/);
+  });
+
+  it.each([2_000, 3_000, 4_500])('had a pause if a standalone server answered after %i ms', (ms) => {
+    const alone = new Watched(null, [1]).says(1, 'standalone').wait(60_000);
+    const answer = {
+      type: 'statusPolled',
+      status: { ...STATUS, mode: 'standalone' },
+      askedAtMs: 60_200,
+    } as const;
+    alone.fold(1, { type: 'sessionSilent' }).wait(ms).fold(1, answer).wait(5_000).says(1, 'standalone');
+    expect(ensembleAt(pastOf(alone.view), 70_000)).toMatchObject({
+      state: 'pause',
+      member: 'zk1',
+      forMs: ms + 50,
+    });
   });
 
   it('had a leader if the network did not lead to one follower', () => {

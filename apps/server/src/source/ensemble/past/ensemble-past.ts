@@ -6,14 +6,12 @@ import {
   FAILOVERS_KEPT,
   type FailoverRecord,
   type MemberView,
+  PAUSE_MS,
   SPANS_KEPT,
   type StateChange,
   stateName,
 } from '@vivarium/timeline';
 import { failoverSummaryOf } from '../views/failover-views.ts';
-
-/** A silence of this length counts as a pause: it is half of the shortest session timeout by default, ms. */
-const PAUSE_MS = 2_000;
 
 /** A time in which the ensemble did not serve as usual, or was not observed. */
 export interface Spell {
@@ -45,10 +43,7 @@ export function pastOf(view: EnsembleView): EnsemblePast {
     failovers.at(-FAILOVERS_KEPT)?.startedMs ?? 0,
     unobserved.at(-SPANS_KEPT)?.sinceMs ?? 0,
   );
-  // Without a witness, a break of our session may have been a pause.
-  const broken = members.length === 1 ? view.round?.contacts[members[0]?.id ?? 0]?.broken : undefined;
   const unseen = [
-    ...(broken ? [{ sinceMs: broken.afterMs, untilMs: broken.seenMs }] : []),
     ...unobserved,
     ...(suspension ? [{ sinceMs: suspension.sinceMs, untilMs: suspension.sinceMs + suspension.forMs }] : []),
     // Servers that are no ensemble have no common state.
@@ -57,6 +52,7 @@ export function pastOf(view: EnsembleView): EnsemblePast {
   const spells = [
     ...failovers.flatMap(lostQuorumOf),
     ...members.flatMap((member) => spellsOf(member, view)),
+    ...unwitnessedSpells(view),
     ...unseen.map(
       ({ sinceMs, untilMs }): Spell => ({ kind: 'unobserved', member: null, fromMs: sinceMs, toMs: untilMs }),
     ),
@@ -67,6 +63,16 @@ export function pastOf(view: EnsembleView): EnsemblePast {
 function lostQuorumOf({ cause, gapSinceMs: fromMs, gapMs, endedMs }: FailoverRecord): Spell[] {
   if (fromMs === null || cause.kind === 'silent' || cause.members === undefined) return [];
   return [{ kind: 'noQuorum', member: null, fromMs, toMs: gapMs === null ? endedMs : fromMs + gapMs }];
+}
+
+/** A single server has no witness, so a short silence does not change its state. */
+function unwitnessedSpells({ members: [only, other], round }: EnsembleView): Spell[] {
+  if (only === undefined || other !== undefined) return [];
+  const { pause, broken } = round?.contacts[only.id] ?? {};
+  const spells: Spell[] = pause ? [{ kind: 'pause', member: only.name, ...pause }] : [];
+  // A break of our session may have been a pause too.
+  if (broken) spells.push({ kind: 'unobserved', member: null, fromMs: broken.afterMs, toMs: broken.seenMs });
+  return spells;
 }
 
 function spellsOf({ id, name: member }: MemberView, view: EnsembleView): Spell[] {
