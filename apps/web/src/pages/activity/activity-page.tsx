@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import { Download, Link2 } from 'lucide-react';
 import { useState } from 'react';
 import { useActivityTexts } from '../../shared/activity/en.ts';
-import { keyOfEntry } from '../../shared/activity/entry-key.ts';
+import { entryByKey, keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
@@ -49,7 +49,8 @@ export function ActivityPage() {
   );
   const isByAuthor = search.session !== undefined || search.client !== undefined;
   const isOnlyChanges = search.application !== undefined;
-  const chosen = entries.find((entry) => keyOfEntry(entry) === search.sel);
+  const chosen = entryByKey(entries, search.sel);
+  const chosenKey = chosen && keyOfEntry(chosen);
   const day = new Date(Number(search.from ?? 0)).toLocaleDateString(language === 'zh' ? 'zh-CN' : 'en', {
     dateStyle: 'full',
   });
@@ -72,7 +73,7 @@ export function ActivityPage() {
         isByAuthor={isByAuthor}
         kind={isOnlyChanges ? 'applications' : search.kind}
       />
-      <ListPage current={chosen && search.sel} onClose={() => go({ sel: undefined })}>
+      <ListPage current={chosenKey} onClose={() => go({ sel: undefined })}>
         <Pane
           title={at('title')}
           caption={isLive ? at('live.caption') : at('range.caption', { day })}
@@ -126,9 +127,9 @@ export function ActivityPage() {
             <ActivityList
               key={isLive ? 'live' : `${search.from}-${search.to}`}
               entries={entries}
-              chosen={search.sel ?? null}
+              chosen={chosenKey ?? null}
               areUnfolded={areUnfolded}
-              onChoose={(key) => go({ sel: key === search.sel ? undefined : key })}
+              onChoose={(key) => go({ sel: key === chosenKey ? undefined : key })}
               onTree={(entry) => {
                 const tree = treeBefore(entry);
                 if (tree !== null && page?.writesBy === 'tap')

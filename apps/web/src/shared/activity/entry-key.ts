@@ -8,7 +8,7 @@ export function keyOfEntry(entry: ActivityEntry): string {
     case 'event':
       return `e${Math.round(entry.atMs)}-${entry.facts.what.toLowerCase()}${placeOf(entry)}`;
     case 'alert':
-      return `a${Math.round(entry.atMs)}-${entry.alert.rule}`;
+      return `a${Math.round(entry.atMs)}-${entry.alert.rule}${suffixOf(entry.alert.about)}`;
     case 'application':
       return `c${Math.round(entry.atMs)}-${hashOf(`${entry.application} ${entry.session} ${entry.text.en.split(' (', 1)[0]}`)}`;
     case 'znode':
@@ -22,10 +22,25 @@ export function keyOfEntry(entry: ActivityEntry): string {
   }
 }
 
-/** Tells apart the events of recipes that one check has found. */
-function placeOf({ facts, who }: Extract<ActivityEntry, { kind: 'event' }>): string {
-  return who === null && 'path' in facts ? `-${hashOf(JSON.stringify(facts))}` : '';
+/** Returns the entry that a URL names. Earlier releases left the subject out of the keys of alerts and members. */
+export function entryByKey(
+  entries: readonly ActivityEntry[],
+  key: string | undefined,
+): ActivityEntry | undefined {
+  return (
+    entries.find((each) => keyOfEntry(each) === key) ??
+    entries.find((each) => keyOfEntry(each).startsWith(`${key}-`))
+  );
 }
+
+/** Tells apart the events of recipes or members that one check has found. */
+function placeOf({ facts, who }: Extract<ActivityEntry, { kind: 'event' }>): string {
+  if ('path' in facts) return suffixOf(who === null ? JSON.stringify(facts) : null);
+  // Further members can join an entry later.
+  return suffixOf('name' in facts && facts.what !== 'elected' ? facts.name.split(', ')[0] : null);
+}
+
+const suffixOf = (subject: string | null | undefined): string => (subject ? `-${hashOf(subject)}` : '');
 
 /** Tells apart the changes that one read has found, within the letters that the URL allows. */
 function hashOf(text: string): string {

@@ -28,7 +28,7 @@ export const validateActivitySearch = parameters({
   /** Id of the application whose changes are shown. */
   application: text,
   kind: oneOf(...ACTIVITY_KINDS),
-  sel: matching(/^[a-z0-9-]{1,40}$/),
+  sel: matching(/^[a-z0-9-]{1,64}$/),
 });
 export type ActivitySearch = ReturnType<typeof validateActivitySearch>;
 
