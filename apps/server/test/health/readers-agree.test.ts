@@ -1,7 +1,15 @@
-import { drawnState, enStates, isSilent, stateClause, stateName } from '@vivarium/timeline';
+import {
+  drawnState,
+  enStates,
+  isSilent,
+  liveLanes,
+  stateAt,
+  stateClause,
+  stateName,
+} from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { THREE, Watched } from '../../../../packages/timeline/test/watched.ts';
+import { THREE, Watched, zxidIn } from '../../../../packages/timeline/test/watched.ts';
 import { modeCell, statusReportOf } from '../../src/health/report/status-report.ts';
 import { leaderChanges } from '../../src/health/rules/members/leader-changes.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
@@ -53,6 +61,44 @@ it('lanes, events, findings, status and the past view tell a silent member alike
     }
   });
   fc.assert(property, { seed: 1, numRuns: 30 });
+});
+
+it('lanes and the past view show a follower as behind from when its zxid stood still until it catches up', () => {
+  const property = fc.property(
+    fc.array(fc.integer({ min: 3, max: 6 }), { minLength: 1, maxLength: 3 }),
+    (stalls) => {
+      const watched = new Watched(THREE, [1, 2, 3]);
+      const logged: LoggedEvent[] = [{ kind: 'leader', name: 'zk1', epoch: 1, atMs: 0 }];
+      const states = new StateLog({
+        lastStoredMs: null,
+        add: (facts, atMs = 0) => void logged.push({ ...facts, atMs }),
+      });
+      const lags = [0, ...stalls.flatMap((n) => [...Array.from({ length: n }, (_, at) => at + 1), 0])];
+      const times = lags.map((lag, at) => {
+        const zxid = zxidIn(1, at + 1);
+        watched
+          .wait(1_000)
+          .says(1, 'leader', zxid)
+          .says(2, 'follower', zxid)
+          .says(3, 'follower', zxid - lag);
+        states.update(watched.view);
+        return watched.view.members[2]!.asOfMs!;
+      });
+      const { view } = watched;
+      const { members, writes } = liveLanes(view.members.map((each) => memberForPage(each, view, false)));
+      const told = times.map((timeMs) => {
+        const { role, condition } = membersThen({ zxid: zxidIn(1), timeMs }, logged, view.members)
+          .members[2]!;
+        return `${stateAt(members[2]!.changes, timeMs)} ${stateAt(writes, timeMs)}, ${role} ${stateName(condition!)}`;
+      });
+      expect(told).toEqual(
+        lags.map((lag) =>
+          lag > 0 ? 'behind writable, follower behind' : 'follower writable, follower serving',
+        ),
+      );
+    },
+  );
+  fc.assert(property, { seed: 1, numRuns: 10 });
 });
 
 it.each([

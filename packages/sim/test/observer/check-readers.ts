@@ -46,9 +46,7 @@ function* differingHistories({ id, condition, mode }: MemberView, view: Ensemble
   // A member that is listed anew keeps its lane until it is asked.
   if (condition.reason === 'notAsked') return;
   const isAlike = (told: Parameters<typeof drawnState>[0]): boolean =>
-    condition.state === 'serving'
-      ? told.state === 'serving' && told.mode === mode
-      : stateName(told) === stateName(condition);
+    stateName(told) === stateName(condition) && (condition.state !== 'serving' || told.mode === mode);
   const change = changesOf(view, id).at(-1);
   if (change === undefined || !isAlike(change)) yield 'its live lane';
   const record = view.failovers.findLast(({ state }) => state === 'running');

@@ -80,7 +80,7 @@ function roleChangeOf(
   { phase, mode, failure }: StateChange,
 ): MarkFacts | null {
   if (from === undefined || from.phase === 'unobserved' || phase === 'unobserved') return null;
-  if (mode !== undefined) return { kind: 'serving', mode };
+  if (mode !== undefined) return mode === from.mode ? null : { kind: 'serving', mode };
   return from.phase === 'broadcast' && failure !== null
     ? { kind: 'roleEnded', cause: failure.cause, reason: failure.reason }
     : null;

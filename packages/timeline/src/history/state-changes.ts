@@ -4,7 +4,7 @@ import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { LanePhase } from '../model/failover.ts';
 import type { ChangeTime, PhasedState, StateChange } from '../model/state-change.ts';
-import { TIMED_OUT_MS } from '../model/waiting-times.ts';
+import { READ_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
 
 /** Number of changes that are kept for each member. */
 export const CHANGES_KEPT = 200;
@@ -97,10 +97,9 @@ function withState(
 
 function isSameState(one: PhasedState, other: PhasedState): boolean {
   const isSameService = (one.reason === 'readOnly') === (other.reason === 'readOnly');
-  const isSameEnd = (stateName(one) === 'down') === (stateName(other) === 'down');
   return (
     one.state === other.state &&
-    isSameEnd &&
+    stateName(one) === stateName(other) &&
     one.phase === other.phase &&
     one.mode === other.mode &&
     isSameService
@@ -156,8 +155,11 @@ function timeOf(
     resolutionMs: blurMs,
   });
   if (event.type === 'suspended') return at(wallMs - event.forMs, 0);
+  const { broken, still } = after.round?.contacts[id] ?? {};
+  // A follower has been behind since the first reading of the zxid at which it stands.
+  if (stateName(condition) === 'behind' && last?.state === 'serving' && still !== undefined)
+    return at(still.sinceMs, READ_MS);
   // Silence dates from the last answer.
-  const broken = after.round?.contacts[id]?.broken;
   if (condition.reason === 'late' && broken !== undefined)
     return at(broken.sinceMs, broken.sinceMs - broken.afterMs);
   const wasRefusing = before.members.some((each) => each.id === id && each.failure?.kind === 'refused');

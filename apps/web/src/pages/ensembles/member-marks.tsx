@@ -20,7 +20,7 @@ export function MemberMarks({ card, lt }: { readonly card: EnsembleCard; readonl
 
 function kindOf({ mode, isDown, isBehind }: Member): GlyphKind {
   if (isDown === true) return 'down';
-  return isBehind ? 'syncing' : (mode ?? 'unknown');
+  return isBehind ? 'behind' : (mode ?? 'unknown');
 }
 
 function nameOf(

@@ -17,7 +17,7 @@ import {
   type WriteState,
   withoutRepeats,
 } from '@vivarium/timeline';
-import { glyphOf } from '../../shared/member/appearance.ts';
+import { glyphOf, ROLES } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { type LiveAxis, liveAxis } from './live-axis.ts';
@@ -29,7 +29,6 @@ const WINDOW_MS = 300_000;
 const FIRST_ANSWERS_MS = 1_000;
 /** A member may report its role this long after the record of the first election has ended, ms. */
 const LATE_ROLE_MS = 5_000;
-const ROLES: readonly DrawnState[] = ['leader', 'follower', 'observer'];
 
 /** A stretch of a lane. It ends where the next one begins. */
 export interface Band<State> {

@@ -8,7 +8,7 @@ import { type Band, type Chart, type Lane, percent } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 
-const TIMED: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable'];
+const TIMED: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable', 'behind'];
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {

@@ -1,6 +1,7 @@
 import type { DrawnLanes, DrawnState } from '@vivarium/timeline';
 import { stateAt } from '@vivarium/timeline';
 import { scaleLinear } from 'd3-scale';
+import { ROLES } from '../../shared/member/appearance.ts';
 
 /** Where the present is. The rest of the lane makes a state visible as soon as it begins. */
 const NOW = 0.985;
@@ -11,7 +12,7 @@ const CALM_SHARE = 0.8;
 /** Least distance between two labelled times, as a share of the lane. */
 const TICK_GAP = 0.12;
 const CLOCK_STEPS_MS = [1_000, 5_000, 10_000, 30_000];
-const CALM: readonly DrawnState[] = ['leader', 'follower', 'observer', 'standalone', 'unknown'];
+const CALM: readonly DrawnState[] = [...ROLES, 'standalone', 'unknown'];
 
 /** Maps the last minutes to places on the lanes, from 0 to 1. Times are by the server's clock. */
 export interface LiveAxis {

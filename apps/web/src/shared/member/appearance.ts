@@ -6,6 +6,9 @@ import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
 import { diagramNames, shortNameIn } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
 
+/** The states of a member that takes its part in an ensemble. */
+export const ROLES: readonly GlyphKind[] = ['leader', 'follower', 'observer'];
+
 /** Returns whether this member is the leader. Only the leader is drawn in amber. */
 export function leads(member: MemberView, standing: StandingView): boolean {
   return standing.verdict.kind === 'led' && standing.leader === member.id;
@@ -38,6 +41,7 @@ export function lagText(lagTxns: number, t: Translate): string {
 export function modeLine(member: MemberView, t: Translate): string {
   const drawn = drawnState({ ...member.condition, mode: member.mode, phase: member.phase });
   if (drawn === 'unknown' && !isUnobserved(member)) return t('member.noMode');
+  if (drawn === 'behind') return `Mode: ${member.mode}`;
   if (drawn === member.mode && drawn !== 'looking')
     return member.isShared ? t('member.shared') : `Mode: ${drawn}`;
   return t(`glyph.${drawn === 'discovery' ? 'syncing' : drawn}`).toLowerCase();

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { PastMembers as Members } from '@vivarium/contract';
-import { drawnState } from '@vivarium/timeline';
+import { drawnState, isInSync } from '@vivarium/timeline';
 import { pastMembersQuery } from '../api/past.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useShorten } from '../stores/member-names.ts';
@@ -35,7 +35,7 @@ function Roles({ members }: { readonly members: Members['members'] }) {
   return (
     <ul>
       {members.map(({ name, role, condition }) => {
-        const kind = condition === undefined || condition.state === 'serving' ? role : drawnState(condition);
+        const kind = condition === undefined || isInSync({ condition }) ? role : drawnState(condition);
         return (
           <li key={name} data-role={role}>
             <Glyph kind={kind} size={14} />

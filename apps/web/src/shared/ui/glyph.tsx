@@ -72,6 +72,12 @@ const SHAPES: Record<GlyphKind, React.ReactNode> = {
   notServing: <circle cx="8" cy="8" r="5.5" className={css.stroke} />,
   discovery: SYNCING,
   syncing: SYNCING,
+  behind: (
+    <>
+      <circle cx="8" cy="8" r="5.5" className={css.stroke} />
+      <path d="M8 2.5a5.5 5.5 0 0 0 0 11z" className={css.fill} />
+    </>
+  ),
   paused: (
     <>
       <circle cx="8" cy="8" r="6" className={css.fill} />
