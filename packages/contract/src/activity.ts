@@ -231,7 +231,7 @@ export const activityEntry = Type.Union([
     closed,
   ),
   /** An alert that fired or was resolved. */
-  Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView }, closed),
+  Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView, ...repeats }, closed),
   /** Writes that get no entry of their own (see `activityReason`), collapsed into one entry. */
   Type.Object(
     {

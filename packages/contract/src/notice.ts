@@ -74,6 +74,20 @@ export const noticeFacts = Type.Union([
     },
     closed,
   ),
+  /** A follower or observer serves, but lacks the leader's writes. */
+  Type.Object({ what: Type.Literal('memberBehind'), name: memberNames }, closed),
+  Type.Object(
+    {
+      what: Type.Literal('memberCaughtUp'),
+      name: memberNames,
+      forMs: Type.Number(),
+      /** Set if Vivarium was restarted meanwhile, so that `forMs` is an upper bound. */
+      isUnobserved: Type.Optional(Type.Literal(true)),
+    },
+    closed,
+  ),
+  /** A member that was down or behind has left the list of members, which ends its fault. */
+  Type.Object({ what: Type.Literal('memberRemoved'), name: memberNames }, closed),
   /** An election recipe has a new leader. `how` is the way that the previous leader lost its role; null if unknown. */
   Type.Object(
     {

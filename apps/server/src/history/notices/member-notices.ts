@@ -1,38 +1,54 @@
 import type { Change, EventView, FailoverSummary, NoticeFacts, StandingView } from '@vivarium/contract';
 import {
+  changesOf,
   type EnsembleView,
   estimateOutage,
   hasQuorum,
   isVague,
+  LATE_MS,
   type Suspension,
   stateName,
 } from '@vivarium/timeline';
 import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
+import {
+  type DatedNotice,
+  endOf,
+  type Fault,
+  hasCaughtUp,
+  isRemoved,
+  keyOfFault,
+  keysEndedBy,
+  type OpenFault,
+  openFaultsOf,
+} from './open-faults.ts';
 
-/** Key of a lost quorum. All other keys are member names. */
-const QUORUM = '';
+const QUORUM = keyOfFault({ what: 'quorumLost' });
 /** Minimum duration of a reported outage, ms. Filters out quick restarts and single late answers. */
 const SHORT_MS = 1_000;
 /** An outage counts as over only after this long without a failure, ms. An overloaded member answers intermittently. */
 const STEADY_MS = 3_000;
 
+const leastMsOf = ({ what }: Fault): number => (what === 'memberBehind' ? LATE_MS : SHORT_MS);
+
 /** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
 export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
 
-/** Follows the ensemble's state and reports elections, lost quorums, suspensions, and members that go down or come back. */
+/** Follows the ensemble's state and reports elections, lost quorums, suspensions, and the faults of members with their ends. */
 export class MemberNotices {
   readonly #viewModel: EnsembleViewModel;
   readonly #listeners = new Set<MemberListener>();
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
   /** The latest failure of all that is down. A process that ends may reset a connection before it refuses the next. */
-  readonly #failures = new Map<string, NoticeFacts>();
-  /** Since when each member has been in the state that it was last reported down or out of reach with. */
+  readonly #failures = new Map<string, Fault>();
+  /** Start of the state in which each fault of a member was last seen. */
   readonly #sinceMs = new Map<string, number>();
-  /** The reported faults that no event has ended yet, with their start. A member's lasts until it serves. */
-  readonly #unended = new Map<string, { readonly sinceMs: number; readonly isUnobserved?: true }>();
+  /** The reported faults that wait only for their member, or the ensemble, to recover. */
+  readonly #unended = new Map<string, OpenFault>();
+  /** The server id that each name has had. */
+  readonly #servers = new Map<string, number>();
   readonly #elections = new Set<number>();
   /** The latest election, or null once it has finished (members have joined and a write has been acknowledged). */
   #running: FailoverSummary | null = null;
@@ -46,10 +62,10 @@ export class MemberNotices {
   #otherTreeMs: number | undefined;
   /** Start of the latest time without sight that was reported. */
   #unobservedMs: number | undefined;
-  readonly #outages = new LifeCycle<NoticeFacts>(({ value, phase, sinceMs }) => ({
-    forMs: SHORT_MS,
+  readonly #outages = new LifeCycle<Fault>(({ value, phase, sinceMs }) => ({
+    forMs: leastMsOf(value),
     calmMs: phase === 'firing' ? STEADY_MS : 0,
-    datedMs: (value.what === 'memberDown' ? this.#sinceMs.get(value.name) : undefined) ?? sinceMs,
+    datedMs: this.#sinceMs.get(keyOfFault(value)) ?? sinceMs,
   }));
   readonly #timers = new Set<ReturnType<typeof setTimeout>>();
   readonly #unfollow: () => void;
@@ -62,6 +78,8 @@ export class MemberNotices {
       this.#sightReturned(viewModel.current);
       if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
       for (const change of changes ?? []) this.#apply(change, hub.nowMs);
+      this.#behind(viewModel.current, hub.nowMs);
+      this.#endRemoved(viewModel.current, hub.nowMs);
       this.#endServed(hub.nowMs);
     });
   }
@@ -73,20 +91,8 @@ export class MemberNotices {
   }
 
   /** Takes over the faults that the events of earlier runs, oldest first, have left without an end. */
-  resume(events: readonly { readonly facts: NoticeFacts; readonly atMs: number }[]): void {
-    for (const { facts, atMs } of events) {
-      const key = facts.what === 'memberDown' || facts.what === 'memberBack' ? facts.name : QUORUM;
-      // Earlier releases, whose events have no `condition`, did not report when a member served.
-      if (facts.what === 'memberDown' ? facts.condition !== undefined : facts.what === 'quorumLost')
-        this.#unended.set(key, { sinceMs: atMs, isUnobserved: true });
-      // Earlier releases ended a lost quorum only with its election.
-      else if (
-        facts.what === 'memberBack'
-          ? !facts.isNotServing
-          : facts.what === 'quorumBack' || facts.what === 'elected'
-      )
-        this.#unended.delete(key);
-    }
+  resume(events: readonly DatedNotice[]): void {
+    for (const [key, open] of openFaultsOf(events)) this.#unended.set(key, open);
   }
 
   close(): void {
@@ -138,7 +144,7 @@ export class MemberNotices {
   #quorum({ verdict, gapSinceMs }: StandingView, nowMs: number): void {
     if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen') this.#wasLed = true;
     // Ports that are all closed may be those of a tunnel, so they only continue a loss that members have shown.
-    const isLost = verdict.kind === 'noQuorum' || this.#outages.courses.get(QUORUM)?.phase === 'firing';
+    const isLost = verdict.kind === 'noQuorum' || this.#isFiring(QUORUM);
     if (!isLost || hasQuorum(verdict) !== false) this.#note(QUORUM, null, nowMs);
     else if (this.#wasLed) this.#note(QUORUM, { what: 'quorumLost' }, nowMs);
     this.#gapSinceMs = gapSinceMs;
@@ -146,11 +152,12 @@ export class MemberNotices {
 
   #member({ what, member, condition, detail, reason, atMs, sinceMs = atMs }: EventView): void {
     if (member === null) return;
+    const key = keyOfFault({ what: 'memberDown', name: member });
     if (what === 'memberUp') {
       this.#seen.add(member);
-      this.#note(member, null, atMs);
+      this.#note(key, null, atMs);
     } else if (condition !== undefined && this.#seen.has(member)) {
-      this.#sinceMs.set(member, sinceMs);
+      this.#sinceMs.set(key, sinceMs);
       const unseen = stateName(condition) === 'unreachable' ? ({ isUnobserved: true } as const) : {};
       const facts = {
         what: 'memberDown',
@@ -160,29 +167,44 @@ export class MemberNotices {
         reason: reason ?? null,
         ...unseen,
       } as const;
-      if (this.#corrects(facts)) this.#notify(facts, sinceMs);
-      this.#note(member, facts, atMs);
+      if (this.#corrects(key, facts)) this.#notify(facts, sinceMs);
+      this.#note(key, facts, atMs);
     }
   }
 
+  #behind(view: EnsembleView, nowMs: number): void {
+    for (const member of view.members) {
+      const fault = { what: 'memberBehind', name: member.name } as const;
+      const key = keyOfFault(fault);
+      if (stateName(member.condition) === 'behind') {
+        this.#sinceMs.set(key, changesOf(view, member.id).at(-1)?.sinceMs ?? nowMs);
+        this.#note(key, fault, nowMs);
+      } else if (hasCaughtUp(member) || !this.#isFiring(key)) this.#note(key, null, nowMs);
+    }
+  }
+
+  #isFiring(key: string): boolean {
+    return this.#outages.courses.get(key)?.phase === 'firing';
+  }
+
   /** Whether a fault was reported in other words. Witnesses may show only later what a silence meant. */
-  #corrects({ name, condition }: NoticeFacts & { readonly what: 'memberDown' }): boolean {
-    const told = this.#failures.get(name);
-    if (told?.what !== 'memberDown' || this.#outages.courses.get(name)?.phase !== 'firing') return false;
+  #corrects(key: string, { condition }: Fault & { readonly what: 'memberDown' }): boolean {
+    const told = this.#failures.get(key);
+    if (told?.what !== 'memberDown' || !this.#isFiring(key)) return false;
     if (told.condition === undefined || condition === undefined || condition.reason === 'noWitness')
       return false;
     return stateName(told.condition) !== stateName(condition);
   }
 
   /** Records a failure or a recovery, and judges it again when it may have lasted. */
-  #note(key: string, failure: NoticeFacts | null, atMs: number): void {
+  #note(key: string, failure: Fault | null, atMs: number): void {
     const hasChanged = this.#failures.has(key) !== (failure !== null);
     if (hasChanged) this.#judge(atMs);
     if (failure === null) this.#failures.delete(key);
     else this.#failures.set(key, failure);
     if (!hasChanged) return;
     this.#judge(atMs);
-    const waitMs = failure === null ? STEADY_MS : SHORT_MS;
+    const waitMs = failure === null ? STEADY_MS : leastMsOf(failure);
     const timer = setTimeout(() => {
       this.#timers.delete(timer);
       this.#judge(atMs + waitMs);
@@ -200,40 +222,45 @@ export class MemberNotices {
     for (const outage of this.#outages.settle(nowMs)) this.#ended(outage);
   }
 
-  #ended({ value, phase, sinceMs, readingSinceMs: endMs }: Course<NoticeFacts>): void {
+  #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: Course<Fault>): void {
     if (phase !== 'firing') return;
-    const key = value.what === 'memberDown' ? value.name : QUORUM;
-    this.#unended.set(key, { sinceMs });
-    if (key !== QUORUM && this.#servingSinceMs(key) === null)
-      this.#notify({ what: 'memberBack', name: key, awayMs: endMs - sinceMs, isNotServing: true }, endMs);
-    else this.#end(key, endMs);
+    const open = { fault, sinceMs };
+    this.#unended.set(keyOfFault(fault), open);
+    if (!this.#end(open, endMs) && fault.what === 'memberDown')
+      this.#notify(
+        { what: 'memberBack', name: fault.name, awayMs: endMs - sinceMs, isNotServing: true },
+        endMs,
+      );
   }
 
   #endServed(nowMs: number): void {
-    for (const key of this.#unended.keys()) if (!this.#outages.courses.has(key)) this.#end(key, nowMs);
+    for (const [key, open] of this.#unended) if (!this.#outages.courses.has(key)) this.#end(open, nowMs);
   }
 
-  /** Reports the end of a fault if its member, or the ensemble, serves. */
-  #end(key: string, earliestMs: number): void {
-    const [fault, servingMs] = [this.#unended.get(key), this.#servingSinceMs(key)];
-    if (fault === undefined || servingMs === null) return;
-    this.#unended.delete(key);
-    const { sinceMs, ...unseen } = fault;
-    const atMs = Math.max(earliestMs, servingMs);
-    this.#notify(
-      key === QUORUM
-        ? { what: 'quorumBack', ...unseen }
-        : { what: 'memberBack', name: key, awayMs: atMs - sinceMs, isServing: true, ...unseen },
-      atMs,
-    );
+  /** Reports the end of a fault if it is over, and returns whether it is. */
+  #end(open: OpenFault, earliestMs: number): boolean {
+    const end = endOf(open, this.#viewModel.current, earliestMs);
+    if (end === null) return false;
+    this.#unended.delete(keyOfFault(open.fault));
+    this.#notify(end.facts, end.atMs);
+    return true;
   }
 
-  /** Returns null while the member or the ensemble is not seen to serve, and 0 if it does since an unknown time. */
-  #servingSinceMs(key: string): number | null {
-    const { members, verdict } = this.#viewModel.current;
-    if (key === QUORUM) return hasQuorum(verdict) === true ? 0 : null;
-    const { state, sinceMs } = members.find(({ name }) => name === key)?.condition ?? {};
-    return state === 'serving' || state === 'standalone' ? (sinceMs ?? 0) : null;
+  #endRemoved(view: EnsembleView, nowMs: number): void {
+    for (const { name, server } of view.members) if (server != null) this.#servers.set(name, server);
+    const waiting = [...this.#unended.values()].map(({ fault }) => fault);
+    for (const fault of [...this.#failures.values(), ...waiting]) {
+      if (fault.what === 'quorumLost' || !isRemoved(fault.name, this.#servers.get(fault.name), view))
+        continue;
+      const facts = { what: 'memberRemoved', name: fault.name } as const;
+      const keys = keysEndedBy(facts);
+      if (keys.some((key) => this.#isFiring(key) || this.#unended.has(key))) this.#notify(facts, nowMs);
+      for (const key of keys) {
+        this.#failures.delete(key);
+        this.#outages.forget(key);
+        this.#unended.delete(key);
+      }
+    }
   }
 
   #election(failover: FailoverSummary, nowMs: number): void {

@@ -86,6 +86,9 @@ export function keyOfNotice(facts: NoticeFacts): string {
     case 'memberDown':
       return `${facts.isUnobserved ? 'memberUnreachable' : facts.what} ${facts.name}`;
     case 'memberBack':
+    case 'memberBehind':
+    case 'memberCaughtUp':
+    case 'memberRemoved':
       return `${facts.what} ${facts.name}`;
     case 'joined':
     case 'left':

@@ -7,6 +7,7 @@ import { Hub } from '../../../src/stream/hub.ts';
 
 const START_MS = 1_000_000;
 const SERVING: Condition = { state: 'serving', reason: 'answers', sinceMs: null };
+const BEHIND: Condition = { state: 'serving', reason: 'stalled', sinceMs: null };
 const USUAL: Partial<Record<EventView['what'], Condition>> = {
   memberDown: { state: 'down', reason: 'refused', sinceMs: null },
   memberUnreachable: { state: 'unreachable', reason: 'noWitness', sinceMs: null },
@@ -43,6 +44,18 @@ function watchMembers() {
         detail: 'refused',
         ...(isMute(condition.state) && { condition }),
       });
+    },
+    /** Lists members by their server ids for five seconds. */
+    async list(conditions: Record<number, Condition>): Promise<void> {
+      const listed = Object.entries(conditions).map(([id, condition]) => ({
+        ...unknownMember(Number(id)),
+        server: Number(id),
+        name: `zk-${id}`,
+        condition,
+      }));
+      viewModel.update({ ...viewModel.current, members: listed });
+      standing('led', null);
+      await vi.advanceTimersByTimeAsync(5_000);
     },
     async failover(failover: Partial<FailoverSummary>): Promise<void> {
       hub.publish({ kind: 'failover', failover: { state: 'ended', gapMs: 178, ...failover } } as Change);
@@ -265,4 +278,55 @@ it('gives no length for an outage that ended in a long time without sight', asyn
   const outage = { gapMs: 1_800_000, gapBoundsMs: { min: 200, max: 3_600_000 } };
   await failover({ id: 1, fromLeader: 3, toLeader: 2, toEpoch: 2, ...outage });
   expect(listener.mock.lastCall?.[0]).toMatchObject({ what: 'elected', gapMs: null });
+});
+
+it.each<Condition>([
+  { state: 'serving', reason: 'leaderLost', sinceMs: null },
+  { state: 'notServing', reason: 'saysSo', sinceMs: null },
+])(
+  'reports a follower that is behind once, and its end only when it is in sync ($reason)',
+  async (between) => {
+    const { told, list } = watchMembers();
+    for (const condition of [SERVING, BEHIND, between, BEHIND, between, SERVING])
+      await list({ 1: condition });
+    expect(told).toEqual([
+      ['memberBehind', expect.closeTo(5_000, -3)],
+      ['memberCaughtUp', expect.closeTo(25_000, -3)],
+    ]);
+  },
+);
+
+it('does not report a follower that is behind for a moment', async () => {
+  const { told, after } = watchMembers();
+  await after(0, 'memberUp', BEHIND);
+  await after(2_000, 'memberUp');
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(told).toEqual([]);
+});
+
+it.each([SERVING, USUAL.memberDown!])(
+  'ends all faults of a removed member with one event, while another is $state',
+  async (other) => {
+    const { told, after, list } = watchMembers();
+    await after(0, 'memberUp');
+    await list({ 1: BEHIND, 2: SERVING, 3: other });
+    await after(0, 'memberDown');
+    await list({ 1: USUAL.memberDown!, 2: SERVING, 3: other });
+    await list({ 2: SERVING, 3: other });
+    await list({ 1: SERVING, 2: SERVING, 3: other });
+    expect(told.map(([what]) => what)).toEqual(['memberBehind', 'memberDown', 'memberRemoved']);
+  },
+);
+
+it('ends the faults of an earlier run by a removal only once all members are found', async () => {
+  const { members, told, list } = watchMembers();
+  members.resume([
+    ...['zk-1', 'zk-3', 'zk-4'].map((name) => ({ atMs: 0, facts: { what: 'memberBehind', name } as const })),
+    { atMs: 1, facts: { what: 'memberRemoved', name: 'zk-4' } },
+  ]);
+  await list({ 2: SERVING });
+  await list({ 2: SERVING, 3: unknownMember(3).condition });
+  expect(told).toEqual([]);
+  await list({ 2: SERVING, 3: SERVING });
+  expect(told.map(([what]) => what)).toEqual(['memberRemoved', 'memberCaughtUp']);
 });

@@ -105,6 +105,8 @@ export const en = {
   'event.treeLost': 'The tree was lost or replaced',
   'event.memberBack': '\0 answered again',
   'event.memberNotServing': '\0 answered again, but did not serve yet',
+  'event.memberCaughtUp': '\0 caught up',
+  'event.memberRemoved': '\0 is no longer listed as a member',
   'event.backAfter': ({ took }) => `back after ${took}`,
   'event.away': ({ took }) => `after ${took}`,
   'event.writes': ({ n }) => many(n, 'write', 'writes'),

@@ -52,7 +52,12 @@ function signOf(entry: Single): [LucideIcon, string | undefined] {
       return facts.isUnobserved ? [EyeOff, undefined] : [Unplug, css.bad];
     case 'unobserved':
       return [EyeOff, undefined];
+    case 'memberBehind':
+      return [CircleAlert, css.warn];
+    case 'memberRemoved':
+      return [Unplug, undefined];
     case 'memberBack':
+    case 'memberCaughtUp':
     case 'quorumBack':
       return [Plug, css.good];
     case 'quorumLost':

@@ -120,7 +120,7 @@ export function clientFrom({ address, session }: ActivityClient, at: ActivityTra
 /** Returns the display texts for one write, event or alert. */
 export function entryLine(entry: Single, speech: Speech): EntryLine {
   const line = singleLine(entry, speech);
-  if (entry.kind === 'write' || entry.kind === 'alert' || entry.kind === 'gap') return line;
+  if (entry.kind === 'write' || entry.kind === 'gap') return line;
   const { count = 1, atMs, firstAtMs = atMs } = entry;
   if (count === 1) return line;
   const span = spanText(Math.max(1_000, atMs - firstAtMs), speech.at);
@@ -202,6 +202,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
     ...plainLine(text, detail, name, at('member')),
     name,
   });
+  const after = (ms: number): string =>
+    'isUnobserved' in facts ? at('event.orEarlier') : at('event.away', { took: formatTook(ms, t) });
   switch (facts.what) {
     case 'elected': {
       const { name, from, epoch } = facts;
@@ -234,8 +236,14 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
           ? t('members.became.serving', { names: '\0' })
           : at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
         facts.name,
-        facts.isUnobserved ? at('event.orEarlier') : at('event.away', { took: formatTook(facts.awayMs, t) }),
+        after(facts.awayMs),
       );
+    case 'memberBehind':
+      return memberLine(t('members.became.behind', { names: '\0' }), facts.name, '');
+    case 'memberCaughtUp':
+      return memberLine(at('event.memberCaughtUp'), facts.name, after(facts.forMs));
+    case 'memberRemoved':
+      return memberLine(at('event.memberRemoved'), facts.name, '');
     case 'suspended': {
       const text = t('cause.suspended', { took: formatTook(facts.forMs, t) });
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');

@@ -103,6 +103,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.treeLost': '节点树已丢失或被替换',
   'event.memberBack': '\0 恢复应答',
   'event.memberNotServing': '\0 恢复应答，但当时尚未提供服务',
+  'event.memberCaughtUp': '\0 已恢复同步',
+  'event.memberRemoved': '\0 已不在成员列表中',
   'event.backAfter': ({ took }) => `已恢复，历时 ${took}`,
   'event.away': ({ took }) => `历时 ${took}`,
   'event.writes': ({ n }) => `${count(n)} 次写入`,

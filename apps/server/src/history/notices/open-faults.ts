@@ -1,0 +1,103 @@
+import type { NoticeFacts } from '@vivarium/contract';
+import {
+  type EnsembleView,
+  hasQuorum,
+  isInSync,
+  isStale,
+  LATE_MS,
+  type MemberView,
+} from '@vivarium/timeline';
+
+/** An event that a later one must end. */
+export type Fault = Extract<NoticeFacts, { what: 'quorumLost' | 'memberDown' | 'memberBehind' }>;
+
+/** A reported fault that no event has ended yet. */
+export interface OpenFault {
+  readonly fault: Fault;
+  readonly sinceMs: number;
+  /** Set if an earlier run has reported it. */
+  readonly isUnobserved?: true;
+}
+
+export interface DatedNotice {
+  readonly facts: NoticeFacts;
+  readonly atMs: number;
+}
+
+export function keyOfFault({ what, name = '' }: { what: Fault['what']; name?: string }): string {
+  return `${what} ${name}`;
+}
+
+/** Returns the faults that these events, oldest first, have left without an end. */
+export function openFaultsOf(events: readonly DatedNotice[]): Map<string, OpenFault> {
+  const open = new Map<string, OpenFault>();
+  for (const { facts, atMs } of events) {
+    for (const key of keysEndedBy(facts)) open.delete(key);
+    // Earlier releases, whose events have no `condition`, did not report when a member served.
+    if (facts.what === 'memberDown' && facts.condition === undefined) continue;
+    if (facts.what === 'memberDown' || facts.what === 'memberBehind' || facts.what === 'quorumLost')
+      open.set(keyOfFault(facts), { fault: facts, sinceMs: atMs, isUnobserved: true });
+  }
+  return open;
+}
+
+export function keysEndedBy(facts: NoticeFacts): string[] {
+  const keys = (name: string, ...kinds: Fault['what'][]): string[] =>
+    kinds.map((what) => keyOfFault({ what, name }));
+  switch (facts.what) {
+    // Earlier releases ended a lost quorum only with its election.
+    case 'elected':
+    case 'quorumBack':
+      return keys('', 'quorumLost');
+    case 'memberBack':
+      return facts.isNotServing ? [] : keys(facts.name, 'memberDown');
+    case 'memberCaughtUp':
+      return keys(facts.name, 'memberBehind');
+    case 'memberRemoved':
+      return keys(facts.name, 'memberDown', 'memberBehind');
+    default:
+      return [];
+  }
+}
+
+/** Returns the event that ends a fault; null until its member, or the ensemble, is seen to have recovered. */
+export function endOf(
+  { fault, sinceMs, ...unseen }: OpenFault,
+  { members, verdict }: EnsembleView,
+  earliestMs: number,
+): DatedNotice | null {
+  if (fault.what === 'quorumLost')
+    return hasQuorum(verdict) === true
+      ? { facts: { what: 'quorumBack', ...unseen }, atMs: earliestMs }
+      : null;
+  const { name } = fault;
+  const member = members.find((each) => each.name === name);
+  if (member === undefined || !serves(member)) return null;
+  const atMs = Math.max(earliestMs, member.condition.sinceMs ?? 0);
+  const forMs = atMs - sinceMs;
+  if (fault.what === 'memberDown')
+    return { facts: { what: 'memberBack', name, awayMs: forMs, isServing: true, ...unseen }, atMs };
+  // The first answers of a run cannot show yet that a zxid still stands.
+  if (unseen.isUnobserved && atMs - (member.condition.sinceMs ?? 0) < 2 * LATE_MS) return null;
+  return hasCaughtUp(member) ? { facts: { what: 'memberCaughtUp', name, forMs, ...unseen }, atMs } : null;
+}
+
+export function hasCaughtUp(member: MemberView): boolean {
+  return isInSync(member) && !isStale(member);
+}
+
+/**
+ * Whether a member has left the ensemble. Its name alone can also be missing while the members are being found.
+ * @param server the server id that it had, if that is known
+ */
+export function isRemoved(name: string, server: number | undefined, { members }: EnsembleView): boolean {
+  const listed = members.find((each) => each.name === name);
+  if (listed !== undefined && listed.server !== null) return false;
+  const servers = members.flatMap((each) => each.server ?? []);
+  if (server !== undefined && servers.length > 0 && !servers.includes(server)) return true;
+  return listed === undefined && members.length > 1 && members.every(serves);
+}
+
+function serves({ condition: { state } }: MemberView): boolean {
+  return state === 'serving' || state === 'standalone';
+}
