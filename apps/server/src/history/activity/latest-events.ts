@@ -51,7 +51,14 @@ function levelOf({ level, about, told }: Dated): EventLevel {
 function repeatKeyOf(told: Told): string | null {
   if (told.kind === 'znode') return `znode ${told.isBelow ? 'below' : told.op} ${told.path}`;
   if (told.kind === 'application') return `application ${told.application} ${told.what} ${told.text.en}`;
-  return told.kind === 'event' && 'path' in told.facts ? `${told.who} ${keyOfNotice(told.facts)}` : null;
+  if (told.kind === 'alert') {
+    const { rule, about, text, endedMs } = told.alert;
+    return `alert ${rule} ${about} ${endedMs === null} ${text?.en}`;
+  }
+  if (told.kind !== 'event') return null;
+  const { facts, who } = told;
+  const isFrequent = 'path' in facts || facts.what === 'memberBehind' || facts.what === 'memberCaughtUp';
+  return isFrequent ? `${who} ${keyOfNotice(facts)}` : null;
 }
 
 function foldRepeats(entries: readonly Told[]): Told[] {

@@ -2,6 +2,7 @@ import { type AlertView, type NoticeFacts, noticeView } from '@vivarium/contract
 import Value from 'typebox/value';
 import { expect, it } from 'vitest';
 import { joinOutages } from '../../../src/history/activity/join-outages.ts';
+import { latestEvents } from '../../../src/history/activity/latest-events.ts';
 import type { Dated } from '../../../src/history/activity/list-parts.ts';
 
 function event(atMs: number, facts: object): Dated {
@@ -53,6 +54,16 @@ it('shows a resolved problem only once, at the time at which it ended', () => {
   expect(joinOutages(events).map(textOf)).toEqual([
     '61000 alert zk-2 until null',
     '89000 alert zk-1 until 89000',
+  ]);
+});
+
+it('counts the repeats of an alert among the latest events, apart from one that still fires', () => {
+  const resolved = [1, 2, 3, 4].map((n) => alert(n, 'zk-1', n));
+  const events = [...resolved, alert(5, 'zk-2', 5), alert(6, 'zk-1', null)];
+  expect(latestEvents(events, 'important').entries).toMatchObject([
+    { atMs: 6 },
+    { atMs: 5 },
+    { atMs: 4, firstAtMs: 1, count: 4 },
   ]);
 });
 
