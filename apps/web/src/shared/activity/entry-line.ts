@@ -202,8 +202,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
     ...plainLine(text, detail, name, at('member')),
     name,
   });
-  const after = (ms: number): string =>
-    'isUnobserved' in facts ? at('event.orEarlier') : at('event.away', { took: formatTook(ms, t) });
+  const after = (took: string): string =>
+    'isUnobserved' in facts ? at('event.orEarlier') : at('event.away', { took });
   switch (facts.what) {
     case 'elected': {
       const { name, from, epoch } = facts;
@@ -236,12 +236,12 @@ export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speec
           ? t('members.became.serving', { names: '\0' })
           : at(facts.isNotServing ? 'event.memberNotServing' : 'event.memberBack'),
         facts.name,
-        after(facts.awayMs),
+        after(formatTook(facts.awayMs, t)),
       );
     case 'memberBehind':
       return memberLine(t('members.became.behind', { names: '\0' }), facts.name, '');
     case 'memberCaughtUp':
-      return memberLine(at('event.memberCaughtUp'), facts.name, after(facts.forMs));
+      return memberLine(at('event.memberCaughtUp'), facts.name, after(spanText(facts.forMs, at)));
     case 'memberRemoved':
       return memberLine(at('event.memberRemoved'), facts.name, '');
     case 'suspended': {
