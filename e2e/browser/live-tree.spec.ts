@@ -20,7 +20,8 @@ function marksOf(page: Page, path: string) {
 test('changes by other clients appear without a reload', async ({ page, vivarium, other }) => {
   await other.create('/live');
   await vivarium.open(page, treeUrl('/live/box'));
-  await expect(row(page, '/live')).toBeVisible();
+  await expect(row(page, '/live')).toHaveAttribute('aria-expanded', 'true');
+  await expect(page.getByRole('tree')).not.toContainText('Reading…');
   const marks = await marksOf(page, '/live/box');
   await other.create('/live/box', 'one');
   await expect.poll(() => marks.jsonValue()).toContain('created');

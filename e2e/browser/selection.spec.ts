@@ -19,6 +19,7 @@ test('the table, the tree and the results share a selection, on which the menu a
   await vivarium.open(page, treeUrl('/a'));
   await page.getByLabel('Select host').click();
   await row(page, '/b').dblclick();
+  await expect(row(page, '/b')).toHaveAttribute('aria-selected', 'true');
   // The keys act on a znode that was opened after the last tick.
   await page.keyboard.press('Delete');
   await press(page.getByRole('dialog', { name: 'Delete /b' }), 'Cancel');

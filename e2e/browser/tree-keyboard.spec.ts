@@ -37,6 +37,7 @@ test('a znode is created, edited, merged, renamed, deleted and brought back by k
   const save = async (version: number): Promise<void> => {
     await keyboard.press('Control+s');
     await expect(page.getByTestId('review')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeEnabled();
     await keyboard.press('Control+Enter');
     await expect(page.getByTestId('node-version')).toHaveText(`version ${version}`);
   };

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { chooseDelete } from './node-menu.ts';
-import { editor, expect, keepMessages, row, test, treeUrl } from './vivarium.ts';
+import { editor, expect, keepMessages, recording, row, test, treeUrl } from './vivarium.ts';
 
 test('a node is created, edited after a review of the exact operation, and deleted', async ({
   page,
@@ -23,6 +23,7 @@ test('a node is created, edited after a review of the exact operation, and delet
   await page.keyboard.insertText('{"a": 2}');
   await editor(page).press('Control+s');
   await expect(page.getByTestId('review')).toContainText('− version 0');
+  await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect(Buffer.from((await other.getData('/writes/made')).data ?? []).toString()).toBe('{"a": 2}');
@@ -125,6 +126,7 @@ test('a write can be undone from its notification', async ({ page, vivarium, oth
   await vivarium.open(page, treeUrl('/undone'));
   await editor(page).fill('after');
   await editor(page).press('Control+s');
+  await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   await page.getByTestId('toast').getByRole('button', { name: 'Undo' }).click();
@@ -161,6 +163,7 @@ test('GBK text is read, edited and saved as GBK @ci', async ({ page, vivarium, o
   await expect(editor(page)).toHaveText('配置');
   await editor(page).fill('配');
   await editor(page).press('Control+s');
+  await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect([...((await other.getData('/gbk')).data ?? [])]).toEqual([0xc5, 0xe4]);
@@ -195,7 +198,7 @@ test('Windows line ends are kept when a node is saved @ci', async ({ page, vivar
   await page.keyboard.press('Control+Home');
   await page.keyboard.type('x');
   await page.keyboard.press('Control+s');
-  await expect(page.getByRole('button', { name: 'Save' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Save', exact: true })).toBeEnabled();
   await page.keyboard.press('Control+Enter');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect(Buffer.from((await other.getData('/crlf')).data ?? []).toString()).toBe('xa\r\nb\r\n');
@@ -275,13 +278,16 @@ test('no data and empty data are shown apart, and a restored version keeps the d
   vivarium,
   other,
 }) => {
+  await recording(vivarium);
   await other.create('/bare', null);
   await vivarium.open(page, treeUrl('/bare'));
   await expect(page.getByTestId('guess')).toHaveText('no data (null)');
   await other.setData('/bare', '');
   await expect(page.getByTestId('guess')).toHaveText('empty');
   await page.goto(`${vivarium.origin}${treeUrl('/bare', '&tab=history')}`);
-  await page.locator('[data-change=created]').first().getByRole('button').click();
+  // The newest row opens by itself, and the tap may not have recorded the later write yet.
+  const created = page.locator('[data-change=created]').first().getByRole('button').first();
+  if ((await created.getAttribute('aria-expanded')) === 'false') await created.click();
   await expect(page.getByTestId('history')).toContainText('This version has no data (null).');
   await page.getByRole('button', { name: 'Restore this version…' }).click();
   await expect(page.getByTestId('review')).toContainText(/· 0 .*Your change · no data \(null\)/);

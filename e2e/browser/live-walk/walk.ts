@@ -196,11 +196,8 @@ export class Walk {
     for (const name of ['Review changes', 'Save'])
       await page.getByRole('button', { name, exact: true }).click();
     // Another walk may kill the leader during the write, and the page then offers no undo.
-    await page
-      .getByRole('button', { name: 'Undo', exact: true })
-      .or(page.getByRole('alert'))
-      .first()
-      .waitFor();
+    const undo = page.getByRole('button', { name: 'Undo', exact: true });
+    await (this.#site.killLeader ? undo.or(page.getByRole('alert')) : undo).first().waitFor();
     if (!isUndone || !(await this.#click('button', '^Undo$'))) return;
     // An undo that arrived during the next edit would be a conflict.
     await page.getByText(/^(Undone|Not undone)/).waitFor();

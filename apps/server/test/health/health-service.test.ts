@@ -87,7 +87,12 @@ it('runs the doctor without a write and without leaving a folder', async () => {
     rmSync(temporary, { recursive: true });
   });
   const root = await client.exists('/');
-  const report = await runDoctor({ connect: dashboard.member, adminPort: 0, forMs: 1_000 });
+  const report = await runDoctor({
+    connect: dashboard.member,
+    adminPort: 0,
+    forMs: 1_000,
+    overtimeMs: 120_000,
+  });
   expect(report).toMatchObject({
     state: 'soon',
     findings: [

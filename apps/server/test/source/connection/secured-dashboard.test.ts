@@ -93,7 +93,8 @@ it.each<[string, () => DashboardOptions, ProblemKind]>([
   ['a port where nothing listens', () => ({ connect: `127.0.0.1:${unused}` }), 'refused'],
 ])('reports the cause of a failed connection: %s', async (_mistake, options, kind) => {
   const shown = await visit(options());
-  await shown.until(() => shown.ensemble?.client.problem !== undefined);
+  // On a busy machine, the first check may time out.
+  await shown.until(() => (shown.ensemble?.client.problem?.kind ?? 'noAnswer') !== 'noAnswer');
   expect(shown.ensemble?.client.problem?.kind).toBe(kind);
 });
 

@@ -9,7 +9,7 @@ import { AdminServers } from '../../../src/source/four-letter/admin-server.ts';
 import { parseExactJson } from '../../../src/source/four-letter/exact-json.ts';
 import { NamedHosts } from '../../../src/source/four-letter/named-hosts.ts';
 import { Asker } from '../../asker.ts';
-import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
+import { startTestDashboard } from '../../dashboard.ts';
 
 /** Replies of an AdminServer 3.9.6; 64-bit numbers are printed unquoted. */
 const ANSWERS: Readonly<Record<string, string>> = {
@@ -36,8 +36,6 @@ const ANSWERS: Readonly<Record<string, string>> = {
 const asked: string[] = [];
 let admin: Server;
 let adminPort: number;
-let page: TestDashboard;
-let asker: Asker;
 
 async function listening(server: Server): Promise<number> {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -51,15 +49,20 @@ beforeAll(async () => {
     response.end(ANSWERS[name] ?? `{ "command" : "${name}", "error" : "Unknown command: ${name}" }`);
   });
   adminPort = await listening(admin);
-  page = await startTestDashboard({ isTheirs: true, adminPort });
-  asker = await Asker.enter(page);
 });
 afterAll(async () => {
-  await page.close();
   await new Promise((resolve) => admin.close(resolve));
 });
 
+/** Starts a dashboard for one test. Its polls would disturb the tests that count requests and timeouts. */
+async function enter(): Promise<Asker> {
+  const page = await startTestDashboard({ isTheirs: true, adminPort });
+  onTestFinished(() => page.close());
+  return Asker.enter(page);
+}
+
 it('lists sessions from the AdminServer if the member allows only srvr', async () => {
+  const asker = await enter();
   const { sessions, blind, sources, limits, readAtMs } = (
     await asker.get('/api/sessions')
   ).json<SessionList>();
@@ -111,6 +114,7 @@ it('gets refused srvr and mntr values from the AdminServer, and asks the member 
 });
 
 it('returns the values of a refused mntr by name, with their source', async () => {
+  const asker = await enter();
   const word = (await asker.get('/api/words?member=1&word=mntr')).json<WordView>();
   expect(word.pairs).toContainEqual(['zk_global_sessions', '2']);
   expect(word).toMatchObject({
