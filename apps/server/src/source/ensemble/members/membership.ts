@@ -25,7 +25,7 @@ import { addressesBehind, hasServerLines, type ServerLines } from './server-line
 /** Intervals at which the configuration is read, ms: until the first answer, and if `reconfig` can change it. */
 const FIRST_MS = 250;
 const DYNAMIC_MS = 2_000;
-/** Without `reconfigEnabled` the configuration has version 0, and changes only when members restart. */
+/** The configuration of a standalone server, and one of version 0 (no `reconfigEnabled`), change only at a restart. */
 const STATIC_MS = 10_000;
 /** Below a chroot, each read of Keeper's configuration needs a session of its own. */
 const KEEPER_CHROOT_MS = 60_000;
@@ -180,6 +180,8 @@ export class Membership {
 
   #intervalMs(): number {
     if (this.#text === null && this.#session() === null) return FIRST_MS;
+    const [only, second] = this.#options.observer.view.members;
+    if (only?.mode === 'standalone' && second === undefined && this.#given.length === 1) return STATIC_MS;
     if (!this.#isFromZnode || this.#isDynamic) return DYNAMIC_MS;
     return this.#isKeeper() && this.#options.clients.chroot !== '' ? KEEPER_CHROOT_MS : STATIC_MS;
   }

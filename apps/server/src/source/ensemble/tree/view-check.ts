@@ -1,7 +1,7 @@
 import type { Hub } from '../../../stream/hub.ts';
 import type { TreeFeed } from './tree-feed.ts';
 
-/** A little less than the interval at which an idle session pings, so that a check takes the place of that ping, ms. */
+/** A little less than the interval at which an idle session pings, so that a check can take the place of that ping, ms. */
 const CHECK_MS = 4_900;
 
 /**
