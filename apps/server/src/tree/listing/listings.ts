@@ -84,6 +84,8 @@ export class Listings {
   readonly #entries = new Map<string, Entry>();
   /** The folder of the listing that was opened last, by path. All pages update from it. */
   readonly #folders = new Map<string, FollowedFolder>();
+  /** The folders whose listing is being opened, with their paths. The replica may lack what they collect meanwhile. */
+  readonly #opening = new Map<FollowedFolder, string>();
   /** Zxid of the last change; null if it is unknown. */
   #zxid: number | null = null;
   readonly #sweeper = setInterval(() => this.#makeRoom(), 60_000).unref();
@@ -122,6 +124,7 @@ export class Listings {
   #tell(path: string, change: Change & { kind: 'znode' }, note: (folder: FollowedFolder) => void): void {
     const folder = this.#folders.get(path);
     if (folder !== undefined) note(folder);
+    for (const [opening, of] of this.#opening) if (of === path) note(opening);
     // A page may still show a listing that was dropped to make room.
     if (folder?.isOutdated ?? change.change !== 'stat') this.#deps.live?.onOutdated(path);
   }
@@ -171,8 +174,10 @@ export class Listings {
   async open(path: string, evenMany: boolean, hasFew = false): Promise<ListingView> {
     const { tree, wallMs } = this.#deps;
     const readAtMs = wallMs();
+    const folder = new FollowedFolder(readAtMs);
+    this.#opening.set(folder, path);
     if (this.#zxid !== null) await this.#deps.replica()?.reaches(this.#zxid, CATCH_UP_MS);
-    const copied = await this.#fromReplica(path);
+    const copied = await this.#fromReplica(path).finally(() => this.#opening.delete(folder));
     const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
     const parent = copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path));
     const { numChildren: total, cversion } = parent;
@@ -181,7 +186,6 @@ export class Listings {
     if (total > LISTING_MAX) return { ...view, state: 'tooMany' };
     if (copied === null && total > LISTING_UNASKED_MAX && !evenMany) return { ...view, state: 'unread' };
     if (this.#deps.live?.seesAll() === false) view.behind = 'values';
-    const folder = new FollowedFolder(readAtMs);
     this.#folders.set(path, folder);
     const entry: Entry = { path, view, folder, usedAtMs: readAtMs, valueBytes: 0 };
     const finish = (read: Read): void => {
