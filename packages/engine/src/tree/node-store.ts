@@ -1,4 +1,12 @@
-import { type Acl, type ByteWriter, type SessionId, STAT_BYTES, type Stat, type Zxid } from '@vivarium/jute';
+import {
+  type Acl,
+  type ByteWriter,
+  decodeText,
+  type SessionId,
+  STAT_BYTES,
+  type Stat,
+  type Zxid,
+} from '@vivarium/jute';
 import { AclTable, OPEN_ACL_ID } from './acl-table.ts';
 import { ByteArena, EMPTY_REF, NULL_REF } from './byte-arena.ts';
 import type { BytePattern } from './byte-pattern.ts';
@@ -17,7 +25,6 @@ const SCRATCH_BYTES = 1024;
 const CONTAINER_TOP_BYTE = 0x80;
 const TTL_TOP_BYTE = 0xff;
 const utf8 = new TextEncoder();
-const utf8Text = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /**
  * Low-level storage of znodes as rows of typed arrays: lookup, reads and parent-child links. The subclass `DataTree`
@@ -86,7 +93,7 @@ export class NodeStore {
     if (node === ROOT) return '/';
     const bytes = new Uint8Array(this.names.pathLength(node));
     this.names.putPath(node, bytes, bytes.length);
-    return utf8Text.decode(bytes);
+    return decodeText(bytes, 0, bytes.length);
   }
 
   /** Returns the parent of a node; NO_NODE for the root. */
@@ -237,7 +244,7 @@ export class NodeStore {
 
   name(node: NodeId): string {
     const at = this.names.offset(node);
-    return utf8Text.decode(this.names.bytes(node).subarray(at, at + this.names.length(node)));
+    return decodeText(this.names.bytes(node), at, at + this.names.length(node));
   }
 
   /** Returns the names of the children, oldest first. */

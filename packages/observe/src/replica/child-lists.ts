@@ -33,7 +33,11 @@ export class ChildLists {
   ): { rows: readonly string[]; more: boolean } {
     const { after, limit, order, isDescending } = asked;
     const key = `${order} ${isDescending} ${path}`;
-    const names = this.list(tree, key, node, asked);
+    const isFirstByName = after === null && order === 'name' && !isDescending;
+    const names =
+      isFirstByName && this.lists.get(key)?.pzxid !== tree.pzxid(node)
+        ? firstByName(tree, node, limit + 1)
+        : this.list(tree, key, node, asked);
     const from = after === null ? 0 : startAfter(names, after, asked);
     return { rows: names.slice(from, from + limit), more: from + limit < names.length };
   }
@@ -55,6 +59,18 @@ export class ChildLists {
     if (names.length > WORTH_KEEPING) this.lists.set(key, { tree, pzxid, names });
     return names;
   }
+}
+
+/** Returns at least the first `count` names, without sorting all others. Most readers never ask for a second page. */
+function firstByName(tree: DataTree, node: NodeId, count: number): string[] {
+  const names: string[] = [];
+  let bound: string | undefined;
+  for (let child = tree.firstChild(node); child !== NO_NODE; child = tree.nextSibling(child)) {
+    const name = tree.name(child);
+    if (bound === undefined || compareNames(name, bound) < 0) names.push(name);
+    if (names.length > 2 * count) [bound] = names.sort(compareNames).splice(count);
+  }
+  return names.sort(compareNames);
 }
 
 function sorted(tree: DataTree, node: NodeId, order: ChildrenAsked['order']): string[] {
