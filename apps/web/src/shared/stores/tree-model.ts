@@ -159,14 +159,15 @@ export class TreeModel {
     const name = nameOf(path);
     const at = this.#placeOf(parent.names, name);
     const isNew = parent.names[at] !== name;
-    if (at === parent.names.length && parent.more) return;
-    if (isNew) parent.names.splice(at, 0, name);
+    const isListed = at < parent.names.length || !parent.more;
+    if (!isListed && parent.pinned !== name) return;
+    if (isListed && isNew) parent.names.splice(at, 0, name);
     const known = this.#known.get(path);
     const node = known === undefined || known.mark === 'deleted' ? blank(path) : known;
     node.isUnread = node.stat === null;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
-    parent.kids?.splice(at, isNew ? 0 : 1, node);
+    if (isListed) parent.kids?.splice(at, isNew ? 0 : 1, node);
     this.#changed();
   }
 

@@ -123,12 +123,18 @@ export class TreeStore {
 
   /** Reads a single row. Paging up to it could take hundreds of requests, and a read for each sibling. */
   async #pin(path: string): Promise<void> {
+    const load: Load = { path, missed: [] };
+    this.#loads.add(load);
     try {
       this.model.pin(path, await this.#fetch(path, undefined));
+      for (const missed of load.missed)
+        if (missed.kind === 'stat') this.model.missedStat(missed.path, missed.stat);
     } catch (error) {
       const { code } = faultOf(error);
       if (code === 'NOAUTH' || code === 'NONODE')
         this.model.pin(path, code === 'NOAUTH' ? { stat: null } : null);
+    } finally {
+      this.#loads.delete(load);
     }
   }
 

@@ -109,6 +109,16 @@ describe('tree model', () => {
     expect(drawn()).toEqual(['/', '  a', '  b', '  (more 999)']);
   });
 
+  it('keeps the row of a selected node behind the last loaded page when that is recreated', () => {
+    tree = new TreeModel();
+    tree.page(pageOf('/', ['a'], 9, true), undefined, 0);
+    tree.pin('/z', { stat: stat() });
+    tree.deleted('/z', 0);
+    tree.created('/z', 0);
+    tree.settle(10_000, 900, 1_200);
+    expect(drawn()).toEqual(['/', '  a', '  (more 7)', '  z']);
+  });
+
   it('accepts names such as __proto__ and constructor', () => {
     for (const name of ['__proto__', 'constructor', 'toString']) tree.created(`/${name}`, 0);
     expect(drawn()).toContain('  __proto__ created');
