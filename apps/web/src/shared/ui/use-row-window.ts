@@ -1,5 +1,5 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { type RefObject, useCallback } from 'react';
+import { type RefObject, useCallback, useDeferredValue } from 'react';
 
 /** Maximum height of a list, px. Browsers cut off taller elements, or lose precision in them. */
 export const HEIGHT_PX_MAX = 8_000_000;
@@ -15,6 +15,8 @@ export interface RowWindowOptions {
   readonly rowPx: number;
   /** Height of a sticky heading inside the box, px. */
   readonly headPx?: number;
+  /** Renders no row until the box is measured, and those beyond it only after the first frame. */
+  readonly hasCostlyRows?: boolean;
 }
 
 export interface RowWindow {
@@ -38,18 +40,25 @@ export interface RowWindow {
  * Returns the rows of a long list that are in view, and a few more on each side. If the list would be too tall, its
  * middle rows get a smaller share of the scroll bar than their height, so they scroll faster.
  */
-export function useRowWindow({ box, count, rowPx, headPx = 0 }: RowWindowOptions): RowWindow {
+export function useRowWindow({
+  box,
+  count,
+  rowPx,
+  headPx = 0,
+  hasCostlyRows = false,
+}: RowWindowOptions): RowWindow {
   const isSqueezed = count * rowPx > HEIGHT_PX_MAX;
   const sharePx = isSqueezed ? (HEIGHT_PX_MAX - 2 * END_ROWS * rowPx) / (count - 2 * END_ROWS) : rowPx;
+  const overscan = useDeferredValue(BEYOND, hasCostlyRows ? 0 : undefined);
   const virtual = useVirtualizer({
     count,
     getScrollElement: () => box.current,
     estimateSize: (at) => (at < END_ROWS || at >= count - END_ROWS ? rowPx : sharePx),
     // biome-ignore lint/correctness/useExhaustiveDependencies: a new function makes the library estimate again.
     getItemKey: useCallback((at: number) => at, [rowPx, sharePx]),
-    overscan: BEYOND,
+    overscan,
     scrollPaddingEnd: headPx,
-    initialRect: { width: 0, height: 600 },
+    initialRect: { width: 0, height: hasCostlyRows ? 0 : 600 },
   });
   const items = virtual.getVirtualItems();
   const from = items[0]?.index ?? 0;

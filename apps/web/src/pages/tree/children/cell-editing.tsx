@@ -36,7 +36,9 @@ export interface CellEditing {
 function isWholeLine({ text, facts, isMasked, isDeleted }: LiveRow): boolean {
   if (facts === null || isMasked || isDeleted || facts.bytes > SHORT_BYTES_MAX) return false;
   if (facts.bytes === 0) return facts.children === 0;
-  return text !== null && visible(text) === text && bytesOfText(text).length === facts.bytes;
+  if (text === null || visible(text) !== text) return false;
+  // The first test spares ASCII, and with it most rows, the slow encoder.
+  return text.length === facts.bytes || bytesOfText(text).length === facts.bytes;
 }
 
 /** Holds the edit of a cell for its table, because a row exists only while it is in view. */

@@ -6,7 +6,7 @@ import {
   type ListingRows,
   type ListingRowsQuery,
 } from '@vivarium/contract';
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { type ReactNode, useCallback, useEffect, useState, useSyncExternalStore } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { joinPath, readable } from '../../../shared/path.ts';
 import { treePlace } from '../../../shared/stores/tree-place.ts';
@@ -56,7 +56,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     placeholderData: keepPreviousData,
   });
   const followed = props.followsAll ? (all.data?.rows.map(({ name }) => name) ?? inView) : inView;
-  const current = useLiveRows(path, query.listing, followed);
+  const { current, subscribe } = useLiveRows(path, query.listing, followed);
   const at = (index: number): LiveRow | undefined => {
     const row = rows?.at(index);
     return row && current(row);
@@ -78,7 +78,10 @@ export function ChildrenTable(props: ChildrenTableProps) {
     return () => onUse(false);
   }, [onUse, isInUse]);
   const question = JSON.stringify({ ...query, listing: null });
-  const hasValues = all.data?.rows.map(current).some(({ facts }) => facts?.bytes !== 0) ?? true;
+  const hasValues = useSyncExternalStore(
+    subscribe,
+    () => all.data?.rows.some((row) => current(row).facts?.bytes !== 0) ?? true,
+  );
   const persistent = first?.rows.filter(({ facts }) => facts?.owner === null) ?? [];
   const isAll = selection.all
     ? selection.all.left.size === 0
@@ -93,7 +96,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
         <LongTable<LiveRow>
           label={t('table')}
           columns={useChildColumns({ path, all: all.data, names, hasValues, cells, onOpen: open })}
-          rows={rows && { ...rows, at, held: props.held }}
+          rows={rows && { ...rows, at, subscribe, held: props.held }}
           rowData={({ name, isDeleted }) => ({ 'data-child': name, 'data-deleted': isDeleted })}
           question={question}
           scroll={keptScroll(path + question)}

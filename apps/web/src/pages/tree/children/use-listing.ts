@@ -8,6 +8,7 @@ import {
   listingQuery,
   prefetchShownRows,
 } from '../../../shared/api/children.ts';
+import { nextPaint } from '../../../shared/next-paint.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { ApiFault } from '../../../shared/wire/fault.ts';
@@ -42,8 +43,11 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   const isReady = listing?.state === 'ready' && !listing.isPartial;
   if (listing !== latest && !(isHeld && isReady)) setListing(latest);
   const read = async (signal: AbortSignal): Promise<void> => {
-    if (latest === undefined && stat.numChildren > LISTING_UNASKED_MAX)
-      setLatest(await fetchFirstChildren(queries, path, signal));
+    const startsPartial = latest === undefined && stat.numChildren > LISTING_UNASKED_MAX;
+    if (startsPartial) setLatest(await fetchFirstChildren(queries, path, signal));
+    // The first rows and changed cells are drawn before the rest is asked for.
+    if (startsPartial || isReady) await nextPaint();
+    if (signal.aborted) return;
     let next =
       isReady && asked.current !== 'all'
         ? await fetchListingUpdate(path, listing.id, evenMany.current, signal)

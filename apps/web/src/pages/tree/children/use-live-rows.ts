@@ -2,6 +2,7 @@ import type { ListingRow } from '@vivarium/contract';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { joinPath, nameOf, parentOf } from '../../../shared/path.ts';
+import { createStore, type Store } from '../../../shared/store.ts';
 import { useZnodeView, type ZnodeNews } from '../../../shared/stores/znode-view.ts';
 
 export interface LiveRow extends ListingRow {
@@ -14,31 +15,41 @@ export interface LiveRow extends ListingRow {
 
 type State = ZnodeNews & Pick<LiveRow, 'flash'>;
 
-/** Follows the named children of `path`. Returns a function that brings a row of `listing` up to date. */
-export function useLiveRows(
-  path: string,
-  listing: string,
-  names: readonly string[],
-): (row: ListingRow) => LiveRow {
-  const [states, setStates] = useState<ReadonlyMap<string, State>>(new Map());
+interface LiveRows extends Pick<Store<unknown>, 'subscribe'> {
+  /** Brings a row of the listing up to date. Returns the same object until its znode changes. */
+  readonly current: (row: ListingRow) => LiveRow;
+}
+
+/** Follows the named children of `path`. A change renders only the subscribers whose row it affects. */
+export function useLiveRows(path: string, listing: string, names: readonly string[]): LiveRows {
+  const [states] = useState(() => createStore<ReadonlyMap<string, State>>(new Map()));
+  const [made] = useState(() => new WeakMap<ListingRow, readonly [State | undefined, LiveRow]>());
+  const keep = (isKept: (entry: [string, State]) => boolean): void =>
+    states.set(new Map([...states.get()].filter(isKept)));
   useZnodeView(
     { values: names.map((name) => joinPath(path, name)) },
     {
       onChange(news) {
         const name = nameOf(news.path);
         if (news.change !== 'stat' || parentOf(news.path) !== path) return;
-        setStates((all) => new Map(all).set(name, stateAfter(all.get(name), news)));
+        const all = states.get();
+        states.set(new Map(all).set(name, stateAfter(all.get(name), news)));
       },
       // A login may have given access, which the next listing shows.
-      onMissed: () => setStates((all) => new Map([...all].filter(([, { isDenied }]) => !isDenied))),
+      onMissed: () => keep(([, { isDenied }]) => !isDenied),
     },
   );
   // Out of view, a later listing is newer than what the stream last said.
-  const forgetOthers = useEffectEvent((_listing: string) =>
-    setStates((all) => (all.size === 0 ? all : new Map([...all].filter(([name]) => names.includes(name))))),
-  );
+  const forgetOthers = useEffectEvent((_listing: string) => keep(([name]) => names.includes(name)));
   useEffect(() => forgetOthers(listing), [listing]);
-  return (row) => rowWith(row, states.get(row.name));
+  const current = (row: ListingRow): LiveRow => {
+    const [state, known] = [states.get().get(row.name), made.get(row)];
+    if (known !== undefined && known[0] === state) return known[1];
+    const live = rowWith(row, state);
+    made.set(row, [state, live]);
+    return live;
+  };
+  return { subscribe: states.subscribe, current };
 }
 
 function stateAfter(known: State | undefined, news: ZnodeNews): State {

@@ -1,9 +1,9 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useSyncExternalStore } from 'react';
 import { useIsPhone } from '../use-is-phone.ts';
 import { useRowWindow } from '../use-row-window.ts';
 import { linesOf } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
-import { isGridOf, TableLine, type View } from './table-line.tsx';
+import { isGridOf, type LineProps, TableLine, type View } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { useCursor } from './use-cursor.ts';
 import { type Hold, useHold } from './use-hold.ts';
@@ -14,6 +14,8 @@ export interface PagedRows<Row> {
   readonly count: number;
   /** Returns undefined while the row is loading. */
   readonly at: (at: number) => Row | undefined;
+  /** Reports that `at` returns another object for some rows. Only those are rendered again. */
+  readonly subscribe?: (listener: () => void) => () => void;
   /** Reports the rows that are needed; `to` is the index after the last. */
   readonly onRange: (from: number, to: number) => void;
   /** The new rows that wait while the page holds the order, and the function that shows them. */
@@ -51,13 +53,7 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
       total={rows && (paged?.count ?? local.length)}
       shown={lines.count}
     >
-      <Window
-        props={props}
-        model={model}
-        hold={{ ...hold, ...paged?.held }}
-        lines={lines}
-        onRange={paged?.onRange}
-      />
+      <Window props={props} model={model} hold={{ ...hold, ...paged?.held }} lines={lines} paged={paged} />
     </TableStates>
   );
 }
@@ -67,11 +63,12 @@ interface WindowProps<Row> {
   readonly model: Model<Row>;
   readonly hold: Hold<Row>;
   readonly lines: Lines<Row>;
-  readonly onRange: PagedRows<Row>['onRange'] | undefined;
+  readonly paged: PagedRows<Row> | undefined;
 }
 
 /** A component of its own, so that scrolling does not filter and sort the rows again. */
-function Window<Row>({ props, model, hold, lines, onRange }: WindowProps<Row>) {
+function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
+  const onRange = paged?.onRange;
   const { count } = lines;
   const box = useRef<HTMLDivElement>(null);
   const isPhone = useIsPhone();
@@ -82,6 +79,7 @@ function Window<Row>({ props, model, hold, lines, onRange }: WindowProps<Row>) {
     count,
     rowPx,
     headPx: rowPx,
+    hasCostlyRows: true,
   });
   const cursor = useCursor(props, lines, reveal);
   const view: View<Row> = { props, model, cursor, isGrid: isGridOf(props) };
@@ -122,23 +120,33 @@ function Window<Row>({ props, model, hold, lines, onRange }: WindowProps<Row>) {
       <tbody>
         {Array.from({ length: to - from }, (_, nth) => {
           const line = lines.at(from + nth);
-          return (
-            line && (
-              <TableLine
-                key={line.key}
-                view={view}
-                line={line}
-                at={from + nth}
-                isCounted
-                measure={isUneven ? measure : undefined}
-              />
-            )
+          if (line === undefined) return null;
+          const shared = {
+            view,
+            line,
+            at: from + nth,
+            isCounted: true,
+            measure: isUneven ? measure : undefined,
+          };
+          return paged?.subscribe ? (
+            <LiveLine key={line.key} {...shared} rows={{ at: paged.at, subscribe: paged.subscribe }} />
+          ) : (
+            <TableLine key={line.key} {...shared} />
           );
         })}
       </tbody>
       <Gap px={afterPx} />
     </TableFrame>
   );
+}
+
+type LiveLineProps<Row> = LineProps<Row> & {
+  readonly rows: Required<Pick<PagedRows<Row>, 'at' | 'subscribe'>>;
+};
+
+function LiveLine<Row>({ rows, line, ...props }: LiveLineProps<Row>) {
+  const row = useSyncExternalStore(rows.subscribe, () => rows.at(props.at));
+  return <TableLine {...props} line={{ ...line, row }} />;
 }
 
 /** Takes the place of the rows that are not rendered. */

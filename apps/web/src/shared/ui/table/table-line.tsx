@@ -28,7 +28,7 @@ export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = fal
   return classes.filter(Boolean).join(' ');
 }
 
-interface LineProps<Row> {
+export interface LineProps<Row> {
   readonly view: View<Row>;
   readonly line: Line<Row>;
   readonly at: number;
@@ -89,6 +89,9 @@ export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure
   );
 }
 
+/** One element for all rows, which React does not render again. */
+const MENU_ICON = <Ellipsis size={15} />;
+
 function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row: Row; readonly at: number }) {
   const t = useTableTexts();
   const { selection, menu, onMenu } = view.props;
@@ -129,7 +132,7 @@ function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row:
             aria-label={t('actions')}
             onClick={({ currentTarget }) => view.cursor.openMenu(at, currentTarget)}
           >
-            <Ellipsis size={15} />
+            {MENU_ICON}
           </button>
         </td>
       )}

@@ -45,7 +45,7 @@ function sorted<Row>(
 export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Model<Row> {
   const { rowKey, onSort } = props;
   const columns = props.columns.flatMap((column, at) => (column ? [{ id: String(at), ...column }] : []));
-  const [frame, size] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 });
+  const [frame, size] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 }, { isUrgent: true });
   const [ownSort, setOwnSort] = useState(props.sort);
   const [ownFilter, setFilter] = useState('');
   const sort = onSort === undefined ? ownSort : props.sort;
