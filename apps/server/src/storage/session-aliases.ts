@@ -4,6 +4,8 @@ import { KeyFile } from './files/key-file.ts';
 const ALIAS_CHARS = 8;
 /** Number of cached aliases. Without the cache, each list of sessions computes one HMAC for every session. */
 const CACHED_MAX = 50_000;
+/** Least number of recently used aliases that can be resolved. It must exceed the number of open sessions. */
+const KEPT_MIN = 200_000;
 
 /**
  * Creates aliases to show in place of session ids. A session id must stay secret, because the session's password is
@@ -11,10 +13,14 @@ const CACHED_MAX = 50_000;
  */
 export class SessionAliases {
   readonly #key: KeyObject;
-  readonly #ids = new Map<string, bigint>();
+  readonly #kept: number;
+  #ids = new Map<string, bigint>();
+  /** The content of `#ids` when it was last full. */
+  #olderIds = new Map<string, bigint>();
   readonly #cached = new Map<bigint, string>();
 
-  private constructor(key: string) {
+  private constructor(key: string, kept: number) {
+    this.#kept = kept;
     // A text key would be converted again for each alias.
     this.#key = createSecretKey(key, 'utf8');
   }
@@ -23,8 +29,8 @@ export class SessionAliases {
    * Loads the HMAC key from `file`, or creates and stores one. The key is stored so that aliases in links stay valid
    * after a restart.
    */
-  static async open(file: string): Promise<SessionAliases> {
-    return new SessionAliases(await new KeyFile(file).readOrCreate());
+  static async open(file: string, kept = KEPT_MIN): Promise<SessionAliases> {
+    return new SessionAliases(await new KeyFile(file).readOrCreate(), kept);
   }
 
   of(session: bigint): string {
@@ -33,14 +39,20 @@ export class SessionAliases {
     if (cached !== undefined) return cached;
     const digest = createHmac('sha256', this.#key).update(id.toString(16)).digest('hex');
     const alias = `s-${digest.slice(0, ALIAS_CHARS)}`;
+    if (this.#ids.size >= this.#kept) {
+      this.#olderIds = this.#ids;
+      this.#ids = new Map();
+      // A cached alias would not enter the new map at its next use.
+      this.#cached.clear();
+    }
     this.#ids.set(alias, id);
     if (this.#cached.size >= CACHED_MAX) this.#cached.clear();
     this.#cached.set(id, alias);
     return alias;
   }
 
-  /** Returns the session id for an alias; null if `of` has not returned this alias since startup. */
+  /** Returns the session id for an alias; null if `of` has not returned this alias since startup, or only long ago. */
   idOf(alias: string): bigint | null {
-    return this.#ids.get(alias) ?? null;
+    return this.#ids.get(alias) ?? this.#olderIds.get(alias) ?? null;
   }
 }
