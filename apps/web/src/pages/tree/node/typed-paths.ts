@@ -13,7 +13,7 @@ export function hasUrlName(typed: string): boolean {
 }
 
 /** Turns a URL at the end of a typed path into one name. Its slashes would otherwise separate znodes. */
-function withUrlEncoded(typed: string): string {
+export function withUrlEncoded(typed: string): string {
   return typed.replace(URL_NAME, (url) => encodedUrl(url.trim()));
 }
 

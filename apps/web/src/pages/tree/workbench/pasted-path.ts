@@ -1,4 +1,5 @@
 import { absolute } from '../../../shared/path.ts';
+import { withUrlEncoded } from '../node/typed-paths.ts';
 
 const INVISIBLE = /[\p{Cc}\p{Cf}\u2800\u3164]/gu;
 const QUOTED = /^["'`“”‘’「『«<([]+(.*?)["'`“”‘’」』»>)\]]+[.,;:，。；]?$/;
@@ -45,7 +46,7 @@ export function pastedPath(text: string): PastedPath | null {
   const literal = [text, unescaped(text), text.trim(), unquoted(text.trim()), plain, bare].map(absolute);
   const guesses = inside === null ? glued(bare) : [shortest.replace(/(?<=\w)\p{Script=Han}[^/]*$/u, '')];
   // The tree shows Dubbo's names decoded.
-  const encoded = bare.replace(/(?<=\/)[a-z][\w+.-]*:\/\/.*|[$:=&?,@]/gi, encodeURIComponent);
+  const encoded = withUrlEncoded(bare).replace(/[$:=&?,@]/g, encodeURIComponent);
   const readings = new Set([
     ...literal,
     whole,

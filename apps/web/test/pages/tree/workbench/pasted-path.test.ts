@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { resolvedPath } from '../../../../src/pages/tree/node/typed-paths.ts';
 import { pastedPath, resolvePath } from '../../../../src/pages/tree/workbench/pasted-path.ts';
 
 async function opened(text: string, ...existing: string[]): Promise<string | null> {
@@ -7,6 +8,12 @@ async function opened(text: string, ...existing: string[]): Promise<string | nul
 }
 
 describe('a pasted path', () => {
+  it.each([...`!'()~* $`])('opens a URL with "%s" under the name that Dubbo gives it', async (char) => {
+    const typed = `/providers/dubbo://h/x?a=1${char}2`;
+    const stored = resolvedPath('/', typed);
+    expect(await opened(typed, stored)).toBe(stored);
+  });
+
   it('opens an encoded name as the tree shows it, unless a znode has exactly that name', async () => {
     const provider = '/providers/dubbo%3A%2F%2F10.0.0.7%3A20880%2Fx%3Fa%3D1';
     expect(await opened(decodeURIComponent(provider), provider)).toBe(provider);
