@@ -6,7 +6,7 @@ import { useLive } from '../shared/stores/live.ts';
 import { useTree } from '../shared/stores/tree-context.ts';
 import css from '../shared/ui/banner.module.css';
 import { Button } from '../shared/ui/button.tsx';
-import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { FaultAlert } from '../shared/ui/fault-note.tsx';
 import { callFault } from '../shared/wire/fault.ts';
 import { signInAgain } from './sign-in-again.ts';
 
@@ -35,7 +35,7 @@ export function LinkBanner() {
   if (link.state === 'refused' || link.isBlocked) {
     return (
       <div className={css.banner}>
-        <FaultNote fault={link.state === 'refused' ? link.fault : callFault('PROXY_NO_WEBSOCKET')} />
+        <FaultAlert fault={link.state === 'refused' ? link.fault : callFault('PROXY_NO_WEBSOCKET')} />
       </div>
     );
   }

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { Fault, Me } from '@vivarium/contract';
+import type { Me } from '@vivarium/contract';
 import { LogOut } from 'lucide-react';
 import { useState } from 'react';
 import { meQuery, signOutMutation } from '../shared/api/sign-in.ts';
@@ -10,6 +10,7 @@ import { Button } from '../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../shared/ui/dialog.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { base } from '../shared/wire/address.ts';
+import { isSignedOut } from '../shared/wire/fault.ts';
 import { forgetKey } from '../shared/wire/key.ts';
 
 /** Shows who is signed in, and ends the session of this browser. */
@@ -46,9 +47,6 @@ export function SignOut() {
     </>
   );
 }
-
-/** Whether the session had already ended, which counts as signed out. */
-const isSignedOut = ({ code }: Fault): boolean => code === 'NO_SESSION' || code === 'SESSION_ENDED';
 
 function leave(next = base): void {
   forgetKey();

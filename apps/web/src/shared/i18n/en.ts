@@ -76,6 +76,7 @@ export const en = {
   'link.lost': ({ s }) => `Vivarium server unreachable, retrying in ${s} s`,
   'link.lostNow': 'Vivarium server unreachable, retrying now',
   'link.ended': 'Your sign-in has ended. Your unsaved edits are kept in this tab.',
+  'link.unavailable': 'Not available until you sign in again.',
   'link.signIn': 'Sign in',
   'link.retry': 'Retry now',
   'link.reload': 'Reload the page',

@@ -74,6 +74,7 @@ export const zh = {
   'link.lost': ({ s }) => `无法连接 Vivarium 服务，${s} 秒后重试`,
   'link.lostNow': '无法连接 Vivarium 服务，正在重试',
   'link.ended': '登录已失效。未保存的修改仍保留在此标签页中。',
+  'link.unavailable': '重新登录后才可用。',
   'link.signIn': '登录',
   'link.retry': '立即重试',
   'link.reload': '重新加载页面',

@@ -5,7 +5,7 @@ import { useFaultText, useTranslate } from '../i18n/language.ts';
 import { isLeaderless, useLive } from '../stores/live.ts';
 import { whyAddress } from '../url/access-search.ts';
 import { pageAddress } from '../wire/address.ts';
-import { faultOf } from '../wire/fault.ts';
+import { faultOf, isSignedOut } from '../wire/fault.ts';
 import css from './fault-note.module.css';
 import { ManualLink } from './manual-link.tsx';
 
@@ -15,19 +15,25 @@ export interface FaultNoteProps {
   readonly cause?: string | null;
 }
 
-/** Shows an error with its code, its meaning and what to do. Shows nothing without one. */
+/** Shows an error, if there is one. It is only a short note while the top bar or a banner names the cause. */
 export function FaultNote({ fault, cause = null }: FaultNoteProps) {
   const t = useTranslate();
-  const textOf = useFaultText();
   const isOutage = useLive(isLeaderless);
+  const asksToSignIn = useLive(({ link }) => link.state === 'refused' && isSignedOut(link.fault));
   if (fault === null) return null;
-  // The top bar tells the cause.
-  if (isOutage && fault.code === 'CONNECTIONLOSS')
-    return (
-      <p role="status" className="note">
-        {t('outage.unavailable')}
-      </p>
-    );
+  const isShownAbove = isSignedOut(fault) ? asksToSignIn : isOutage && fault.code === 'CONNECTIONLOSS';
+  if (!isShownAbove) return <FaultAlert fault={fault} cause={cause} />;
+  return (
+    <p role="status" className="note">
+      {t(isSignedOut(fault) ? 'link.unavailable' : 'outage.unavailable')}
+    </p>
+  );
+}
+
+/** Shows an error with its code, its meaning and what to do. */
+export function FaultAlert({ fault, cause = null }: FaultNoteProps & { readonly fault: Fault }) {
+  const t = useTranslate();
+  const textOf = useFaultText();
   const text = textOf(fault);
   const Icon = fault.code === 'NOAUTH' ? Lock : CircleAlert;
   return (

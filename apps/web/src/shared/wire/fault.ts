@@ -29,6 +29,11 @@ export function faultOf(error: unknown): Fault {
   return error instanceof ApiFault ? error.fault : callFault('INTERNAL');
 }
 
+/** Whether a call has failed because this browser is not signed in. */
+export function isSignedOut({ code }: Fault): boolean {
+  return code === 'NO_SESSION' || code === 'SESSION_ENDED';
+}
+
 export function callFault(code: CallFaultCode): Fault {
   return { code, ...CALL_FAULT_TEXTS[code] };
 }
