@@ -94,7 +94,7 @@ export type JobPlan = Static<typeof jobPlan>;
  * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED.
  *
  * A write whose reply was lost, and whose result the job could not find afterwards, is also counted and listed as
- * `inDoubt`. The undo has a step for it.
+ * `inDoubt`. So is a znode between whose value and ACL the job has stopped. The undo has a step for each.
  *
  * Every plan counts `undoable`: 1 if all of its job can be undone. If that is 0, another count says why:
  * - undoTooLarge: the undo record would exceed UNDO_BYTES_MAX, so none is stored.

@@ -176,6 +176,7 @@ it('counts the values that an import has written if it is cancelled before the A
     [top]: { data: '', acl: OPEN },
     [child(1)]: { data, acl: OPEN },
     [child(2)]: { data: '', acl },
+    [child(3)]: { data, acl },
   });
   await plant(zk, treeOf('old', OPEN));
   const { upload } = (await asker.upload(exportOf(treeOf('new', RESTRICTED)))).json<UploadResult>();
@@ -186,5 +187,5 @@ it('counts the values that an import has written if it is cancelled before the A
   );
   const job = await asker.until((await started).id);
   expect(await readTree(zk, top)).toEqual(treeOf('new', OPEN));
-  expect([job.state, countOf(job, 'changed')]).toEqual(['cancelled', 1]);
+  expect([job.state, countOf(job, 'changed'), countOf(job, 'inDoubt')]).toEqual(['cancelled', 1, 1]);
 });
