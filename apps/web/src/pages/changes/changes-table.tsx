@@ -8,7 +8,7 @@ import { authorName } from '../../shared/i18n/author-name.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
-import { JobBar } from '../../shared/jobs/job-progress.tsx';
+import { JobBar } from '../../shared/jobs/job-status.tsx';
 import { isHeld, jobTitle, stateKey } from '../../shared/jobs/job-words.ts';
 import jobCss from '../../shared/jobs/jobs.module.css';
 import { useUndoState } from '../../shared/jobs/use-job.ts';

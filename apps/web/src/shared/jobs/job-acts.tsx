@@ -1,12 +1,11 @@
 import type { Fault, JobView } from '@vivarium/contract';
-import { useState } from 'react';
+import { type ComponentType, useState } from 'react';
 import { cancelJobMutation } from '../api/jobs.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useLive } from '../stores/live.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
-import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
@@ -16,15 +15,20 @@ import { ResumeDialog } from './resume-dialog.tsx';
 import { useDownload } from './use-download.ts';
 import { useJobSubmit, useUndoState } from './use-job.ts';
 
-const UndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
+export interface UndoDialogProps {
+  readonly id: string;
+  readonly onClose: () => void;
+}
 
 export interface JobActsProps {
   readonly job: JobView;
+  /** The dialog that Undo opens. It is passed in, because it shows a job with these buttons in turn. */
+  readonly UndoDialog: ComponentType<UndoDialogProps>;
   readonly onFault: (fault: Fault | null) => void;
 }
 
 /** Action buttons of a job. Undo and resume write to the tree, so both ask for confirmation. */
-export function JobActs({ job, onFault }: JobActsProps) {
+export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   const t = useJobTexts();
   const tt = useTranslate();
   const [asked, setAsked] = useState<'resume' | { readonly undo: string } | null>(null);

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useJobTexts } from './en.ts';
-import { JobBar } from './job-progress.tsx';
+import { JobBar } from './job-status.tsx';
 import css from './plan.module.css';
 import { PlanView } from './plan-view.tsx';
 import type { TickedPreview } from './use-ticks.ts';

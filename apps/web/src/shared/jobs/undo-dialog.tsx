@@ -17,14 +17,11 @@ import css from '../undo/undo.module.css';
 import { here } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
-import { JobReport } from './job-report.tsx';
+import type { UndoDialogProps } from './job-acts.tsx';
+import { JobStatus } from './job-status.tsx';
+import { LeftItems } from './left-items.tsx';
 import { isComplete } from './outcome.ts';
 import { useJob, useJobEnd } from './use-job.ts';
-
-export interface UndoDialogProps {
-  readonly id: string;
-  readonly onClose: () => void;
-}
 
 /**
  * Dialog that lists the writes of an undo, each with its expected znode version, and sends them once confirmed. It
@@ -48,7 +45,11 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   if (job !== undefined) {
     return (
       <Dialog title={ut('undo')} onClose={onClose}>
-        <JobReport job={job} />
+        <div data-grows="true">
+          <JobStatus job={job} UndoDialog={UndoDialog}>
+            <LeftItems job={job} />
+          </JobStatus>
+        </div>
         <DialogActions onClose={onClose} autoFocus />
       </Dialog>
     );

@@ -1,0 +1,116 @@
+import type { Fault, JobView } from '@vivarium/contract';
+import { type ReactNode, useState } from 'react';
+import { useServerNowMs } from '../stores/clock.ts';
+import { FaultNote } from '../ui/fault-note.tsx';
+import { ProgressBar } from '../ui/progress-bar.tsx';
+import { LossNotes } from '../undo/loss-notes.tsx';
+import { useJobTexts } from './en.ts';
+import { JobActs, type JobActsProps } from './job-acts.tsx';
+import { JobCounts } from './job-counts.tsx';
+import { PlanFacts } from './job-plan.tsx';
+import { countersOf, isHeld, stateKey } from './job-words.ts';
+import css from './jobs.module.css';
+import { resultCounts } from './outcome.ts';
+import { isPreview, sumOf } from './plan-counts.ts';
+import { PlanView } from './plan-view.tsx';
+import { useUndoState } from './use-job.ts';
+
+export interface JobStatusProps extends Pick<JobActsProps, 'job' | 'UndoDialog'> {
+  /** Shown above the buttons. */
+  readonly children?: ReactNode;
+}
+
+/** Progress, counts and buttons of a job. A finished preview and a job that waits for approval show their plan. */
+export function JobStatus({ job, UndoDialog, children }: JobStatusProps) {
+  const t = useJobTexts();
+  const [fault, setFault] = useState<Fault | null>(null);
+  const state = stateKey(job);
+  const undone = useUndoState(job);
+  return (
+    <div className={css.progress} data-testid="job" data-state={job.state} data-kind={job.kind}>
+      {isHeld(job) || job.state === 'done' ? null : <JobBar job={job} />}
+      <p className={css.line} data-testid="job-line">
+        <strong>{t(undone === null ? state : `state.${undone}`)}</strong>{' '}
+        {isHeld(job) || undone !== null || job.isAtMost ? null : <Far job={job} />}
+      </p>
+      {isHeld(job) && job.plan !== undefined ? <PlanFacts job={job} plan={job.plan} /> : null}
+      {isHeld(job) || state === 'state.planned' ? (
+        <PlanView job={job} />
+      ) : undone === null ? (
+        <Outcome job={job} />
+      ) : (
+        <p>{t(`says.${undone}`)}</p>
+      )}
+      {job.state === 'waiting' ? (
+        <p className={css.warn}>{t(isHeld(job) ? 'says.held' : 'says.waiting')}</p>
+      ) : null}
+      {job.holdsBack === undefined ? null : (
+        <p className={css.warn}>{t(`says.holdsBack.${job.holdsBack}`)}</p>
+      )}
+      {children}
+      <FaultNote fault={fault} />
+      <JobActs job={job} UndoDialog={UndoDialog} onFault={setFault} />
+    </div>
+  );
+}
+
+/** Says what a job has done so far, and what it has left and why. */
+function Outcome({ job }: { readonly job: JobView }) {
+  const t = useJobTexts();
+  const counts = resultCounts(job);
+  if (isPreview(job.kind) && job.state !== 'failed') return <JobCounts counts={counts} />;
+  const isOver = job.endedAtMs !== null;
+  const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
+  const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
+  const lost = sumOf(counts, 'undoLost');
+  const isExplained =
+    job.state === 'waiting' || (job.fault?.code === 'PARTLY_DONE' && changed + left + lost > 0);
+  return (
+    <>
+      <JobCounts counts={counts} isAtMost={job.isAtMost === true} />
+      {job.fault === null || isExplained ? null : <FaultNote fault={job.fault} />}
+      {job.state === 'interrupted' ? <p className={css.warn}>{t('says.interrupted')}</p> : null}
+      {job.isAtMost ? <p className={css.warn}>{t('says.atMost')}</p> : null}
+      {changed === 0 ? null : (
+        <p className={css.warn}>
+          {t(job.kind === 'undo' ? 'says.changedLater' : 'says.changed', { n: changed })}
+        </p>
+      )}
+      {left === 0 ? null : (
+        <p className={css.warn}>{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
+      )}
+      {lost === 0 ? null : <p className={css.warn}>{t('says.undoLost', { n: lost })}</p>}
+      {job.kind === 'move' && stateKey(job) === 'state.partial' ? (
+        <p className={css.warn}>{t('says.halfMoved')}</p>
+      ) : null}
+      {isPreview(job.kind) ? null : <LossNotes by="result" counters={countersOf(job)} />}
+    </>
+  );
+}
+
+export function JobBar({ job }: { readonly job: JobView }) {
+  const t = useJobTexts();
+  const isOver = job.endedAtMs !== null;
+  const share =
+    job.total === null || job.total === 0 ? (isOver ? 1 : null) : Math.min(1, job.done / job.total);
+  const state = stateKey(job) === 'state.partial' ? 'partial' : job.state;
+  return <ProgressBar label={t('col.progress')} share={share} state={state} />;
+}
+
+function Far({ job }: { readonly job: JobView }) {
+  const t = useJobTexts();
+  const nowMs = useServerNowMs();
+  const { done, total, perSecond, leftMs, startedAtMs, endedAtMs } = job;
+  const tookMs = (endedAtMs ?? nowMs) - startedAtMs;
+  const far = total === null ? t('so', { done }) : t('of', { done, total });
+  const end =
+    total === null || total === done ? t('processed', { done }) : t('processed.of', { done, total });
+  return (
+    <>
+      {`· ${endedAtMs === null ? far : end}`}
+      {endedAtMs === null && perSecond > 0 ? ` · ${t('rate', { n: perSecond })}` : ''}
+      {leftMs === null ? '' : ` · ${t('left', { s: Math.ceil(leftMs / 1_000) })}`}
+      {endedAtMs === null ? '' : ` · ${t('took', { s: (tookMs / 1_000).toFixed(1) })}`}
+    </>
+  );
+}
