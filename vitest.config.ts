@@ -13,12 +13,15 @@ const cores = availableParallelism();
 
 /** Member threads and commands run from the build, also in tests that import the source. */
 const NEEDS_BUILD = { globalSetup: ['packages/tooling/scripts/steps/first-build.mjs'] };
-const slow = unitTests(/^\/\/ @module-tag (?:ci|release)$/m);
-const fuzz = unitTests(/^\/\/ @module-tag fuzz$/m);
+const [slow, fuzz, mocking] = unitTests(
+  /^\/\/ @module-tag (?:ci|release)$/m,
+  /^\/\/ @module-tag fuzz$/m,
+  /vi\.mock\(|syncBuiltinESMExports/,
+);
 const sim = slow.filter((file) => file.startsWith('packages/sim/') && !fuzz.includes(file));
 const servers = slow.filter((file) => !fuzz.includes(file) && !sim.includes(file));
 /** Tests that replace modules need a process of their own. */
-const isolated = unitTests(/vi\.mock\(|syncBuiltinESMExports/).filter((file) => !slow.includes(file));
+const isolated = mocking.filter((file) => !slow.includes(file));
 const QUICK = { exclude: [...configDefaults.exclude, ...isolated, ...slow] };
 
 type Options = NonNullable<TestProjectInlineConfiguration['test']>;

@@ -152,7 +152,7 @@ const SERVER_STAGES = [
     gate: {
       ...vitest(
         '--tagsFilter=!release',
-        ...unitTests(/from '(?:fast-check|.*\/harness\/runs\.ts|\.\/storm\.ts)'/),
+        ...unitTests(/from '(?:fast-check|.*\/harness\/runs\.ts|\.\/storm\.ts)'/).flat(),
       ),
       environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
     },

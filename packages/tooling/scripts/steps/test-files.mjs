@@ -3,20 +3,31 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './run.mjs';
 
-/** Returns the test files below `folder` whose text matches `pattern`. */
-export function testsIn(folder, pattern) {
+/** Returns the paths and texts of the test files below `folder`. */
+function readTests(folder) {
   if (!existsSync(join(root, folder))) return [];
   return readdirSync(join(root, folder), { recursive: true })
     .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
-    .filter(
-      (file) => /\.(?:test|spec)\.tsx?$/.test(file) && pattern.test(readFileSync(join(root, file), 'utf8')),
-    );
+    .filter((file) => /\.(?:test|spec)\.tsx?$/.test(file))
+    .map((file) => ({ file, text: readFileSync(join(root, file), 'utf8') }));
 }
 
-/** Returns the files of unit tests whose text matches `pattern`. */
-export function unitTests(pattern) {
+function readUnitTests() {
   const ofPackages = ['apps', 'packages'].flatMap((top) =>
     readdirSync(join(root, top)).map((name) => `${top}/${name}/test`),
   );
-  return [...ofPackages, 'e2e/released'].flatMap((folder) => testsIn(folder, pattern));
+  return [...ofPackages, 'e2e/released'].flatMap(readTests);
+}
+
+const matching = (tests, pattern) => tests.filter(({ text }) => pattern.test(text)).map(({ file }) => file);
+
+/** Returns the test files below `folder` whose text matches `pattern`. */
+export function testsIn(folder, pattern) {
+  return matching(readTests(folder), pattern);
+}
+
+/** Returns, for each pattern, the files of unit tests whose text matches it. */
+export function unitTests(...patterns) {
+  const tests = readUnitTests();
+  return patterns.map((pattern) => matching(tests, pattern));
 }
