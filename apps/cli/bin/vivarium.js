@@ -7,27 +7,19 @@ const MEMBERS_MAX = 5;
 if (process.env.UV_THREADPOOL_SIZE === undefined)
   process.env.UV_THREADPOOL_SIZE = String(4 * MEMBERS_MAX + 8);
 
-const { existsSync, readdirSync, statSync } = require('node:fs');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
+const { compiledMs, writtenMs } = require('./build-times.js');
 
-const root = join(__dirname, '..', '..', '..');
 const main = join(__dirname, '..', 'dist', 'main.js');
 const packed = join(__dirname, '..', 'dist', 'packed', 'main.js');
-
-/** Returns a file's mtime in ms; 0 if the file does not exist. */
-const writtenMs = (file) => (existsSync(file) ? statSync(file).mtimeMs : 0);
 
 /** Returns the entry point: the bundle, which starts faster, unless it is missing or older than the last build. */
 function newest() {
   const packedMs = writtenMs(packed);
   // An installed package contains only the bundle.
   if (writtenMs(main) === 0) return packed;
-  const isStale = (folder) =>
-    readdirSync(join(root, folder)).some(
-      (name) => writtenMs(join(root, folder, name, 'dist', '.tsbuildinfo')) > packedMs,
-    );
-  return packedMs === 0 || isStale('packages') || isStale('apps') ? main : packed;
+  return packedMs === 0 || compiledMs() > packedMs ? main : packed;
 }
 
 if (writtenMs(main) === 0 && writtenMs(packed) === 0) {

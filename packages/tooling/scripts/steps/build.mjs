@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compiledMs, writtenMs } from '../../../../apps/cli/bin/build-times.js';
 import { bin, must, root } from './run.mjs';
 import { copyTypes } from './types.mjs';
 
@@ -65,8 +66,6 @@ function* inputs(folder) {
   }
 }
 
-const writtenMs = (file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-
 const fingerprints = new Map();
 
 /** Returns a hash of a step's sources as they were before the first step ran. */
@@ -81,16 +80,6 @@ function fingerprintOf({ sources }) {
 }
 
 const stampOf = ({ name }) => join(stamps, `built-${name}`);
-
-/** Returns when tsc last compiled a package. Checking its types counts too. */
-function compiledMs() {
-  const folders = ['apps', 'packages'].flatMap((top) =>
-    readdirSync(join(root, top), { withFileTypes: true })
-      .filter((entry) => entry.isDirectory())
-      .map(({ name }) => join(root, top, name)),
-  );
-  return Math.max(...folders.map((folder) => writtenMs(join(folder, 'dist', '.tsbuildinfo'))));
-}
 
 function isStale(step) {
   const wanted = fingerprintOf(step);
