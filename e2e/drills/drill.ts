@@ -17,10 +17,10 @@ export interface Drill {
   /** Other rules that name the same cause from another signal. */
   readonly alsoNamedBy?: readonly string[];
   /**
-   * Rules that may report consequences, by their id or as `id:words` for only the findings with these words in their
+   * Rules that may report consequences, by their id. `says` allows only the findings with these words in their
    * text. Any other finding of level now or soon is false.
    */
-  readonly consequences?: readonly string[];
+  readonly consequences?: readonly (string | { readonly rule: string; readonly says: string })[];
   /** True if only a server's log names the cause or its subject. */
   readonly needsLog?: boolean;
   /** True if the dashboard finds it by itself only with `hash`, and otherwise after "Check now". */

@@ -63,9 +63,9 @@ export function judge(
       return staged.length > 0 && named.length > 0 && !named.some((name) => staged.includes(name));
     });
   const isConsequence = ({ rule, text }: DoctorFinding): boolean =>
-    consequences
-      .map((each) => each.split(':'))
-      .some(([id, words = '']) => id === rule && text.includes(words));
+    consequences.some((each) =>
+      typeof each === 'string' ? each === rule : each.rule === rule && text.includes(each.says),
+    );
   const falseFindings = findings
     .filter(isAlarm)
     .filter((each) => (isOwn(each) ? blamesOther(each) : !isConsequence(each)));

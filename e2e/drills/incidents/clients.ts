@@ -111,7 +111,7 @@ export const clientDrills: readonly Drill[] = [
     cause: 'One host never closes its clients; it has reached maxClientCnxns, and further ones are refused.',
     rule: 'host-connections',
     says: ['maxClientCnxns'],
-    consequences: ['log-warnings:connections above the limit'],
+    consequences: [{ rule: 'log-warnings', says: 'connections above the limit' }],
     async stage(scene) {
       await startWithShop(scene);
       for (let at = 0; at < 62; at += 1) {

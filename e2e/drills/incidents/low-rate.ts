@@ -15,7 +15,7 @@ export const lowRateDrills: readonly Drill[] = [
     name: 'session-churn',
     cause: 'One host opens and closes a session for each read, 20 times a second or more.',
     rule: 'session-churn',
-    consequences: ['failed-writes:change no znode'],
+    consequences: [{ rule: 'failed-writes', says: 'change no znode' }],
     says: ['sessions'],
     members: 3,
     async stage(scene) {

@@ -145,9 +145,9 @@ export const quorumDrills: readonly Drill[] = [
       'lag',
       'outstanding',
       'slow-requests',
-      'log-warnings:pause',
+      { rule: 'log-warnings', says: 'pause' },
       // A freeze can begin inside an fsync.
-      'log-warnings:slow fsync',
+      { rule: 'log-warnings', says: 'slow fsync' },
     ],
     members: 3,
     secondsMin: 75,

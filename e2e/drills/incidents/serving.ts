@@ -75,7 +75,7 @@ export const servingDrills: readonly Drill[] = [
     name: 'plain-on-tls-port',
     cause: 'A client without TLS keeps connecting to the TLS port.',
     rule: 'server-refusals',
-    consequences: ['log-warnings:failed TLS handshake'],
+    consequences: [{ rule: 'log-warnings', says: 'failed TLS handshake' }],
     says: ['TLS handshakes fail'],
     members: 1,
     async stage(scene) {
