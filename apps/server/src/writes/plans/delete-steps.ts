@@ -12,7 +12,7 @@ import { type StepChecks, warned } from './step-checks.ts';
 const CHUNK = 1_024;
 const IN_FLIGHT = 128;
 
-export interface Doomed {
+export interface NodeToDelete {
   readonly path: string;
   /** Null if the server refuses it. Such a znode cannot be deleted conditionally, so the job leaves it. */
   readonly stat: Stat | null;
@@ -28,7 +28,7 @@ export interface Doomed {
 export async function planDeletes(
   { job, tools, draft }: Planning,
   checks: StepChecks,
-  groups: readonly (readonly Doomed[])[],
+  groups: readonly (readonly NodeToDelete[])[],
   expectedOf: (stat: Stat) => Expected,
 ): Promise<void> {
   const replica = tools.replica();

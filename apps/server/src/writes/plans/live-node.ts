@@ -48,7 +48,7 @@ export async function readLive(
 }
 
 /** Like `readLive`, but saves the request for the ACL if the stat proves that it is still the open one. */
-export async function readDoomed(
+export async function readBeforeDelete(
   sources: Pick<Sources, 'tree' | 'kindOf'>,
   { path, expects, openAversion }: DeleteStep,
 ): Promise<Live> {

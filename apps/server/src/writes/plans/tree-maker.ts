@@ -13,7 +13,7 @@ import { raiseCounters } from '../jobs/raise-counters.ts';
 import type { Tools } from '../jobs/works/tools.ts';
 import type { JobWritten } from '../jobs/write-tracker.ts';
 import { hasAuth } from './acl-rules.ts';
-import { cheapStat, type Live, type LiveNode, readDoomed, readLive } from './live-node.ts';
+import { cheapStat, type Live, type LiveNode, readBeforeDelete, readLive } from './live-node.ts';
 import type { ChangeStep, CounterStep, CreateStep, Parenthood, WriteStep } from './step.ts';
 import { type AclTarget, aclWrite, createWrite } from './step-writes.ts';
 
@@ -103,7 +103,9 @@ export class TreeMaker {
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
   read(step: WriteStep): Promise<Live> {
     if (step.op === 'delete')
-      return this.#job.patiently(() => readDoomed({ tree: this.#tree, kindOf: this.#tools.kindOf }, step));
+      return this.#job.patiently(() =>
+        readBeforeDelete({ tree: this.#tree, kindOf: this.#tools.kindOf }, step),
+      );
     return this.#readTarget(step);
   }
 

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { kindsOf } from '../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
-import { readDoomed, readLive } from '../../../src/writes/plans/live-node.ts';
+import { readBeforeDelete, readLive } from '../../../src/writes/plans/live-node.ts';
 import { entriesOf, RESTRICTED } from './trees.ts';
 
 const PLANNED: Stat = { ...NO_STAT, czxid: 5 as Zxid, aversion: 1 };
@@ -30,6 +30,8 @@ it.each(CHANGES)('returns the older stat of a znode that %s between its two read
 
 it.each(CHANGES)("trusts a plan's open ACL until the znode %s", async (_, later) => {
   const step = { op: 'delete', path: '/a', expects: { czxid: 5 }, openAversion: 1 } as const;
-  expect(await readDoomed(sourcesWith(PLANNED, PLANNED), step)).toMatchObject({ acl: OPEN_ACL });
-  expect(await readDoomed(sourcesWith(later, later), step)).toMatchObject({ acl: entriesOf(RESTRICTED) });
+  expect(await readBeforeDelete(sourcesWith(PLANNED, PLANNED), step)).toMatchObject({ acl: OPEN_ACL });
+  expect(await readBeforeDelete(sourcesWith(later, later), step)).toMatchObject({
+    acl: entriesOf(RESTRICTED),
+  });
 });

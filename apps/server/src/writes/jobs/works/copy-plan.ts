@@ -4,7 +4,7 @@ import { hiddenFrom } from '../../../auth/access/masks.ts';
 import { refuse } from '../../../base/faults.ts';
 import { systemPathOf } from '../../compare/sides.ts';
 import { planCounters } from '../../plans/counter-steps.ts';
-import { type Doomed, planDeletes } from '../../plans/delete-steps.ts';
+import { type NodeToDelete, planDeletes } from '../../plans/delete-steps.ts';
 import { LikelyContainers } from '../../plans/likely-containers.ts';
 import { liveReaderOf } from '../../plans/live-node.ts';
 import type { Planning } from '../../plans/plan-draft.ts';
@@ -41,7 +41,7 @@ export async function planCopy(planning: Planning): Promise<void> {
   const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
   const selected = await selectedTops(tools.listings, body);
   const tops = selected === null ? [from] : await placeSelection(planning, planner, selected, target);
-  const source: Doomed[] = [];
+  const source: NodeToDelete[] = [];
   for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except, tops })) {
     const hidesSource = hiddenFrom(side, job.author);
     if (chunk.some(({ path }) => hidesSource(path))) throw refuse('NO_RIGHT', { about: 'reveal' });

@@ -2,7 +2,7 @@ import { createHash, type Hash } from 'node:crypto';
 import { type DeleteTreeBody, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { hex64, nameOf } from '@vivarium/jute';
 import { refuse } from '../../../base/faults.ts';
-import { type Doomed, planDeletes } from '../../plans/delete-steps.ts';
+import { type NodeToDelete, planDeletes } from '../../plans/delete-steps.ts';
 import { LikelyContainers } from '../../plans/likely-containers.ts';
 import type { Planning } from '../../plans/plan-draft.ts';
 import { contentOf } from '../../plans/step.ts';
@@ -18,7 +18,7 @@ export async function planDelete(planning: Planning): Promise<void> {
   report.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');
   const digest = createHash('sha256');
   const owners = new Set<bigint>();
-  const nodes: Doomed[] = [];
+  const nodes: NodeToDelete[] = [];
   const counters = new SequenceCounters();
   const containers = new LikelyContainers();
   for await (const chunk of readSubtree(job, tools, job.spec.path, { ...STATS_ONLY, aclFirst: true })) {
