@@ -145,7 +145,7 @@ export class GivenAddresses {
       taken.set(sid, contact);
     }
     for (const [contact, sid] of sids) contact.sid = sid;
-    this.#leftOver = this.#seatLeftOver(lines);
+    this.#leftOver = this.#matchByElimination(lines);
     const usable = this.#contacts.filter(
       ({ sid, hasAnswered, isDuplicate }) => !isDuplicate && (hasAnswered || sid !== null),
     );
@@ -195,7 +195,7 @@ export class GivenAddresses {
    * Gives the only address without a line the only line without an address, if the leader misses that voter. Returns
    * that address. It may be a wrong one, so it loses the line when the leader counts all voters.
    */
-  #seatLeftOver(lines: ServerLines): Contact | undefined {
+  #matchByElimination(lines: ServerLines): Contact | undefined {
     const [contact, ...others] = this.#contacts.filter(({ sid }) => sid === null);
     const voters = [...lines.values()].filter(({ role }) => role === 'participant').map(({ sid }) => sid);
     const [free, ...more] = [...lines.keys()].filter(
