@@ -25,7 +25,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
     // A snapshot from the leader replaces the replica's tree without any transaction.
     feed: () => (replica() && transactions.tree) ?? watch,
     connection: () => connectedAtMs,
-    isFree: () => replica() !== null,
+    readsFromMemory: () => replica() !== null,
     readsInBackground: source.readsInBackground ?? true,
     patienceMs: PATIENCE_MS,
     wallMs,

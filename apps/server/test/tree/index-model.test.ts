@@ -43,7 +43,7 @@ class World {
   readonly index = new TreeIndex({
     tree: this.tree.reader(() => this.#reply()),
     feed: () => (typeof this.link === 'object' ? this.link : null),
-    isFree: () => false,
+    readsFromMemory: () => false,
     clock: { waitedMs: () => 0, rest: async () => undefined },
     wallMs: () => this.nowMs,
   });

@@ -80,7 +80,10 @@ describe('the index of the tree', () => {
 
   it('notices that an unreadable znode was deleted, which sends no event', async () => {
     let nowMs = 0;
-    const { tree, index } = sizesIn(Array(100).fill(1), () => ({ isFree: () => false, wallMs: () => nowMs }));
+    const { tree, index } = sizesIn(Array(100).fill(1), () => ({
+      readsFromMemory: () => false,
+      wallMs: () => nowMs,
+    }));
     tree.toggleAcl('/n99');
     const view = index.view(async (indexed) => {
       for (let at = 0; at < 100; at += 1) await indexed.data(`/n${at}`);
@@ -97,7 +100,7 @@ describe('the index of the tree', () => {
     const read: string[] = [];
     const { tree, index } = sizesIn(Array(20).fill(1), (model) => ({
       tree: model.reader((path) => void read.push(path)),
-      isFree: () => false,
+      readsFromMemory: () => false,
       wallMs: () => nowMs,
     }));
     const view = index.view(async (indexed) => {

@@ -133,13 +133,13 @@ export class RecipeRegistry {
 
   /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
   async survey(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
-    const wasFree = this.#isFree;
+    const wereReadsCheap = this.#areReadsCheap;
     const surveyed = await this.#survey.read(demand, isForced);
     // Health keeps the recipes of a lost replica until this search has replaced them. Otherwise they would seem gone.
-    if (!wasFree && isRead(surveyed))
+    if (!wereReadsCheap && isRead(surveyed))
       for (const known of this.#remembered.values()) if (!this.#mayRead(known)) known.state.reset();
     const wanted = [...this.#remembered.values()].filter(
-      ({ isRequested }) => this.#isFree || (isRequested && demand.priority === 'user'),
+      ({ isRequested }) => this.#areReadsCheap || (isRequested && demand.priority === 'user'),
     );
     await Promise.all(wanted.map(({ state }) => state.read(demand)));
     return surveyed;
@@ -194,12 +194,12 @@ export class RecipeRegistry {
     this.#unfollow();
   }
 
-  get #isFree(): boolean {
+  get #areReadsCheap(): boolean {
     return this.#deps.isFreeToAsk || this.#deps.replica() !== null;
   }
 
   #mayRead({ isRequested }: Remembered): boolean {
-    return isRequested || this.#isFree;
+    return isRequested || this.#areReadsCheap;
   }
 
   #latestOf(recipe: FollowedRecipe): RecipeView | null {
@@ -278,7 +278,11 @@ export class RecipeRegistry {
 
   async #searchIfFree(): Promise<void> {
     const { hub, index } = this.#deps;
-    if (!this.#isFree || !index.readsInBackground || Math.abs(hub.nowMs - this.#quietSinceMs) < QUIET_MS)
+    if (
+      !this.#areReadsCheap ||
+      !index.readsInBackground ||
+      Math.abs(hub.nowMs - this.#quietSinceMs) < QUIET_MS
+    )
       return;
     const hasSearched = await this.#survey.discover().catch(nullIf(ZooKeeperError, FaultError));
     if (hasSearched !== true) this.#quietSinceMs = hub.nowMs;

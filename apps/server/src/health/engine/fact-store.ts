@@ -151,7 +151,7 @@ export class FactStore {
     const { reading, reader, collector } = each;
     if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
     const reason = sayCommon((t, l) => t.behind(reading.oldestPart?.[l] ?? collector.name, nowMs - sinceMs));
-    const remedy = this.#deps.index.isFree ? {} : { setting: '--tap' };
+    const remedy = this.#deps.index.readsFromMemory ? {} : { setting: '--tap' };
     const others = reading.gaps?.filter(({ code }) => code !== 'behind') ?? [];
     const gap = { code: 'behind', reason, sinceMs, isPending: true, ...remedy };
     each.reading = { ...reading, gaps: [...others, gap] };

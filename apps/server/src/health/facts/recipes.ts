@@ -37,7 +37,7 @@ export const recipeSearch: Collector<Surveyed> = {
         if (demand === null) return BACKGROUND_OFF;
         const known = await recipes.survey(demand, round.isForced === true);
         return mapKnown(known, (value) =>
-          index.isFree ? { value } : { value, coverage: sayCommon((t) => t.surveyed) },
+          index.readsFromMemory ? { value } : { value, coverage: sayCommon((t) => t.surveyed) },
         );
       },
     };

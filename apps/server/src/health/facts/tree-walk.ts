@@ -9,8 +9,8 @@ import { sayCommon } from '../engine/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 /** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
-const FREE = 20_000;
-const ASKED = 3_000;
+const FROM_MEMORY = 20_000;
+const FROM_ENSEMBLE = 3_000;
 /** Of a family with more than this share of the budget, only a sample is read. */
 const FAMILY_SHARE = 1 / 3;
 const SAMPLE = 100;
@@ -47,7 +47,7 @@ export const treeWalk: Collector<TreeWalk> = {
   cost: 'reads',
   open({ index }) {
     const walk = index.view(async (tree) => {
-      const budget = index.isFree ? FREE : ASKED;
+      const budget = index.readsFromMemory ? FROM_MEMORY : FROM_ENSEMBLE;
       return { budget, ...(await walkWithin(tree, budget)) };
     });
     return {

@@ -10,7 +10,7 @@ const KINDS = ['own', 'parts'] as const;
 
 export interface TreeIndexDeps extends EntryStoreDeps {
   /** Whether `tree` reads from memory at present. Default: true. */
-  readonly isFree?: () => boolean;
+  readonly readsFromMemory?: () => boolean;
   /** If false, only reads for which a user waits are sent. Default: true. */
   readonly readsInBackground?: boolean;
   /** See `ViewDeps.patienceMs`. */
@@ -46,8 +46,8 @@ export class TreeIndex {
   }
 
   /** Whether reads cost the ensemble nothing, as those from the replica. */
-  get isFree(): boolean {
-    return this.#deps.isFree?.() ?? true;
+  get readsFromMemory(): boolean {
+    return this.#deps.readsFromMemory?.() ?? true;
   }
 
   /** The number of znodes held, and an estimate of their memory. */
@@ -91,7 +91,8 @@ export class TreeIndex {
     if (Math.abs(nowMs - this.#tendedAtMs) >= SPOT_CHECK_MS) {
       this.#tendedAtMs = nowMs;
       for (const [view, keptMs] of this.#views) if (view.idleMs > keptMs) view.reset();
-      if (isAdmitted && this.#store.isFollowed && !this.isFree) void this.#spotCheck(nowMs, priority);
+      if (isAdmitted && this.#store.isFollowed && !this.readsFromMemory)
+        void this.#spotCheck(nowMs, priority);
     }
     return isAdmitted;
   }

@@ -21,7 +21,7 @@ import { readerOf } from './recorded-reader.ts';
 
 interface BenchOptions {
   /** Whether reads cost nothing, as with the tap. */
-  readonly isFree?: boolean;
+  readonly readsFromMemory?: boolean;
   /** False for a server without recursive watches. */
   readonly isFollowed?: boolean;
   /** Length of a run of `doctor`, s. Without it, nobody has a page open. */
@@ -66,7 +66,7 @@ export class ApplicationBench {
   readonly #pace;
 
   constructor(tree: RecordedTree, options: BenchOptions = {}) {
-    const { isFree = false, isFollowed = true, doctorS, dir = null, startMs = 0 } = options;
+    const { readsFromMemory = false, isFollowed = true, doctorS, dir = null, startMs = 0 } = options;
     const wallMs = () => this.nowMs;
     this.nowMs = startMs;
     this.#mutes = options.mutes;
@@ -75,7 +75,7 @@ export class ApplicationBench {
       tree: this.#counted(readerOf(tree)),
       feed: () => (isFollowed ? this.connection : null),
       connection: () => this.connection,
-      isFree: () => isFree,
+      readsFromMemory: () => readsFromMemory,
       clock: { waitedMs: () => 0, rest: async () => undefined },
       wallMs,
     });

@@ -11,7 +11,7 @@ const json = (value: object) => ({ text: JSON.stringify(value) });
 const numbered = (prefix: string, n: number) => `${prefix}${String(n).padStart(10, '0')}`;
 
 async function watched(tree: RecordedTree, seconds: number): Promise<ApplicationBench> {
-  const bench = new ApplicationBench(tree, { startMs: STUCK_MS, isFree: true });
+  const bench = new ApplicationBench(tree, { startMs: STUCK_MS, readsFromMemory: true });
   await bench.run(seconds, 10);
   return bench;
 }

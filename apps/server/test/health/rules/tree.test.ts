@@ -52,7 +52,7 @@ async function benchOf(rule: Rule, nodes: Nodes, actors: readonly { state: strin
       tree: tree as unknown as TreeReader,
       wallMs: () => nowMs,
       feed: () => null,
-      isFree: () => false,
+      readsFromMemory: () => false,
     }),
     source: { transactions: { replica: () => null, maxBufferBytes: null } },
     applications: { declared: [] },

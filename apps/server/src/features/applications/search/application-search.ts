@@ -9,7 +9,7 @@ import { byRoot, type Found, findApplications } from './find-applications.ts';
 
 /** Reads of one search: from the members, each of which sends at most two requests, and from memory. */
 export const SEARCH_READS = 600;
-const FREE_SEARCH_READS = 5_000;
+const SEARCH_READS_FROM_MEMORY = 5_000;
 const EAGER = { pauseMs: 5_000, pollMs: 30_000 };
 const AT_REST = { pauseMs: 30_000, pollMs: 600_000 };
 
@@ -19,7 +19,7 @@ export class ApplicationSearch {
   readonly #view: View<Found>;
   #last: Found | null = null;
   #age: Age | null = null;
-  #wasFree = false;
+  #didReadFromMemory = false;
 
   constructor(index: TreeIndex) {
     this.#index = index;
@@ -39,9 +39,9 @@ export class ApplicationSearch {
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */
   async find(priority: Demand['priority'], declared: readonly Located[], isForced = false): Promise<Found> {
     // The replica allows a wider search.
-    if (this.#index.isFree && !this.#wasFree) this.#view.invalidate();
-    this.#wasFree = this.#index.isFree;
-    const pace = priority === 'user' || this.#index.isFree ? EAGER : AT_REST;
+    if (this.#index.readsFromMemory && !this.#didReadFromMemory) this.#view.invalidate();
+    this.#didReadFromMemory = this.#index.readsFromMemory;
+    const pace = priority === 'user' || this.#index.readsFromMemory ? EAGER : AT_REST;
     const known = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
     // After a failed search, the applications that were found before are still followed.
     if (!('value' in known)) throw failureOf(known);
@@ -56,7 +56,7 @@ export class ApplicationSearch {
   }
 
   async #search(tree: TreeReader): Promise<Found> {
-    const readsMax = this.#index.isFree ? FREE_SEARCH_READS : SEARCH_READS;
+    const readsMax = this.#index.readsFromMemory ? SEARCH_READS_FROM_MEMORY : SEARCH_READS;
     const found = await findApplications(new LimitedSample(tree, readsMax));
     // A search that ran out of reads must not lose what an earlier one found.
     const ids = new Set(found.applications.map(idOf));
