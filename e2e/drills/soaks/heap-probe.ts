@@ -1,24 +1,37 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freshDirectory } from '../../harness/index.ts';
 import { until } from '../../harness/until.ts';
+
+const MIB = 2 ** 20;
+
+/** The beginning of a heap snapshot. `nodes` has the `node_fields` of one object after the other, and the type is the first. */
+interface HeapSnapshot {
+  readonly snapshot: { readonly meta: { readonly node_fields: string[]; readonly node_types: [string[]] } };
+  readonly nodes: readonly number[];
+}
 
 /** Measures the heap of another Node.js process right after a full garbage collection. */
 export class HeapProbe {
   /** The flags with which that process must start. */
   readonly flags: readonly string[];
   readonly #result: string;
+  /** A file that the process fills with a snapshot, if it exists. */
+  readonly #snapshot: string;
 
   constructor() {
     const dir = freshDirectory('heap');
     const script = join(dir, 'probe.cjs');
     this.#result = join(dir, 'bytes');
+    this.#snapshot = join(dir, 'snapshot');
     this.flags = ['--expose-gc', '--require', script];
     writeFileSync(
       script,
       `process.on('SIGUSR2', () => {
         gc();
         const { heapUsed, arrayBuffers } = process.memoryUsage();
+        const snapshot = __dirname + '/snapshot';
+        if (require('node:fs').existsSync(snapshot)) require('node:v8').writeHeapSnapshot(snapshot);
         require('node:fs').writeFileSync(__dirname + '/bytes', String(heapUsed + arrayBuffers));
       });`,
     );
@@ -32,6 +45,26 @@ export class HeapProbe {
       'the heap is measured',
       () => Number(readFileSync(this.#result, 'utf8')) || false,
     );
-    return bytes / 2 ** 20;
+    return bytes / MIB;
+  }
+
+  /**
+   * Returns the size of V8's compiled code, bytecode and type feedback. It pauses the process for a heap snapshot,
+   * because `getHeapCodeStatistics` leaves out the feedback and the data for deoptimization.
+   */
+  async codeMiB(pid: number): Promise<number> {
+    writeFileSync(this.#snapshot, '');
+    await this.liveMiB(pid);
+    const file = readFileSync(this.#snapshot);
+    rmSync(this.#snapshot);
+    // The whole file can be too long for a string.
+    const head = file.toString('utf8', 0, file.indexOf(']', file.indexOf('"nodes":')));
+    const { snapshot, nodes } = JSON.parse(`${head}]}`) as HeapSnapshot;
+    const { node_fields: fields, node_types: types } = snapshot.meta;
+    const [code, size] = [types[0].indexOf('code'), fields.indexOf('self_size')];
+    let bytes = 0;
+    for (let at = 0; at < nodes.length; at += fields.length)
+      if (nodes[at] === code) bytes += nodes[at + size] ?? 0;
+    return bytes / MIB;
   }
 }

@@ -44,31 +44,38 @@ export async function soakMemory(version: string, minutes: number, print: Print)
       judge(reads < READS_MAX_PER_MINUTE * restMinutes, `${reads} reads in ${restMinutes} min at rest`);
     }
     const end = new AbortController();
-    const [writes, heaps] = await Promise.all([
+    const [writes, { heaps, codeAtHalf }] = await Promise.all([
       keepBusy(site.processes, kafka, end.signal),
       liveHeaps(watcher, probe, minutes, print).finally(() => end.abort()),
     ]);
     const rate = Math.round(writes / minutes / 60);
     judge(rate >= WRITES_MIN_PER_SECOND, `${rate} writes a second for ${minutes} min`);
-    const growth = growthOf(heaps.slice(minutes / 2));
+    const secondHalf = heaps.slice(minutes / 2);
+    // V8 keeps optimizing rarely called functions for hours, which is no leak.
+    const codeGrowth =
+      ((await probe.codeMiB(Number(watcher.dashboard.pid))) - codeAtHalf) / secondHalf.length;
+    print(`V8's code and feedback changed by ${codeGrowth.toFixed(4)} MiB a minute in the second half`);
+    const growth = growthOf(secondHalf) - codeGrowth;
     judge(
       growth < GROWTH_MAX_MIB_PER_MINUTE,
-      `the live heap changed by ${growth.toFixed(4)} MiB a minute in the second half`,
+      `the rest of the live heap changed by ${growth.toFixed(4)} MiB a minute in the second half`,
     );
   });
   return isWell;
 }
 
-/** Returns the least live heap of each minute, MiB. */
+/** Returns the least live heap of each minute, and V8's code in it when the second half begins, MiB. */
 async function liveHeaps(
   { dashboard, gate, tally }: Watcher,
   probe: HeapProbe,
   minutes: number,
   print: Print,
-): Promise<number[]> {
+): Promise<{ heaps: number[]; codeAtHalf: number }> {
   const startedMs = performance.now();
   const heaps: number[] = [];
+  let codeAtHalf = 0;
   for (let minute = 1; minute <= minutes; minute += 1) {
+    if (heaps.length === Math.floor(minutes / 2)) codeAtHalf = await probe.codeMiB(Number(dashboard.pid));
     const isCut = minute % PERIOD_MINUTES === 3;
     tally.reset();
     if (isCut) {
@@ -92,7 +99,7 @@ async function liveHeaps(
         `${tally.reads} reads, ${doubts.length} scrapes not healthy ${[...new Set(doubts.flat())].join(' ')}`,
     );
   }
-  return heaps;
+  return { heaps, codeAtHalf };
 }
 
 /** Returns the rules that were open or had a finding, for each scrape at which `vivarium_healthy` was not 1. */
