@@ -33,8 +33,7 @@ export function showSignIn(
   reply: FastifyReply,
   view: SignInView,
 ): FastifyReply {
-  const speech = texts(request.headers['accept-language']);
-  const { say } = speech;
+  const { say } = texts(request.headers['accept-language']);
   const { oidc = null, local = false } = deps.team?.current().signIn ?? {};
   const person = proxyPerson(deps, request);
   const { path } = placeOf(deps);

@@ -3,7 +3,7 @@ import { type KeyboardEvent, useRef } from 'react';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import { entryLine } from '../../shared/activity/entry-line.ts';
 import { Happening } from '../../shared/activity/latest-list.tsx';
-import { useSpeech } from '../../shared/activity/use-speech.ts';
+import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
@@ -28,16 +28,12 @@ export interface ActivityListProps {
  * opens the tree as it was before the entry.
  */
 export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }: ActivityListProps) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   const tt = useTableTexts();
   const folds = useUnfolding(keyOfEntry, areUnfolded);
   const doers = entries.map((entry) =>
-    entry.kind === 'fold'
-      ? entry.clients || ''
-      : entry.kind === 'unseen'
-        ? ''
-        : entryLine(entry, speech).doer,
+    entry.kind === 'fold' ? entry.clients || '' : entry.kind === 'unseen' ? '' : entryLine(entry, texts).doer,
   );
   const hasDoers = new Set(doers).size > 1 || entries.some(({ kind }) => kind === 'write');
   const keyBefore = useRef('');
@@ -96,10 +92,10 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
 }
 
 function Doer({ entry }: { readonly entry: ActivityEntry }) {
-  const speech = useSpeech();
+  const texts = useEntryTexts();
   if (entry.kind === 'unseen') return null;
-  if (entry.kind === 'fold') return entry.clients === 0 ? null : speech.at('clients', { n: entry.clients });
-  const { doer, from } = entryLine(entry, speech);
+  if (entry.kind === 'fold') return entry.clients === 0 ? null : texts.at('clients', { n: entry.clients });
+  const { doer, from } = entryLine(entry, texts);
   return (
     <div className="cut" title={`${doer}\n${from}`}>
       {doer}

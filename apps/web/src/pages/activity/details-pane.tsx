@@ -5,7 +5,7 @@ import { History } from 'lucide-react';
 import { pathOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import { bareWriteLine, clientName, entryLine, type Single } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
-import { useSpeech } from '../../shared/activity/use-speech.ts';
+import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -38,7 +38,7 @@ export interface DetailsPaneProps {
 
 /** Details of the selected activity entry: who caused it and what changed. */
 export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: DetailsPaneProps) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   if (entry === undefined || entry.kind === 'fold' || entry.kind === 'unseen')
     return (
       <Pane title={at('details')}>
@@ -70,7 +70,7 @@ export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: Deta
 }
 
 function Headline({ entry }: { readonly entry: Single }) {
-  const line = entryLine(entry, useSpeech());
+  const line = entryLine(entry, useEntryTexts());
   return (
     <>
       <p className={css.what}>
@@ -83,8 +83,8 @@ function Headline({ entry }: { readonly entry: Single }) {
 
 /** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
 function Summary({ entry }: { readonly entry: Single }) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   return (
     <div className={`${css.body} ${css.summary}`}>
       <h3>{at('serious')}</h3>
@@ -93,7 +93,7 @@ function Summary({ entry }: { readonly entry: Single }) {
         <Fact name={at('when')}>{formatStamp(timeOf(entry))}</Fact>
         {entry.kind === 'write' ? (
           <>
-            <Fact name={at('client')}>{clientName(entry.write.client, speech)}</Fact>
+            <Fact name={at('client')}>{clientName(entry.write.client, texts)}</Fact>
             {sourceHas('writes') ? <Fact name={at('person')}>{entry.write.who ?? at('notSent')}</Fact> : null}
           </>
         ) : null}
@@ -103,8 +103,8 @@ function Summary({ entry }: { readonly entry: Single }) {
 }
 
 function WriteFacts({ write }: { readonly write: ActivityWrite }) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   const { client, who, job, path, atMs } = write;
   const when = <Fact name={at('when')}>{formatStamp(atMs)}</Fact>;
   if (!sourceHas('sessions'))
@@ -122,7 +122,7 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
     <Facts>
       {when}
       <Fact name={at('client')}>
-        {isNamed ? `${clientName(client, speech)} ` : null}
+        {isNamed ? `${clientName(client, texts)} ` : null}
         <span className="mono">{client.address ?? at('noAddress')}</span>
       </Fact>
       <Fact name={at('session')}>
@@ -138,7 +138,7 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
 }
 
 function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write' }> }) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   const idOf = useSessionId();
   const { atMs } = entry;
   const { who, job } = entry.kind === 'event' ? entry : NOBODY;
@@ -159,7 +159,7 @@ function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write'
 }
 
 function PathFact({ path }: { readonly path: string | null }) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   return path === null ? null : (
     <Fact name={at('path')}>
       <PathLink path={path} />
@@ -168,7 +168,7 @@ function PathFact({ path }: { readonly path: string | null }) {
 }
 
 function JobFact({ job }: { readonly job: string }) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   return (
     <Fact name={at('job')}>
       <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }} className="mono">
@@ -180,8 +180,8 @@ function JobFact({ job }: { readonly job: string }) {
 
 /** Lists the writes that the same session made shortly before `write`. */
 function JustBefore({ write }: { readonly write: ActivityWrite }) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   const { atMs } = write;
   const { data } = useQuery(writesBeforeQuery(write));
   // Leave out descendants that were deleted together with this znode; `DeletedBelow` lists them.
@@ -197,7 +197,7 @@ function JustBefore({ write }: { readonly write: ActivityWrite }) {
           <li key={each.position}>
             <time className="mono">{formatTime(each.atMs)}</time>
             <span>
-              <EntryText line={bareWriteLine(each, speech)} />
+              <EntryText line={bareWriteLine(each, texts)} />
             </span>
           </li>
         ))}
@@ -211,7 +211,7 @@ function Acts({
   hasPast,
   onFilter,
 }: Pick<DetailsPaneProps, 'hasPast' | 'onFilter'> & { readonly entry: Single }) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   const tree = hasPast ? treeBefore(entry) : null;
   const failover =
     entry.kind === 'event' ? entry.failover : entry.kind === 'application' ? entry.zookeeper.failover : null;

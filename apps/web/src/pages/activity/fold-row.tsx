@@ -3,7 +3,7 @@ import type { ActivityEntry, FoldGroup } from '@vivarium/contract';
 import { useState } from 'react';
 import { bareWriteLine, clientName } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
-import { useSpeech } from '../../shared/activity/use-speech.ts';
+import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { readable } from '../../shared/path.ts';
@@ -23,7 +23,7 @@ const BARS_PX = 14;
 export function FoldText({ fold: { rows, writes, bars } }: { readonly fold: Fold }) {
   return (
     <span>
-      {useSpeech().at(rows === null ? 'about' : 'ordinary', { n: writes })} <Bars bars={bars} />
+      {useEntryTexts().at(rows === null ? 'about' : 'ordinary', { n: writes })} <Bars bars={bars} />
     </span>
   );
 }
@@ -50,8 +50,8 @@ const keyOfGroup = ({ op, path }: FoldGroup): string => `${op} ${path}`;
 
 /** Lists the writes of a fold by path and operation. Expanding a group shows its individual writes. */
 export function FoldGroups({ rows }: { readonly rows: Rows }) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   const tt = useTableTexts();
   const { data, error } = useQuery({ ...foldQuery(rows), placeholderData: keepPreviousData });
   const { isOpen, toggle, onKey, button } = useUnfolding(keyOfGroup);
@@ -66,7 +66,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
     );
   };
   const who = ({ client, clients: n }: FoldGroup) =>
-    client ? clientName(client, speech) : at('clients', { n });
+    client ? clientName(client, texts) : at('clients', { n });
   return (
     <Table<FoldGroup>
       {...{ error, onKey }}
@@ -93,15 +93,15 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
 }
 
 function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string }) {
-  const speech = useSpeech();
-  const { at } = speech;
+  const texts = useEntryTexts();
+  const { at } = texts;
   const tt = useTableTexts();
   // The newest fold keeps growing, which must not discard the pages that are loaded.
   const [query, setQuery] = useState(props);
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery(writesQuery(query));
   const lines = data?.pages
     .flatMap((page) => page.writes)
-    .map((write) => ({ time: formatTime(write.atMs), ...bareWriteLine(write, speech) }));
+    .map((write) => ({ time: formatTime(write.atMs), ...bareWriteLine(write, texts) }));
   return (
     <Table
       label={query.path}

@@ -3,13 +3,13 @@ import type { ReactNode } from 'react';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import {
   type EntryLine,
+  type EntryTexts,
   entryLine,
   isLoss,
   type Single,
-  type Speech,
 } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
-import { useSpeech } from '../../shared/activity/use-speech.ts';
+import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { isQuorumLost, useLive } from '../../shared/stores/live.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
@@ -40,17 +40,17 @@ export function Heading({
   isByAuthor = false,
   kind,
 }: HeadingProps) {
-  const speech = useSpeech();
+  const texts = useEntryTexts();
   const isLost = useLive(isQuorumLost);
   const verdict = useLive(({ ensemble }) => ensemble?.standing.verdict.kind);
   if (isLost) return <PageHeading />;
-  const { at } = speech;
+  const { at } = texts;
   const serious = seriousFirst(page?.entries ?? []);
   // Deduplicate, because the same event can happen to the same client several times.
   const said = new Map<string, { readonly entry: Single; readonly line: EntryLine }>();
   for (const entry of serious) {
     if (said.size === SAID_MAX) break;
-    const line = entryLine(entry, speech);
+    const line = entryLine(entry, texts);
     // Mention only the latest election; otherwise earlier leaders would read like current leaders too.
     const isElection = entry.kind === 'event' && entry.facts.what === 'elected';
     const sentence = isElection ? 'elected' : line.text + line.name;
@@ -71,7 +71,7 @@ export function Heading({
     if (hasFailed) return at('failed');
     return page === undefined
       ? at('reading')
-      : quietText(page, { isLive, isFiltered, isByAuthor, kind }, speech);
+      : quietText(page, { isLive, isFiltered, isByAuthor, kind }, texts);
   };
   return (
     <div className={`heading ${css.heading}`}>
@@ -84,7 +84,7 @@ export function Heading({
 function quietText(
   { fromMs, toMs, watchedFromMs = 0, writesBy, counts, keptFromMs, entries }: ActivityPage,
   shown: Pick<HeadingProps, 'isLive' | 'isFiltered' | 'isByAuthor' | 'kind'>,
-  { at }: Speech,
+  { at }: EntryTexts,
 ): string {
   const untilMs = shown.isLive ? toMs - AHEAD_MS : toMs;
   const isInGap =

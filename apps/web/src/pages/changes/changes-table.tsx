@@ -3,7 +3,7 @@ import type { JobView } from '@vivarium/contract';
 import { pathOfEntry } from '../../shared/activity/entry-key.ts';
 import { entryLine, type Single } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
-import { useSpeech } from '../../shared/activity/use-speech.ts';
+import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { authorName } from '../../shared/i18n/author-name.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -31,7 +31,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
   const t = useTranslate();
   const at = useChangesTexts();
   const jt = useJobTexts();
-  const speech = useSpeech();
+  const texts = useEntryTexts();
   // Open details take a part of the width, and say who made the change.
   const isNarrow = props.current != null;
   const actions = props.rows?.filter(({ entry }) => entry === undefined) ?? [];
@@ -42,7 +42,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
   const whoOf = ({ who, entry }: ChangeRow): string => {
     if (entry === undefined) return authorName(who, t);
     if (entry.kind === 'event' && entry.who !== null) return authorName(entry.who, t);
-    return pathOfEntry(entry) === null ? '' : speech.at('otherClient');
+    return pathOfEntry(entry) === null ? '' : texts.at('otherClient');
   };
   return (
     <Table<ChangeRow>
@@ -84,7 +84,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
 }
 
 function EventSentence({ entry }: { readonly entry: Single }) {
-  const line = entryLine(entry, useSpeech());
+  const line = entryLine(entry, useEntryTexts());
   const notes = [entry.kind === 'alert' ? line.from : '', line.detail].filter((each) => each !== '');
   return (
     <>

@@ -37,7 +37,7 @@ export type Single = Extract<
 >;
 
 /** Translation functions for the current language. */
-export interface Speech {
+export interface EntryTexts {
   readonly at: ActivityTranslate;
   readonly t: Translate;
   readonly roles: RoleWords;
@@ -64,14 +64,14 @@ type AlertEntry = Extract<ActivityEntry, { kind: 'alert' }>;
 type EventEntry = Extract<ActivityEntry, { kind: 'event' }>;
 type WriteEntry = Extract<ActivityEntry, { kind: 'write' }>;
 
-export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
-  const { at } = speech;
+export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
+  const { at } = texts;
   const { write, reason, more, lastAtMs } = entry;
   const { op, path, client, who, removed, unasked } = write;
   const quota = path === null ? null : QUOTA.exec(path);
   const isSession = op === 'createSession' || op === 'closeSession';
   const name = isSession
-    ? clientName(client, speech)
+    ? clientName(client, texts)
     : path === null
       ? at('hiddenPath')
       : readable(quota?.[1] ?? path);
@@ -89,14 +89,14 @@ export function writeLine(entry: WriteEntry, speech: Speech): EntryLine {
     name,
     look: isSession || path === null ? 'plain' : 'path',
     detail: details.join(' · '),
-    doer: who === null ? clientName(client, speech) : authorName(who, speech.t),
+    doer: who === null ? clientName(client, texts) : authorName(who, texts.t),
     from: who === null ? clientFrom(client, at) : at('inVivarium'),
   };
 }
 
 /** Returns the line of a write that has no entry of its own. */
-export const bareWriteLine = (write: ActivityWrite, speech: Speech): EntryLine =>
-  writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, speech);
+export const bareWriteLine = (write: ActivityWrite, texts: EntryTexts): EntryLine =>
+  writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, texts);
 
 function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslate): string {
   if (op === 'delete' && removed > 0) return at('op.deleteTree', { n: removed });
@@ -106,7 +106,10 @@ function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslat
 /**
  * Returns a display name for a client: its role (such as "Broker 3") if known, else its host, else its session id.
  */
-export function clientName({ role, own, address, session }: ActivityClient, { at, roles }: Speech): string {
+export function clientName(
+  { role, own, address, session }: ActivityClient,
+  { at, roles }: EntryTexts,
+): string {
   if (own) return at('vivarium');
   if (role !== null) return capital(roleText(role as Parameters<typeof roleText>[0], roles));
   return address === null ? session : hostOf(address);
@@ -118,27 +121,27 @@ export function clientFrom({ address, session }: ActivityClient, at: ActivityTra
 }
 
 /** Returns the display texts for one write, event or alert. */
-export function entryLine(entry: Single, speech: Speech): EntryLine {
-  const line = singleLine(entry, speech);
+export function entryLine(entry: Single, texts: EntryTexts): EntryLine {
+  const line = singleLine(entry, texts);
   if (entry.kind === 'write' || entry.kind === 'gap') return line;
   const { count = 1, atMs, firstAtMs = atMs } = entry;
   if (count === 1) return line;
-  const span = spanText(Math.max(1_000, atMs - firstAtMs), speech.at);
+  const span = spanText(Math.max(1_000, atMs - firstAtMs), texts.at);
   const often =
     entry.kind === 'znode' && entry.isBelow
-      ? speech.at('within', { span })
-      : speech.at('times', { n: count, span });
+      ? texts.at('within', { span })
+      : texts.at('times', { n: count, span });
   return { ...line, detail: [line.detail, often].filter((each) => each !== '').join(' · ') };
 }
 
-function singleLine(entry: Single, speech: Speech): EntryLine {
-  const { at } = speech;
+function singleLine(entry: Single, texts: EntryTexts): EntryLine {
+  const { at } = texts;
   if (entry.kind === 'znode') return znodeLine(entry, at);
   if (entry.kind === 'gap')
     return plainLine(at('gap', { span: spanText(Math.max(1_000, entry.atMs - entry.fromMs), at) }), '', '');
-  if (entry.kind === 'alert') return withShortNames(alertLine(entry, speech), speech);
-  if (entry.kind === 'application') return applicationLine(entry, speech);
-  return entry.kind === 'write' ? writeLine(entry, speech) : withShortNames(eventLine(entry, speech), speech);
+  if (entry.kind === 'alert') return withShortNames(alertLine(entry, texts), texts);
+  if (entry.kind === 'application') return applicationLine(entry, texts);
+  return entry.kind === 'write' ? writeLine(entry, texts) : withShortNames(eventLine(entry, texts), texts);
 }
 
 function znodeLine({ op, path, isBelow, count: n }: ZnodeEntry, at: ActivityTranslate): EntryLine {
@@ -176,13 +179,13 @@ function treeLine(
 
 const shortened = (path: string): string => shortPath(readable(path), PATH_CHARS);
 
-function withShortNames(line: EntryLine, { shorten }: Speech): EntryLine {
+function withShortNames(line: EntryLine, { shorten }: EntryTexts): EntryLine {
   if (line.look === 'path') return line;
   const { text, name, detail, doer } = line;
   return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail), doer: shorten(doer) };
 }
 
-function applicationLine(entry: ApplicationEntry, { at, language }: Speech): EntryLine {
+function applicationLine(entry: ApplicationEntry, { at, language }: EntryTexts): EntryLine {
   const { name, text, zookeeper } = entry;
   const doer = visible(name[language]);
   const change = at('application.change', { name: doer, text: visible(text[language]) });
@@ -190,14 +193,14 @@ function applicationLine(entry: ApplicationEntry, { at, language }: Speech): Ent
   return plainLine(change, detail, doer);
 }
 
-function alertLine({ alert }: AlertEntry, { at, alerts }: Speech): EntryLine {
+function alertLine({ alert }: AlertEntry, { at, alerts }: EntryTexts): EntryLine {
   const detail = alert.endedMs === null ? '' : at('alert.began', { time: formatTime(alert.sinceMs) });
   return plainLine(alertSentence(alert, alerts), detail, alert.about ?? at('ensemble'), at('alert'));
 }
 
-export function eventLine({ facts, who, job, writes }: EventEntry, speech: Speech): EntryLine {
-  const { at, t, actions, explain } = speech;
-  const done = { doer: who === null ? at('vivarium') : authorName(who, speech.t), from: at('inVivarium') };
+export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryTexts): EntryLine {
+  const { at, t, actions, explain } = texts;
+  const done = { doer: who === null ? at('vivarium') : authorName(who, texts.t), from: at('inVivarium') };
   const memberLine = (text: string, name: string, detail: string): EntryLine => ({
     ...plainLine(text, detail, name, at('member')),
     name,

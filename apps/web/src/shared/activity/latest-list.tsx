@@ -11,8 +11,8 @@ import { EntryIcon } from './entry-icon.tsx';
 import { keyOfEntry, pathOfEntry, timeOf } from './entry-key.ts';
 import { entryLine, type Single } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
+import { useEntryTexts } from './use-entry-texts.ts';
 import { useLatest } from './use-latest.ts';
-import { useSpeech } from './use-speech.ts';
 
 /** A pane shows only the newest entries; Activity has the others. */
 const SHOWN_MAX = 50;
@@ -22,7 +22,7 @@ export const LatestList = memo(function LatestList({
   label,
   ...query
 }: LatestQuery & { readonly label: string }) {
-  const { at } = useSpeech();
+  const { at } = useEntryTexts();
   const tt = useTableTexts();
   const { data, error } = useLatest(query);
   const isWhole = useLive(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
@@ -62,11 +62,11 @@ export const Happening = memo(function Happening({
   readonly entry: Single;
   readonly hasLink?: boolean;
 }) {
-  const speech = useSpeech();
-  const line = entryLine(entry, speech);
+  const texts = useEntryTexts();
+  const line = entryLine(entry, texts);
   const isOwn = hasLink && entry.kind === 'event' && entry.who !== null;
   const text = (
-    <EntryText line={isOwn ? { ...line, text: speech.at('viaVivarium', { action: line.text }) } : line} />
+    <EntryText line={isOwn ? { ...line, text: texts.at('viaVivarium', { action: line.text }) } : line} />
   );
   const path = hasLink ? pathOfEntry(entry) : null;
   return (

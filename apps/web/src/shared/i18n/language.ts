@@ -9,7 +9,7 @@ export type Language = 'en' | 'zh';
 export type Key = keyof typeof en;
 export type Translate = (key: Key, fill?: Fill) => string;
 
-interface Speech {
+interface Locale {
   readonly language: Language;
   readonly messages: Record<Key, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
@@ -18,13 +18,13 @@ interface Speech {
   readonly reasons: ReasonTexts | null;
 }
 
-const english: Speech = { language: 'en', messages: en, faults: null, reasons: null };
-const speech = createStore<Speech>(english);
+const english: Locale = { language: 'en', messages: en, faults: null, reasons: null };
+const locale = createStore<Locale>(english);
 
 // In `npm run dev`, loading an edited catalogue changes the texts in place (dev/hot-texts.ts). Render them again.
 import.meta.hot?.on('texts-edited', async (url: string) => {
   await import(/* @vite-ignore */ url);
-  speech.set({ ...speech.get() });
+  locale.set({ ...locale.get() });
 });
 
 /** Loaders of Chinese texts. Each page or component registers its loader when its code is loaded. */
@@ -33,7 +33,7 @@ const areas = new Set<() => Promise<unknown>>();
 export function registerArea(loadZh: () => Promise<unknown>): void {
   areas.add(loadZh);
   // Start loading at once, so that the page or component does not suspend when it is first shown.
-  if (speech.get().language === 'zh') void loadZh().catch(() => {});
+  if (locale.get().language === 'zh') void loadZh().catch(() => {});
 }
 
 /**
@@ -42,7 +42,7 @@ export function registerArea(loadZh: () => Promise<unknown>): void {
  */
 export async function withWords<T>(code: Promise<T>): Promise<T> {
   const loaded = await code;
-  if (speech.get().language === 'zh') await Promise.all([...areas].map((load) => load()));
+  if (locale.get().language === 'zh') await Promise.all([...areas].map((load) => load()));
   return loaded;
 }
 
@@ -57,8 +57,8 @@ export async function speak(language: Language, remember: boolean): Promise<void
       import('./zh-timeline.ts'),
       ...[...areas].map((load) => load()),
     ]);
-    speech.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
-  } else speech.set(english);
+    locale.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
+  } else locale.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
 }
 
@@ -68,23 +68,23 @@ export function languageAtStart(): Language {
 }
 
 export function useLanguage(): Language {
-  return useStore(speech, (now) => now).language;
+  return useStore(locale, (now) => now).language;
 }
 
 export function useTranslate(): Translate {
-  const { messages } = useStore(speech, (now) => now);
+  const { messages } = useStore(locale, (now) => now);
   return translate(messages);
 }
 
 /** Like `useTranslate`, for code that runs on an event. */
 export function currentTranslate(): Translate {
-  return translate(speech.get().messages);
+  return translate(locale.get().messages);
 }
 
 /** Returns a function that translates an API error. It falls back to the server's English texts for unknown codes. */
 export function useFaultText(): (fault: Fault) => FaultText {
   const t = useTranslate();
-  const faults = useStore(speech, (now) => now.faults);
+  const faults = useStore(locale, (now) => now.faults);
   return (fault) => {
     const text = faults?.(fault) ?? fault;
     const lacksUnlock = fault.code === 'LOCKED' && fault.about === 'unlock';
@@ -101,7 +101,7 @@ export type Explain = (why: Explained) => string;
 
 /** Returns a function that translates a failure reason, falling back to the server's English text. */
 export function useExplain(): Explain {
-  const texts = useStore(speech, (now) => now.reasons);
+  const texts = useStore(locale, (now) => now.reasons);
   return ({ cause, reason }) => {
     if (reason === null) return cause ?? '';
     if (texts === null || !Object.hasOwn(texts, reason.code)) return plainReason(reason) ?? cause ?? '';

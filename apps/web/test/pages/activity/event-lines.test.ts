@@ -2,20 +2,20 @@ import type { NoticeFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { en as actions } from '../../../src/shared/actions/en.ts';
 import { en } from '../../../src/shared/activity/en.ts';
-import { entryLine, type Single, type Speech } from '../../../src/shared/activity/entry-line.ts';
+import { type EntryTexts, entryLine, type Single } from '../../../src/shared/activity/entry-line.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
 
-const speech = {
+const texts = {
   at: translate(en),
   t: english,
   language: 'en',
   actions: translate(actions),
   shorten: (text) => text,
-} as Speech;
+} as EntryTexts;
 
 function wordsOf(entry: Single): [string, string] {
-  const { text, name, detail } = entryLine(entry, speech);
+  const { text, name, detail } = entryLine(entry, texts);
   return [text.split('\0').join(name), detail];
 }
 

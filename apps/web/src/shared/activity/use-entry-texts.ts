@@ -4,9 +4,9 @@ import { useRoleWords } from '../applications/session-roles.ts';
 import { useExplain, useLanguage, useTranslate } from '../i18n/language.ts';
 import { useShorten } from '../stores/member-names.ts';
 import { useActivityTexts } from './en.ts';
-import type { Speech } from './entry-line.ts';
+import type { EntryTexts } from './entry-line.ts';
 
-export function useSpeech(): Speech {
+export function useEntryTexts(): EntryTexts {
   return {
     at: useActivityTexts(),
     t: useTranslate(),
