@@ -13,6 +13,8 @@ import type { ActionTranslate } from '../actions/en.ts';
 import { alertSentence } from '../alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../alerts/en.ts';
 import { type RoleWords, roleText } from '../applications/session-roles.ts';
+import type { DemoTranslate } from '../demo/en.ts';
+import { workloadName } from '../demo/workload-name.ts';
 import { electedOutageText } from '../failover/outage-text.ts';
 import { authorName } from '../i18n/author-name.ts';
 import { capital } from '../i18n/capital.ts';
@@ -43,6 +45,7 @@ export interface EntryTexts {
   readonly roles: RoleWords;
   readonly actions: ActionTranslate;
   readonly alerts: AlertTranslate;
+  readonly demo: DemoTranslate;
   readonly explain: Explain;
   readonly shorten: Shorten;
   readonly language: Language;
@@ -268,7 +271,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     }
     case 'controlled': {
       const text = actionSentence(facts, actions);
-      return { text, name: visible(facts.about), look: 'plain', detail: '', ...done };
+      const name = facts.op.startsWith('demo ') ? workloadName(facts.about, texts.demo) : facts.about;
+      return { text, name: visible(name), look: 'plain', detail: '', ...done };
     }
     case 'quorumLost':
     case 'quorumBack':

@@ -1,6 +1,7 @@
 import { useActionTexts } from '../actions/en.ts';
 import { useAlertTexts } from '../alerts/en.ts';
 import { useRoleWords } from '../applications/session-roles.ts';
+import { useDemoTexts } from '../demo/en.ts';
 import { useExplain, useLanguage, useTranslate } from '../i18n/language.ts';
 import { useShorten } from '../stores/member-names.ts';
 import { useActivityTexts } from './en.ts';
@@ -13,6 +14,7 @@ export function useEntryTexts(): EntryTexts {
     roles: useRoleWords(),
     actions: useActionTexts(),
     alerts: useAlertTexts(),
+    demo: useDemoTexts(),
     explain: useExplain(),
     shorten: useShorten(),
     language: useLanguage(),

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { en as actions } from '../../../src/shared/actions/en.ts';
 import { en } from '../../../src/shared/activity/en.ts';
 import { type EntryTexts, entryLine, type Single } from '../../../src/shared/activity/entry-line.ts';
+import { en as demo } from '../../../src/shared/demo/en.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
 
@@ -11,6 +12,7 @@ const texts = {
   t: english,
   language: 'en',
   actions: translate(actions),
+  demo: translate(demo),
   shorten: (text) => text,
 } as EntryTexts;
 
@@ -50,6 +52,9 @@ it.each([
   ['protect', '', 'List of protected paths cleared'],
   ['protect', '/a /b', 'Protected paths set to /a /b'],
   ['mode', 'review', 'Safe mode set to “Confirm first”'],
+  ['demo on', 'smallSolr', 'Demo workload “Solr with three nodes” started'],
+  ['demo off', 'smallSolr/solr-1', 'Demo workload “Solr with three nodes / solr-1” stopped'],
+  ['demo on', 'later', 'Demo workload “later” started'],
   ['later', 'zk-1', 'Action “later” run on zk-1'],
 ])('describes the action %s on "%s" in a sentence', (op, about, sentence) => {
   expect(sentenceOf({ what: 'controlled', op, about })[0]).toBe(sentence);
