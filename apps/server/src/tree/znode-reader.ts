@@ -11,8 +11,8 @@ import {
   type ReadDataResult,
   type StatView,
 } from '@vivarium/contract';
-import type { Stat } from '@vivarium/jute';
-import { compareNames, counterOf, joinPath, sortByName } from '@vivarium/jute';
+import type { Stat, Zxid } from '@vivarium/jute';
+import { compareNames, counterOf, joinPath, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
@@ -58,7 +58,7 @@ export interface ZnodeReaderDeps {
   readonly observer?: Pick<TreeObserver, 'watching' | 'isConnected' | 'list' | 'watchNode'>;
   readonly lastKnown?: LastKnownSource;
   /** Returns the newest zxid that an answer of `tree` has carried. */
-  readonly seenZxid?: () => number;
+  readonly seenZxid?: () => Zxid;
   /** Returns the server that answers `tree` at this moment. */
   readonly server?: () => NodeView['server'];
 }
@@ -199,7 +199,7 @@ export class ZnodeReader {
     const replica = this.#deps.replica();
     if (known === null || replica === null) return null;
     // The stream may have sent newer stats of the children already. The first zxid of an epoch has no transaction.
-    const seen = this.#deps.seenZxid?.() ?? 0;
+    const seen = this.#deps.seenZxid?.() ?? ZERO_ZXID;
     if (counterOf(seen) > 0 && !(await replica.reaches(seen, CATCH_UP_MS))) return null;
     try {
       const children = replica.children(path, wanted);

@@ -88,7 +88,7 @@ class Server {
     this.#responses.pop()?.();
   }
 
-  async children(path: string, after = ''): Promise<ChildrenPage> {
+  async children(path: string, after: string): Promise<ChildrenPage> {
     this.tap();
     const { tree } = this;
     await new Promise<void>((resolve) => this.#responses.push(resolve));
@@ -152,7 +152,7 @@ it('ends with the stored tree, in whatever order events, stats and pages overtak
   vi.spyOn(treeApi, 'fetchChildLists').mockResolvedValue([]);
   const property = fc.asyncProperty(fc.subarray(PATHS), steps, async (first, all) => {
     const [server, store] = [new Server(), new TreeStore()];
-    fetched.mockReset().mockImplementation(({ path, after }) => server.children(path, after));
+    fetched.mockReset().mockImplementation(({ path, after }) => server.children(path, after ?? ''));
     for (const path of first) server.write(path, false);
     await untilQuiet(server);
     store.show(PATHS);

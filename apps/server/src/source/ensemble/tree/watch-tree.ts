@@ -1,6 +1,6 @@
 import { type ClientState, type Identity, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { ClientView } from '@vivarium/contract';
-import { ErrorCode } from '@vivarium/jute';
+import { ErrorCode, type Zxid } from '@vivarium/jute';
 import { type TreeChange, TreeObserver } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
 import { changedNodes } from '../../../tree/changed-nodes.ts';
@@ -73,7 +73,7 @@ export function watchTree(
     replica,
     lastKnown,
     server,
-    seenZxid: () => tree.session.lastZxid,
+    seenZxid: () => tree.session.lastZxid as Zxid,
   });
   const readChanged = changedNodes(replica, ensembleTree, hides);
   const feed = new TreeFeed(hub, async (path, zxid, wanted) => {
