@@ -176,6 +176,7 @@ export class MemberNotices {
     for (const member of view.members) {
       const fault = { what: 'memberBehind', name: member.name } as const;
       const key = keyOfFault(fault);
+      if (member.server === null || this.#unended.has(key)) continue;
       if (stateName(member.condition) === 'behind') {
         this.#sinceMs.set(key, changesOf(view, member.id).at(-1)?.sinceMs ?? nowMs);
         this.#note(key, fault, nowMs);

@@ -78,11 +78,7 @@ export class Notices {
     );
     // A later release may have logged events that this one cannot describe.
     const { all } = new NoticeList([...earlier.toReversed(), ...logged.filter(({ facts }) => facts)]);
-    deps.members.resume(
-      logged.filter(
-        ({ kind, facts, atMs }) => kind === 'notice' && facts && deps.hub.nowMs - atMs < NOTICES_KEPT_MS,
-      ),
-    );
+    deps.members.resume(logged.filter(({ kind, facts }) => kind === 'notice' && facts));
     return new Notices(deps, new NoticeList(all.filter((line) => fits(noticeView, line)).reverse()));
   }
 

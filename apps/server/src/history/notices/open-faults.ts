@@ -32,9 +32,12 @@ export function keyOfFault({ what, name = '' }: { what: Fault['what']; name?: st
 export function openFaultsOf(events: readonly DatedNotice[]): Map<string, OpenFault> {
   const open = new Map<string, OpenFault>();
   for (const { facts, atMs } of events) {
-    for (const key of keysEndedBy(facts)) open.delete(key);
-    // Earlier releases, whose events have no `condition`, did not report when a member served.
-    if (facts.what === 'memberDown' && facts.condition === undefined) continue;
+    for (const key of keysEndedBy(facts)) {
+      const fault = open.get(key)?.fault;
+      // Earlier releases, whose events have no `condition`, ended an outage with the member's first answer.
+      const awaitsService = 'isNotServing' in facts && fault !== undefined && 'condition' in fault;
+      if (!awaitsService) open.delete(key);
+    }
     if (facts.what === 'memberDown' || facts.what === 'memberBehind' || facts.what === 'quorumLost')
       open.set(keyOfFault(facts), { fault: facts, sinceMs: atMs, isUnobserved: true });
   }
@@ -50,7 +53,7 @@ export function keysEndedBy(facts: NoticeFacts): string[] {
     case 'quorumBack':
       return keys('', 'quorumLost');
     case 'memberBack':
-      return facts.isNotServing ? [] : keys(facts.name, 'memberDown');
+      return keys(facts.name, 'memberDown');
     case 'memberCaughtUp':
       return keys(facts.name, 'memberBehind');
     case 'memberRemoved':

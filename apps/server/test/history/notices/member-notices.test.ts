@@ -330,3 +330,21 @@ it('ends the faults of an earlier run by a removal only once all members are fou
   await list({ 2: SERVING, 3: SERVING });
   expect(told.map(([what]) => what)).toEqual(['memberRemoved', 'memberCaughtUp']);
 });
+
+it('does not report a follower again that an earlier run has reported as behind', async () => {
+  const { members, told, list } = watchMembers();
+  members.resume([{ atMs: 0, facts: { what: 'memberBehind', name: 'zk-1' } }]);
+  for (const condition of [{ ...SERVING, sinceMs: START_MS }, BEHIND, SERVING]) await list({ 1: condition });
+  expect(told).toEqual([['memberCaughtUp', expect.closeTo(10_000, -3)]]);
+});
+
+it.each([
+  [[], ['memberBack']],
+  [[{ what: 'memberBack', name: 'zk-1', awayMs: 1, isNotServing: true } as const], []],
+])('ends an outage of an earlier release only if that logged no return (%#)', async (returns, ends) => {
+  const { members, told, list } = watchMembers();
+  const down = { what: 'memberDown', name: 'zk-1', cause: null, reason: null } as const;
+  members.resume([down, ...returns].map((facts, atMs) => ({ facts, atMs })));
+  await list({ 1: SERVING });
+  expect(told.map(([what]) => what)).toEqual(ends);
+});

@@ -106,7 +106,7 @@ export const en = {
   'event.memberBack': '\0 answered again',
   'event.memberNotServing': '\0 answered again, but did not serve yet',
   'event.memberCaughtUp': '\0 caught up',
-  'event.memberRemoved': '\0 is no longer listed as a member',
+  'event.memberRemoved': 'No member is listed as \0 any more',
   'event.backAfter': ({ took }) => `back after ${took}`,
   'event.away': ({ took }) => `after ${took}`,
   'event.writes': ({ n }) => many(n, 'write', 'writes'),
