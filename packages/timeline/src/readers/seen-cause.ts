@@ -53,7 +53,7 @@ export function hasWaitedForSyncLimit(record: LaneRecord): boolean {
   const { members } = recordedLanes(record);
   const leftTMs = members.flatMap(({ id, changes }) => {
     const left =
-      changes[0]?.state === 'follower'
+      changes[0]?.state === 'follower' || changes[0]?.state === 'behind'
         ? changes.find(({ state }) => AFTER_LEAVING.includes(state))
         : undefined;
     return id === fromLeader || left === undefined ? [] : [left.tMs];

@@ -75,7 +75,8 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
       ({ state, tMs }) => ['looking', 'notServing', 'discovery', 'syncing'].includes(state) && tMs >= 0,
     );
     // Only a member that served until then can have noticed anything.
-    const hasServed = ['leader', 'follower'].includes(changes[at - 1]?.state ?? '');
+    const role = changes.slice(0, at).findLast(({ state }) => state !== 'behind')?.state ?? 'follower';
+    const hasServed = at > 0 && (role === 'leader' || role === 'follower');
     const isOut = gone.includes(id) || absent.some((each) => each.member === id);
     const isTold = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
     const tMs = changes[at]?.tMs;

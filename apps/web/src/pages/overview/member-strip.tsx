@@ -14,7 +14,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
   const wordOf = (member: MemberView, kind: ReturnType<typeof glyphOf>): string => {
-    const isLearner = (kind === 'follower' || kind === 'observer') && !member.isShared;
+    const isLearner = (kind === 'follower' || kind === 'observer' || kind === 'behind') && !member.isShared;
     return isLearner && member.lagTxns !== null ? lagText(member.lagTxns, t) : roleWord(member, standing, t);
   };
   return (
