@@ -103,6 +103,8 @@ function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
   const members = [...told.members];
   members.splice(at < 0 ? members.length : at, found === undefined ? 0 : 1, after);
   const next = withMembers(view, members);
+  // A winner's vote still has the previous epoch, which would pass for the result of an election that we came upon.
+  if (view.epoch === null && event.type === 'voteSeen' && after.phase === 'discovery') return next;
   const epoch = epochTold(event) ?? epochOfFollower(next, before, after);
   return epoch === null || (view.epoch ?? -1) >= epoch ? next : { ...next, epoch };
 }
