@@ -57,6 +57,32 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
     },
   );
 
+  it('the wait for a frozen leader counts although we have a session at only one follower', () => {
+    const watched = atRest().fold(1, { type: 'sessionSilent' });
+    answer(watched.wait(1_000), others, 1, zxidIn(1)).wait(4_500).fails(1, 'timeout');
+    answer(watched, others, 1, zxidIn(1)).wait(4_000).fold(2, { type: 'sessionSilent', isClosed: true });
+    for (const id of others) watched.fails(id, 'not-serving');
+    const [record] = answer(watched, others, 2, zxidIn(2)).view.failovers;
+    expect(record?.gapBoundsMs?.min).toBeGreaterThan(8_000);
+  });
+
+  it.each([1, 50, 99])(
+    'a follower that stood still stays behind while it applies %i of 100 writes',
+    (pace) => {
+      const watched = atRest();
+      const nameAt = (second: number, count: number): string => {
+        watched
+          .wait(1_000)
+          .says(1, 'leader', zxidIn(1, 100 * second))
+          .says(2, 'follower', zxidIn(1, count));
+        return stateName(watched.view.members[1]!.condition);
+      };
+      for (const second of [1, 2, 3]) nameAt(second, 1);
+      for (const second of [4, 5, 6]) expect(nameAt(second, 1 + pace * (second - 3))).toBe('behind');
+      expect(nameAt(7, 690)).toBe('serving');
+    },
+  );
+
   it('followers that answer late in the election after a killed leader are not its cause', () => {
     const watched = atRest().fails(1, 'refused');
     for (const id of others) watched.fold(id, { type: 'sessionSilent', isClosed: true });

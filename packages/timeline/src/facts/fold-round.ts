@@ -7,7 +7,14 @@ import {
 import type { DatedEvent } from '../model/event-times.ts';
 import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
-import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PAUSE_MS, PEER_CLOSED_MS } from '../model/waiting-times.ts';
+import {
+  BEHIND_MS,
+  BLIP_MS,
+  HUNG_MS,
+  IN_FLIGHT_MS,
+  PAUSE_MS,
+  PEER_CLOSED_MS,
+} from '../model/waiting-times.ts';
 
 /** Whether a member has answered every request since `sinceMs`. */
 export function hasAnsweredSince({ round, suspension }: EnsembleView, id: number, sinceMs: number): boolean {
@@ -118,6 +125,7 @@ function contactAfter(
         ...saying(mode),
         // An answer can be overtaken by the end of the connection.
         ledUntilMs: askedMs < (known?.broken?.seenMs ?? 0) ? known?.ledUntilMs : undefined,
+        statusMs: askedMs,
         still: stillAfter(known, view, event),
         pause: pauseAfter(known, view, event),
         ...(figures === undefined ? {} : { countedMs: wallMs - (atMs - figures.atMs) }),
@@ -160,21 +168,39 @@ function pauseAfter(known: Contact | undefined, view: EnsembleView, event: Dated
   const isPrompted = broken !== undefined && askedMs - broken.seenMs <= IN_FLIGHT_MS;
   const fromMs = isPrompted ? Math.min(broken.sinceMs, askedMs) : askedMs;
   const isPause = event.wallMs - fromMs >= PAUSE_MS && hasAnsweredSince(view, event.member, fromMs);
-  return isPause ? { fromMs, toMs: event.wallMs } : known?.pause;
+  const last = known?.pause;
+  if (!isPause) return last;
+  return {
+    fromMs: last !== undefined && fromMs - last.toMs < PAUSE_MS ? last.fromMs : fromMs,
+    toMs: event.wallMs,
+  };
 }
 
 function stillAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['still'] {
   const member = view.members.find(({ id }) => id === event.member);
   if (member?.zxid == null || !lacksWrites(member, view)) return undefined;
-  const sinceMs = known?.still?.zxid === member.zxid ? known.still.sinceMs : event.wallMs;
-  return { zxid: member.zxid, sinceMs, untilMs: event.times.askedMs };
+  const [{ zxid }, still] = [member, known?.still];
+  // A follower has caught up once it has all that the others had at its previous reading.
+  const goesOn =
+    still !== undefined && (zxid === still.zxid || (hasStoodStill(known) && zxid < still.aheadZxid));
+  const sinceMs = goesOn ? still.sinceMs : event.wallMs;
+  return { zxid, aheadZxid: highestZxid(view), sinceMs, untilMs: event.times.askedMs };
+}
+
+export function hasStoodStill(contact: Contact | undefined): boolean {
+  return contact?.still !== undefined && contact.still.untilMs - contact.still.sinceMs >= BEHIND_MS;
+}
+
+function highestZxid({ members, epoch }: EnsembleView): number {
+  const serving = members.filter((each) => each.failure === null && each.epoch === epoch);
+  return Math.max(0, ...serving.map((each) => each.zxid ?? 0));
 }
 
 /** Whether another member has shown a transaction that this follower or observer has not. */
-export function lacksWrites(member: MemberView, { members, epoch }: EnsembleView): boolean {
-  if (epoch === null || member.thread !== null || member.isShared === true || !follows(member)) return false;
-  const serving = members.filter((each) => each.failure === null && each.epoch === epoch);
-  const zxid = Math.max(0, ...serving.map((each) => each.zxid ?? 0));
+export function lacksWrites(member: MemberView, view: EnsembleView): boolean {
+  if (view.epoch === null || member.thread !== null || member.isShared === true || !follows(member))
+    return false;
+  const zxid = highestZxid(view);
   // A new leader shows the first zxid of its epoch without any write.
   return zxid % 2 ** 32 > 0 && zxid > (member.zxid ?? zxid);
 }

@@ -53,13 +53,18 @@ function outageNoticedAt(latestMs: number, view: EnsembleView, evidence: Evidenc
   const stalledMs = isHung ? Math.max(leaderSilentMs, flow.untilMs) : flow.untilMs;
   const stillMs = latestMs - stalledMs;
   if (!(isHung || hasFlowed) || stillMs < STALL_MS || stillMs > HUNG_MS) return outage;
+  const wasRead = (id: number, readMs = 0, unreadMs = STALL_MS + READ_MS): boolean =>
+    hasAnsweredSince(view, id, stalledMs) &&
+    readMs >= Math.max(stalledMs + STALL_MS - READ_MS, latestMs - unreadMs);
+  const hadSession = ({ id }: MemberView): boolean => wasRead(id, view.round?.contacts[id]?.broken?.afterMs);
+  // A member that has just restarted may have no session yet. Beside one that waited for a silent leader, polls will do.
+  const doPollsCount = isHung && view.members.filter(isVoter).some(hadSession);
   // Each quorum must include a member whose zxid was read all the time, or that had been stopped before.
-  const unwatched = view.members.filter(({ id, condition }) => {
+  const unwatched = view.members.filter((member) => {
+    const { id, condition } = member;
     if (condition.reason === 'refused' && (condition.sinceMs ?? latestMs) < stalledMs) return false;
-    const readMs = view.round?.contacts[id]?.broken?.afterMs ?? 0;
     return (
-      !hasAnsweredSince(view, id, stalledMs) ||
-      readMs < Math.max(stalledMs + STALL_MS - READ_MS, latestMs - STALL_MS - READ_MS)
+      !hadSession(member) && !(doPollsCount && wasRead(id, view.round?.contacts[id]?.statusMs, stillMs / 2))
     );
   });
   return new Quorum(view.members).holds(unwatched) || isOneOfUnknown(view.members)

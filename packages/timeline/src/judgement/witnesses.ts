@@ -1,11 +1,10 @@
-import { isSilentLeaderAlive, lacksWrites } from '../facts/fold-round.ts';
+import { hasStoodStill, isSilentLeaderAlive, lacksWrites } from '../facts/fold-round.ts';
 import { isStray, isUnanswered } from '../facts/member-facts.ts';
 import type { EnsembleView, MemberFailure, MemberView } from '../model/ensemble-view.ts';
 import { canLead, isVoter, Quorum } from '../model/quorum.ts';
 import { type Contact, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import {
-  BEHIND_MS,
   BLIP_MS,
   ELECTION_MS,
   HUNG_MS,
@@ -144,10 +143,9 @@ export const hasClosedPort = ofSilent(({ contact: { wasClosed, closedMs = 0, sin
   return wasClosed === true && (closedMs - sinceMs <= BLIP_MS || answering.some(isWitness));
 });
 
-/** Whether a follower's zxid stands still although the leader's has risen. */
+/** Whether a follower's zxid has stood still while the leader's rose, and has not caught up since. */
 export function isStalled(member: MemberView, { view }: Answers): boolean {
-  const still = view.round?.contacts[member.id]?.still;
-  return still !== undefined && still.untilMs - still.sinceMs >= BEHIND_MS && lacksWrites(member, view);
+  return hasStoodStill(view.round?.contacts[member.id]) && lacksWrites(member, view);
 }
 
 /** Whether the members that answer have waited in vain for the silent ones, without which they are no quorum. */

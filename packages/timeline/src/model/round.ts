@@ -18,8 +18,20 @@ export interface Contact {
   readonly wasLeader?: true;
   /** Set if our connection was closed while it led, and it has not served since: its last sign of life before that. */
   readonly ledUntilMs?: number | undefined;
-  /** Set while it shows the same zxid although the leader has shown a later one: the first and the last such reading. */
-  readonly still?: { readonly zxid: number; readonly sinceMs: number; readonly untilMs: number } | undefined;
+  /**
+   * Set while it shows the same zxid although another member has shown the later `aheadZxid`, and until it has caught up
+   * after that: the first and the last such reading.
+   */
+  readonly still?:
+    | {
+        readonly zxid: number;
+        readonly aheadZxid: number;
+        readonly sinceMs: number;
+        readonly untilMs: number;
+      }
+    | undefined;
+  /** When its last status with a zxid was requested. */
+  readonly statusMs?: number;
   /** The latest time in which it left our requests waiting, and then answered them. */
   readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** When its metrics were read. */
