@@ -28,6 +28,7 @@ export function checkStatements(
   truth: Truth,
   sinceMs: number,
   strandedMs: number,
+  seemsEnded: (id: number) => boolean,
   report: Report,
 ): void {
   for (const member of view.members) {
@@ -50,6 +51,7 @@ export function checkStatements(
       report('O8', `member ${id} is lost, and the leader is said to count it`);
     if (
       stateName(condition) === 'down' &&
+      !seemsEnded(id) &&
       !was(downSinceMs, (real) => real.mode === 'killed' || real.mode === 'off')
     )
       report('O22', `the process of member ${id} runs, and is called down (${condition.reason})`);

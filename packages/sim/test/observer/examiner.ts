@@ -17,6 +17,10 @@ const FRESH_MS = 3_500;
 const SPARED_MS = 24_000;
 /** A commit shows in the members' zxids within this time, ms. */
 const UNREAD_MS = 2_000;
+/** A leader that is cut off resigns within this time of its followers, ms. */
+const CLOSING_MS = 2_000;
+/** The faults of sight that spare open connections. */
+const NAME_FAULTS = ['silent', 'nameFails', 'nameChanged'];
 
 /** Decides when each check applies, and collects the first violation of each invariant. */
 export class Examiner {
@@ -129,16 +133,43 @@ export class Examiner {
     const said = view.members.map(({ failure, mode }) => failure?.kind ?? mode ?? '');
     if (said.includes('not-serving') && !said.some(serves)) this.#strandedMs = nowMs;
     const answeredMs = Math.min(sinceMs, ...view.members.map(({ failure }) => failure?.sinceMs ?? sinceMs));
+    const seemsEnded = (id: number): boolean =>
+      this.#hasResignedUnseen(id, view.round?.contacts[id]?.ledUntilMs);
     if (!this.#faults.wasMisled(answeredMs - STALE_MS, nowMs))
-      checkStatements(view, truth, sinceMs, this.#strandedMs, this.#report);
+      checkStatements(view, truth, sinceMs, this.#strandedMs, seemsEnded, this.#report);
   }
 
   #checkRecord(record: FailoverRecord): void {
     const { truth, setUp } = this.#stage;
     const { startedMs, endedMs, isUnobserved } = record;
-    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, this.#report);
+    const seemsEnded = record.cause.absent?.some(
+      ({ member, reason }) => reason === 'closed' && this.#hasResignedUnseen(member, startedMs),
+    );
+    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, (invariant, message) => {
+      if (!seemsEnded || (invariant !== 'O3' && invariant !== 'O14')) this.#report(invariant, message);
+    });
     if (isUnobserved !== true && this.#wasInSight(startedMs, endedMs ?? startedMs))
       checkCausesAndLanes(record, truth, setUp, this.#report);
+  }
+
+  /**
+   * Whether a leader resigned at about this time, while only open connections reached it. It may then be called down, and
+   * its outage be dated from then. A counter-example to O22, O3 and O14:
+   * 1. The leader's name leads nowhere, but our session at it lasts. It is cut off from its followers, and answers reads.
+   * 2. After syncLimit ticks all members close their sessions together, and no request reaches the leader again.
+   * 3. In another run, the clients stop writing at 1, and the leader's container is stopped at 2. Both runs give the same
+   *    answers at the same times, and O7 demands close bounds in the second.
+   */
+  #hasResignedUnseen(id: number, atMs: number | undefined): boolean {
+    if (atMs === undefined) return false;
+    return this.#stage.truth
+      .between(atMs - CLOSING_MS, atMs + CLOSING_MS)
+      .some(
+        ({ members, fromMs }, at, periods) =>
+          periods[at - 1]?.members[id - 1]?.mode === 'leader' &&
+          members[id - 1]?.mode === 'looking' &&
+          NAME_FAULTS.some((name) => this.#faults.hadSightFault(fromMs, fromMs, name)),
+      );
   }
 
   /** Compares the observer and `vivarium status` with a naive poller, once in each steady state. */
