@@ -16,6 +16,7 @@ const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [120, ['twoKills', 'external']],
   [194, ['startInOutage', 'external']],
   [236, ['startInOutage', 'external']],
+  [241, ['pausedFollowers', 'external']],
   [259, ['stuckMember', 'embedded']],
   [271, ['pausedFollowers', 'external']],
   [1189, ['pausedFollowers', 'external']],

@@ -13,6 +13,7 @@ import {
   NOTICED_MS,
   PEER_CLOSED_MS,
   PROMPT_MS,
+  READ_MS,
   RESIGNED_MS,
   TIMED_OUT_MS,
   TOGETHER_MS,
@@ -72,8 +73,10 @@ export function isLate({ id, asOfMs, condition }: MemberView, { view, answering 
     answering.some(({ contact }) => {
       // An election breaks the witness's session too, but so does a fault of our link.
       const ownMs = contact.broken?.seenMs ?? 0;
-      return ownMs < broken.afterMs
-        ? contact.askedMs >= broken.seenMs + IN_FLIGHT_MS
+      const hasOutlasted =
+        (contact.broken?.afterMs ?? 0) >= Math.max(broken.seenMs, broken.sinceMs + READ_MS);
+      return ownMs < broken.afterMs || hasOutlasted
+        ? contact.askedMs >= Math.max(ownMs, broken.seenMs + IN_FLIGHT_MS)
         : contact.steadyMs < broken.afterMs && contact.askedMs >= Math.max(ownMs, broken.seenMs) + LATE_MS;
     })
   );
