@@ -16,19 +16,21 @@ export function releasedRole(
   atMs: number | null,
   lines: readonly LoggedEvent[],
 ): PastMembers['members'][number]['role'] {
-  if (atMs !== null && wasDown(member, atMs, lines)) return 'down';
-  return member.role === 'observer' ? 'observer' : 'follower';
-}
-
-/** An outage whose end was not logged counts only if the member is still out. */
-function wasDown(member: MemberView, atMs: number, lines: readonly LoggedEvent[]): boolean {
-  let isOpen = false;
+  const usual = member.role === 'observer' ? 'observer' : 'follower';
+  if (atMs === null) return usual;
+  let downMs = Number.POSITIVE_INFINITY;
   for (const line of lines) {
     if (line.kind !== 'notice' || !('name' in line.facts) || line.facts.name !== member.name) continue;
-    if (line.facts.what === 'memberDown') isOpen = line.atMs <= atMs;
+    if (line.facts.what === 'memberDown') downMs = line.atMs;
     if (line.facts.what !== 'memberBack') continue;
-    if (line.atMs - line.facts.awayMs <= atMs && atMs < line.atMs) return true;
-    isOpen = false;
+    if (line.atMs - line.facts.awayMs <= atMs && atMs < line.atMs) return 'down';
+    downMs = Number.POSITIVE_INFINITY;
   }
-  return isOpen && isSilent(member);
+  if (atMs < downMs) return usual;
+  // Only the run that had logged an outage logged its end.
+  const mayHaveRestarted = lines.some(
+    (line) =>
+      (line.kind === 'stopped' || line.kind === 'watching') && line.atMs > downMs && line.atMs <= atMs,
+  );
+  return mayHaveRestarted && !isSilent(member) ? 'unknown' : 'down';
 }

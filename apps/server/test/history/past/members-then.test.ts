@@ -59,3 +59,18 @@ it('reads the roles from the events of a release that logged no states', () => {
   for (const timeMs of [null, 7_000, 30_000])
     expect(rolesAt(5, timeMs, upgraded)).toEqual(rolesAt(5, timeMs));
 });
+
+it('keeps an outage that lasted beyond the upgrade, as far as the earlier release watched it', () => {
+  const upgraded = [
+    event(100, { kind: 'leader', name: 'zk-1', epoch: 3 }),
+    event(300, { kind: 'notice', facts: { what: 'memberDown', name: 'zk-2', cause: null, reason: null } }),
+    event(500, { kind: 'stopped' }),
+    event(500, { kind: 'statesEnd' }),
+    ...EVENTS,
+  ];
+  expect([200, 400, 900].map((timeMs) => rolesAt(3, timeMs, upgraded)[2])).toEqual([
+    'follower',
+    'down',
+    'unknown',
+  ]);
+});
