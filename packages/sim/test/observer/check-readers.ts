@@ -50,11 +50,10 @@ function* differingHistories({ id, condition, mode }: MemberView, view: Ensemble
   const change = changesOf(view, id).at(-1);
   if (change === undefined || !isAlike(change)) yield 'its live lane';
   const record = view.failovers.findLast(({ state }) => state === 'running');
-  const bands = record?.lanes
-    .find(({ member }) => member === id)
-    ?.bands.map((band) => ({ state: 'unknown' as const, ...band }));
-  if (bands === undefined) return;
-  if (!bands.slice(-1).every(isAlike)) yield 'its lane in the record';
-  const blamed = record?.cause.absent?.find(({ member }) => member === id);
+  if (record === undefined) return;
+  const lane = record.lanes.find(({ member }) => member === id);
+  const bands = lane?.bands.map((band) => ({ state: 'unknown' as const, ...band })) ?? [];
+  if (!bands.slice(-1).some(isAlike)) yield 'its lane in the record';
+  const blamed = record.cause.absent?.find(({ member }) => member === id);
   if (blamed !== undefined && !bands.some((band) => stateName(band) === stateName(blamed))) yield 'the cause';
 }
