@@ -19,6 +19,7 @@ const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [241, ['pausedFollowers', 'external']],
   [259, ['stuckMember', 'embedded']],
   [271, ['pausedFollowers', 'external']],
+  [496, ['startInOutage', 'external']],
   [1189, ['pausedFollowers', 'external']],
 ]);
 

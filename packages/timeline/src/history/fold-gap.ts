@@ -77,9 +77,11 @@ export function gapBeforeFirstLeader(
   event: DatedEvent,
 ): Gap | null {
   const { verdict, members } = after;
-  // The leader can show its epoch before its followers have been asked again.
-  if ((before.epoch !== null && !isFirstSight(before)) || before.gap !== null || isEmbedded(after))
-    return null;
+  // The leader can show its epoch before its followers have been asked again, and to the probe before it answers itself.
+  const isEpochFresh =
+    after.epoch === before.epoch && event.wallMs - (before.evidence?.epochSeenMs ?? 0) <= PROMPT_MS;
+  const isFirst = before.epoch === null || isFirstSight(before) || isEpochFresh;
+  if (!isFirst || before.gap !== null || isEmbedded(after)) return null;
   if (verdict.kind !== 'led' || before.verdict.kind === 'led') return null;
   const hasServed = members.some(({ id }) =>
     changesOf(after, id).some(
