@@ -120,13 +120,15 @@ function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefine
  */
 function outageAt(
   atMs: number,
-  { gapSinceMs, gapMs }: FailoverRecord,
-  { outages }: Truth,
+  { gapSinceMs, gapMs, toEpoch }: FailoverRecord,
+  { outages, epochs }: Truth,
   { pauseMs }: SetUp,
 ): Outage | undefined {
   const at = outages.findLastIndex(({ fromMs }) => fromMs <= atMs);
   const [outage, next] = [outages[at], outages[at + 1]];
   if (outage === undefined || next === undefined) return outage;
+  // A record that ends with the leader between both has told them apart.
+  if ((epochs.get(toEpoch ?? 0)?.atMs ?? next.fromMs) < next.fromMs) return outage;
   // For up to `pauseMs` after an election, members still say that they do not serve.
   const isOne =
     next.fromMs - outage.toMs < UNSEEN_MS + pauseMs &&
