@@ -139,6 +139,8 @@ function contactAfter(
         const ledUntilMs = askedMs - (known?.ledUntilMs ?? 0) > BLIP_MS ? undefined : known?.ledUntilMs;
         return { ...saying('looking'), ledUntilMs, still: undefined };
       }
+      const { wasClosed: _wasClosed, closedMs: _closedMs, ...open } = saying('nothing');
+      if (kind === 'timeout' && wasTunnelClosed(event.member, view)) return open;
       return {
         ...saying('nothing'),
         ...(isClosedPort(event) ? { wasClosed: true } : {}),
@@ -159,6 +161,19 @@ function contactAfter(
     default:
       return known;
   }
+}
+
+/** Whether a member's forwarded port was closed only while no other answered, and others are back. */
+function wasTunnelClosed(member: number, view: EnsembleView): boolean {
+  const { wasClosed, askedMs = 0 } = view.round?.contacts[member] ?? {};
+  const hasWitness = (sinceMs: number): boolean =>
+    view.members.some(({ id }) => hasAnsweredSince(view, id, sinceMs));
+  return (
+    wasClosed === true &&
+    view.members.some(({ id, condition }) => id === member && condition.reason === 'noWitness') &&
+    !hasWitness(askedMs) &&
+    hasWitness(Number.POSITIVE_INFINITY)
+  );
 }
 
 function pauseAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['pause'] {
