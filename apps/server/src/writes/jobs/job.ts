@@ -93,6 +93,7 @@ export class Job {
   #done = 0;
   #total: number | null = null;
   #itemsFound = 0;
+  readonly #inDoubt = new Set<string>();
   #fault: Fault | null = null;
   #digest: string | null = null;
   #fileBytes: number | null = null;
@@ -205,6 +206,14 @@ export class Job {
     this.#itemsFound += 1;
     if (this.items.length >= JOB_ITEMS_MAX) return;
     this.items.push({ what, path, detail: null, bytes: null, nodes: null, ...facts });
+  }
+
+  /** Counts and lists a znode that may or may not have been written, once. */
+  doubt(path: string): void {
+    if (this.#inDoubt.has(path)) return;
+    this.#inDoubt.add(path);
+    this.add('inDoubt');
+    this.item('inDoubt', path);
   }
 
   digest(digest: string): void {

@@ -182,19 +182,11 @@ export class StepRunner {
     try {
       note(withAcl, await this.#maker.setAcls(withAcl));
     } catch (error) {
-      this.#listHalfWritten(withAcl.flatMap(({ data, step }) => (data ? step.path : [])));
+      // These znodes got their values before the job stopped.
+      for (const { data, step } of withAcl) if (data) this.#job.doubt(step.path);
       throw error;
     }
     conclude(withAcl);
-  }
-
-  /** Lists znodes that got their values before the job stopped, unless the write of their ACL is listed already. */
-  #listHalfWritten(paths: readonly string[]): void {
-    const listed = new Set(this.#job.items.flatMap(({ what, path }) => (what === 'inDoubt' ? path : [])));
-    for (const path of paths.filter((each) => !listed.has(each))) {
-      this.#job.add('inDoubt');
-      this.#job.item('inDoubt', path);
-    }
   }
 
   async #create(steps: readonly CreateStep[]): Promise<void> {
