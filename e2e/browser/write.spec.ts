@@ -285,7 +285,7 @@ test('no data and empty data are shown apart, and a restored version keeps the d
   await other.setData('/bare', '');
   await expect(page.getByTestId('guess')).toHaveText('empty');
   await page.goto(`${vivarium.origin}${treeUrl('/bare', '&tab=history')}`);
-  // The newest row opens by itself, and the tap may not have recorded the later write yet.
+  // The newest row opens by itself.
   const created = page.locator('[data-change=created]').first().getByRole('button').first();
   if ((await created.getAttribute('aria-expanded')) === 'false') await created.click();
   await expect(page.getByTestId('history')).toContainText('This version has no data (null).');

@@ -35,7 +35,15 @@ export function openReaders(context: EnsembleContext) {
   const { tree } = source.writer;
   const replica = () => transactions.replica();
   const index = openIndex(context);
-  const observation = stack.use(new Observation({ hub, transactions, aliases, hides: masks.past.hides }));
+  const observation = stack.use(
+    new Observation({
+      hub,
+      transactions,
+      aliases,
+      hides: masks.past.hides,
+      catchUp: () => znodes.currentReplica(),
+    }),
+  );
   const sessionEnds = new SessionEnds(source);
   const { endOf, departureOf } = explainLosses(sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
@@ -86,6 +94,7 @@ function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): L
     wallMs,
     live: {
       seesAll: () => source.status.viewModel.view().treeMeans !== 'watches on what is open',
+      currentReplica: () => source.znodes.currentReplica(),
       isShown,
       onOutdated(path) {
         if (hub.isSeen(path) && isShown(path)) hub.publish({ kind: 'listing', path });

@@ -57,7 +57,7 @@ export interface ZnodeReaderDeps {
   /** Not needed for a tree that never changes. */
   readonly observer?: Pick<TreeObserver, 'watching' | 'isConnected' | 'list' | 'watchNode'>;
   readonly lastKnown?: LastKnownSource;
-  /** Returns the newest zxid that an answer of `tree` has carried. */
+  /** Returns the newest zxid that an answer or an event has carried. */
   readonly seenZxid?: () => Zxid;
   /** Returns the server that answers `tree` at this moment. */
   readonly server?: () => NodeView['server'];
@@ -171,6 +171,17 @@ export class ZnodeReader {
     );
   }
 
+  /**
+   * Returns the replica once it has all that the session has seen, and that the stream may thus have reported. Returns
+   * null if there is none, or if it stays behind.
+   */
+  async currentReplica(): Promise<Replica | null> {
+    const replica = this.#deps.replica();
+    const seen = this.#deps.seenZxid?.() ?? ZERO_ZXID;
+    // The first zxid of an epoch has no transaction.
+    return counterOf(seen) === 0 || (await replica?.reaches(seen, CATCH_UP_MS)) ? replica : null;
+  }
+
   async #orLastKnown<T>(now: Promise<T>, from: (known: AgedReplica) => T | Promise<T>): Promise<T> {
     try {
       return await now;
@@ -196,11 +207,8 @@ export class ZnodeReader {
     if (this.#deps.replica() === null || this.#deps.observer?.watching === 'one-shot') return null;
     // Get the stat from the ensemble first: the result must include our latest writes and respect our permissions.
     const known = unlessMissing(await this.#deps.tree.stat(path));
-    const replica = this.#deps.replica();
+    const replica = await this.currentReplica();
     if (known === null || replica === null) return null;
-    // The stream may have sent newer stats of the children already. The first zxid of an epoch has no transaction.
-    const seen = this.#deps.seenZxid?.() ?? ZERO_ZXID;
-    if (counterOf(seen) > 0 && !(await replica.reaches(seen, CATCH_UP_MS))) return null;
     try {
       const children = replica.children(path, wanted);
       if (children.stat.pzxid < known.pzxid || children.stat.czxid !== known.czxid) return null;

@@ -60,6 +60,17 @@ it('updates a listing by reading only the changed children, and leaves the shown
   expect((await listings.get(id).rows({})).rows[1]).toMatchObject({ name: 'k1', text: 'old' });
 });
 
+it('reads a child again that changed while its listing was being opened', async () => {
+  const { listings, reads, write, update } = await folder();
+  const opening = listings.open('/f', false);
+  write('changed', 'k1');
+  const { id } = await opening;
+  await expect.poll(() => listings.progress(id).state).toBe('ready');
+  reads.length = 0;
+  await update();
+  expect(reads).toEqual(['k1']);
+});
+
 it('says what a listing lacks until it has caught up with a burst of writes', async () => {
   const { write, update } = await folder();
   for (let at = 0; at < 300; at += 1) {

@@ -10,7 +10,7 @@ import {
 import { joinPath, nameOf, parentOf, type Stat } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { TAP_WITHIN_MS } from '../changed-nodes.ts';
-import { CATCH_UP_MS, type Replica, type ReplicaSource } from '../replica.ts';
+import type { Replica, ReplicaSource } from '../replica.ts';
 import { preferReplica } from '../replica-tree.ts';
 import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
 import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
@@ -44,6 +44,8 @@ export interface ListingsDeps {
   readonly live?: {
     /** Whether `note` receives the changes of all znodes, and not only of those in view. */
     readonly seesAll: () => boolean;
+    /** Returns the replica once it has the reported changes; null if it stays behind. */
+    readonly currentReplica: () => Promise<Replica | null>;
     readonly isShown: (path: string) => boolean;
     readonly onOutdated: (path: string) => void;
   };
@@ -108,7 +110,7 @@ export class Listings {
   note(change: Change, zxid: number | null): void {
     if (change.kind === 'reread') {
       this.#zxid = null;
-      for (const folder of this.#folders.values()) folder.noteGap();
+      for (const folder of [...this.#folders.values(), ...this.#opening.keys()]) folder.noteGap();
     }
     if (change.kind !== 'znode') return;
     if (change.change !== 'stat') this.#zxid = zxid;
@@ -172,14 +174,12 @@ export class Listings {
 
   /** Starts a listing. From the replica it is ready at once. @throws NONODE, NOAUTH, CONNECTIONLOSS */
   async open(path: string, evenMany: boolean, hasFew = false): Promise<ListingView> {
-    const { tree, wallMs } = this.#deps;
-    const readAtMs = wallMs();
+    const readAtMs = this.#deps.wallMs();
     const folder = new FollowedFolder(readAtMs);
     this.#opening.set(folder, path);
-    if (this.#zxid !== null) await this.#deps.replica()?.reaches(this.#zxid, CATCH_UP_MS);
-    const copied = await this.#fromReplica(path).finally(() => this.#opening.delete(folder));
-    const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
-    const parent = copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path));
+    const { copied, listed, parent } = await this.#readParent(path, hasFew).finally(() =>
+      this.#opening.delete(folder),
+    );
     const { numChildren: total, cversion } = parent;
     const id = newId();
     const view: ListingView = { id, state: 'reading', total, done: 0, readAtMs, cversion };
@@ -282,9 +282,17 @@ export class Listings {
     for (const [path, folder] of this.#folders) if (!kept.has(folder)) this.#folders.delete(path);
   }
 
+  /** Reads a folder's stat, and with it all children from the replica, or the names of a few from the ensemble. */
+  async #readParent(path: string, hasFew: boolean) {
+    const { tree } = this.#deps;
+    const copied = await this.#fromReplica(path);
+    const listed = copied === null && hasFew ? orThrow(await tree.children(path)) : undefined;
+    return { copied, listed, parent: copied?.parent ?? listed?.stat ?? orThrow(await tree.stat(path)) };
+  }
+
   /** Returns null if the ensemble must be asked: it may have a newer znode, and checks logins that the replica cannot. */
   async #fromReplica(path: string): Promise<(Read & { readonly parent: Stat }) | null> {
-    const replica = this.#deps.replica();
+    const replica = await (this.#deps.live?.currentReplica ?? this.#deps.replica)();
     const found = replica && orNull(await orRefusal(() => replica.childStats(path, LISTING_MAX)));
     if (replica === null || found === null) return null;
     const { stat: parent, children } = found;

@@ -38,7 +38,6 @@ export class TreeFeed {
   readonly #dirty = new Set<string>();
   /** Paths whose read has failed. They are read again after the next check that is answered. */
   readonly #failed = new Set<string>();
-  /** Zxid of the last change; null if it is unknown. */
   #zxid: number | null = null;
   #isReading = false;
   #rereadAtMs = 0;
@@ -47,6 +46,11 @@ export class TreeFeed {
     this.#hub = hub;
     this.#readChanged = readChanged;
     hub.onShown((paths) => this.#markDirty(paths));
+  }
+
+  /** Zxid of the last change; null if it is unknown. */
+  get zxid(): number | null {
+    return this.#zxid;
   }
 
   /**

@@ -73,7 +73,7 @@ export function watchTree(
     replica,
     lastKnown,
     server,
-    seenZxid: () => tree.session.lastZxid as Zxid,
+    seenZxid: (): Zxid => Math.max(tree.session.lastZxid, feed.zxid ?? 0) as Zxid,
   });
   const readChanged = changedNodes(replica, ensembleTree, hides);
   const feed = new TreeFeed(hub, async (path, zxid, wanted) => {

@@ -15,6 +15,8 @@ export interface ObservationOptions {
   readonly transactions: Recorded & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
   readonly hides: Hides;
+  /** Waits a moment for the writes that a page may know of. Not needed for a history that never grows. */
+  readonly catchUp?: () => Promise<unknown>;
 }
 
 /** Lists the ensemble's transactions, and the earlier versions of a znode. */
@@ -68,6 +70,7 @@ export class Observation {
 
   /** Returns the versions of a znode. Masked values are withheld unless `isRevealed`. */
   async history(path: string, isRevealed = false): Promise<NodeHistory> {
+    await this.#options.catchUp?.();
     const { history, reader } = this.#options.transactions;
     if (history === null || reader === null || !reader.maySee(path))
       return { path, versions: [], ...NOTHING_KEPT };

@@ -8,7 +8,7 @@ async function opened(text: string, ...existing: string[]): Promise<string | nul
 }
 
 describe('a pasted path', () => {
-  it.each([...`!'()~* $`])('opens a URL with "%s" under the name that Dubbo gives it', async (char) => {
+  it.each([...`!'()~* $`])('opens a URL with "%s" under the name that it gets when typed', async (char) => {
     const typed = `/providers/dubbo://h/x?a=1${char}2`;
     const stored = resolvedPath('/', typed);
     expect(await opened(typed, stored)).toBe(stored);
