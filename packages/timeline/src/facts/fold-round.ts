@@ -140,7 +140,8 @@ function contactAfter(
         return { ...saying('looking'), ledUntilMs, still: undefined };
       }
       const { wasClosed: _wasClosed, closedMs: _closedMs, ...open } = saying('nothing');
-      if (kind === 'timeout' && wasTunnelClosed(event.member, view)) return open;
+      const hasHung = !isClosedPort(event) && wallMs - askedMs > BLIP_MS;
+      if (hasHung && wasTunnelClosed(event.member, view)) return open;
       return {
         ...saying('nothing'),
         ...(isClosedPort(event) ? { wasClosed: true } : {}),
