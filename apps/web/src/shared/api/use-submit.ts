@@ -36,8 +36,9 @@ export function useSubmit<Data, Variables>(
     retry: false,
     // By default, react-query queues a write while the browser is offline and sends it later, unannounced.
     networkMode: 'always',
-    // The cache holds the variables, which may contain passwords.
-    gcTime: 0,
+    // The cache holds the variables, which may contain passwords. With 0, react-query would spin on a timer while the
+    // request of a closed dialog is pending.
+    gcTime: 1_000,
   });
   // `isPending` cannot guard the request: react-query renders it only in a later task.
   const pending = useRef<{ readonly key: string } | null>(null);
