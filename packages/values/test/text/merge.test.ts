@@ -26,6 +26,18 @@ describe('three-way merge', () => {
     );
   });
 
+  it('loses no line that either side added', () => {
+    const added = fc.subarray(['x', 'y']);
+    fc.assert(
+      fc.property(added, added, (mine, theirs) => {
+        const around = (lines: string[]): string => ['a', ...lines, 'c'].join('\n');
+        const { text } = merge(around(['b']), around(mine), around(theirs));
+        expect(text.split('\n')).toEqual(expect.arrayContaining([...mine, ...theirs]));
+      }),
+      { examples: [[[], ['x']]] },
+    );
+  });
+
   it('merges an edit that lies between two others, which are thousands of lines apart', () => {
     const base = Array.from({ length: 50_000 }, (_, at) => (at % 2 === 0 ? `line ${at}` : '},'));
     const mine = base.with(10, 'first').with(40_000, 'second');

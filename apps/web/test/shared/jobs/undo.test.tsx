@@ -101,6 +101,13 @@ describe('Undo in the message after a write', () => {
     expect([said(), bench.posts]).toEqual(['Undone', [['/undo', { id: 'u1', guard: { reviewed: true } }]]]);
   });
 
+  it('repeats the confirmation that was typed for a protected path', async () => {
+    const bench = benchOf({});
+    renderHook(useOfferUndo).result.current('Saved', OFFER, { confirm: '/app' });
+    await pressAction();
+    expect(bench.posts).toEqual([['/undo', { id: 'u1', guard: { confirm: '/app', reviewed: true } }]]);
+  });
+
   it('names a refusal', async () => {
     benchOf({}, refusal('BADVERSION'));
     await undo();

@@ -35,6 +35,11 @@ it('does not say that a member is out of service if it may be the unseen leader'
   expect([glyphOf(quiet, standing), glyphOf(quiet, unseen)]).toEqual(['notServing', 'unknown']);
 });
 
+it('gives a follower that is behind the mode that it reports', () => {
+  const behind = member(1, { condition: { state: 'serving', reason: 'stalled', sinceMs: 0 } });
+  expect([glyphOf(behind, standing), modeLine(behind, english)]).toEqual(['behind', 'Mode: follower']);
+});
+
 it('gives the address of a load balancer no mode', () => {
   expect(modeLine(member(1, { isShared: true }), english)).toBe(english('member.shared'));
 });
