@@ -20,6 +20,7 @@ const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [259, ['stuckMember', 'embedded']],
   [271, ['pausedFollowers', 'external']],
   [496, ['startInOutage', 'external']],
+  [786, ['startInOutage', 'external']],
   [1189, ['pausedFollowers', 'external']],
 ]);
 

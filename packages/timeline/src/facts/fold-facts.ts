@@ -5,7 +5,7 @@ import type { DatedEvent } from '../model/event-times.ts';
 import { NO_ROUND } from '../model/round.ts';
 import { configured, withDoubt, withKeeperModes } from './configuration.ts';
 import { foldMember } from './fold-member.ts';
-import { foldRound } from './fold-round.ts';
+import { foldRound, isClosedPort } from './fold-round.ts';
 
 /** English text for the reason code `statusPoll`, which means that a member's mode was found by polling. */
 export const POLLED_MODE = 'status poll';
@@ -103,8 +103,9 @@ function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
   const members = [...told.members];
   members.splice(at < 0 ? members.length : at, found === undefined ? 0 : 1, after);
   const next = withMembers(view, members);
-  // A winner's vote still has the previous epoch, which would pass for the result of an election that we came upon.
-  if (view.epoch === null && event.type === 'voteSeen' && after.phase === 'discovery') return next;
+  // The vote of a member that has just won or started may have the epoch from before that election, or from after it.
+  const isUnsettled = after.phase === 'discovery' || (after.failure !== null && isClosedPort(after.failure));
+  if (view.epoch === null && event.type === 'voteSeen' && isUnsettled) return next;
   const epoch = epochTold(event) ?? epochOfFollower(next, before, after);
   return epoch === null || (view.epoch ?? -1) >= epoch ? next : { ...next, epoch };
 }
