@@ -88,19 +88,15 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   const stop = new AbortController();
   const reading = storm(client, stop.signal);
   try {
-    await show('load', 'load', /^127.* sends /);
     await page.goto(`${vivarium.origin}/c/local/applications?app=solr:/demo/solr`);
     await page.getByRole('button', { name: 'Stop solr-1' }).click();
     await page.locator('[data-testid=application-verdict][data-state=now]').waitFor();
     await page.goto(`${vivarium.origin}/c/local/health`);
     await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
-    for (const fold of await page.getByText(/^Could not be checked/).all()) await fold.click();
     await capture(page, 'health', /^\d+ problem/);
     await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
-    await show('activity');
     await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
-    await show('backups');
   } finally {
     stop.abort();
     await reading;
