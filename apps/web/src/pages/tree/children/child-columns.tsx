@@ -24,6 +24,8 @@ const lineOf = (text: string): string =>
 
 const CELL_PX = 7.3;
 const PADDING_PX = 30;
+/** Room for longer names beyond the first page, px. */
+const SPARE_PX = 36;
 /** Names or values of up to this many characters get just their width, and leave the rest to the other column. */
 const SHORT_CELLS = 24;
 /** Width from which a table has room for the columns that say nothing about these children, px. */
@@ -80,7 +82,8 @@ export function useChildColumns({
   const shortNames = widthOf(all?.rows.map(({ name }) => name) ?? []);
   // Long names take what short values leave. Otherwise they keep a width at which they can be read.
   const longNames = isPhone || valueWidth?.width === undefined ? { width: isPhone ? 190 : 250 } : {};
-  const nameWidth = shortNames.width === undefined ? longNames : rows ? shortNames : { width: 220 };
+  const nameWidth =
+    shortNames.width === undefined ? longNames : { width: shortNames.width + (rows ? 0 : SPARE_PX) };
   const hasShortValues = rows?.every(
     ({ text, facts }) => text !== null && (facts?.bytes ?? 0) <= SHORT_CELLS,
   );
