@@ -76,7 +76,7 @@ export function markSentence(mark: FailoverMark, name: NameOf, t: Translate, exp
       return t('mark.serving', { member, mode: mark.mode });
     case 'roleEnded':
       return isPolledEnd(mark)
-        ? t(mark.reason.code === 'notServing' ? 'mark.notServing' : 'mark.silent', { member })
+        ? t(mark.reason.code === 'notServing' ? 'mark.notServing' : 'mark.refuses', { member })
         : t('mark.roleEnded', { member, cause: explain(mark) });
     case 'thread':
       return t(THREADS.get(mark.state) ?? 'mark.thread', { member, state: mark.state });
