@@ -195,7 +195,8 @@ function pauseAfter(known: Contact | undefined, view: EnsembleView, event: Dated
 function stillAfter(known: Contact | undefined, view: EnsembleView, event: DatedEvent): Contact['still'] {
   const member = view.members.find(({ id }) => id === event.member);
   if (member?.zxid == null || !lacksWrites(member, view)) return undefined;
-  const [{ zxid }, still] = [member, known?.still];
+  const { zxid } = member;
+  const still = known?.still;
   // A follower has caught up once it has all that the others had at its previous reading.
   const goesOn =
     still !== undefined && (zxid === still.zxid || (hasStoodStill(known) && zxid < still.aheadZxid));
