@@ -62,6 +62,8 @@ interface Link {
    */
   hasAnswered: boolean;
   isSilent: boolean;
+  /** When a status last showed that the member serves. */
+  servedAtMs: number;
   retryAtMs: number;
   retryMs: number;
   giveUp: (() => void) | null;
@@ -108,6 +110,7 @@ export class MemberLinks {
       link = linkTo(member);
       this.links.push(link);
     }
+    link.servedAtMs = this.options.clock.nowMs();
     if (link.connectedAtMs === null && link.client !== null && link.client.lastZxid > zxid)
       void this.close(link);
     if (link.client === null && this.options.clock.nowMs() >= link.retryAtMs) this.open(link);
@@ -172,7 +175,13 @@ export class MemberLinks {
     // An answer that arrived together with the end of the connection must not end the silence.
     link.askedAtMs = null;
     if (!link.hasAnswered) this.refused(link);
-    else link.giveUp ??= this.options.clock.after(GIVE_UP_MS, () => void this.close(link));
+    else link.giveUp ??= this.options.clock.after(GIVE_UP_MS, () => this.abandon(link));
+  }
+
+  /** Drops a disconnected session. A member that has just returned gets another, because its next status is far off. */
+  private abandon(link: Link): void {
+    void this.close(link);
+    if (this.options.clock.nowMs() - link.servedAtMs <= CONNECT_DEADLINE_MS) this.open(link);
   }
 
   /**
@@ -246,6 +255,7 @@ function linkTo(member: LinkedMember): Link {
     answeredAtMs: 0,
     hasAnswered: false,
     isSilent: false,
+    servedAtMs: 0,
     retryAtMs: 0,
     retryMs: FIRST_RETRY_MS,
     giveUp: null,

@@ -149,3 +149,18 @@ it('keeps a session when its member gets another id, and closes those of members
   expect(client.isClosed).toBe(true);
   expect(links.sessions).toEqual([]);
 });
+
+it.each([
+  [100, 1],
+  [16_000, 2],
+  [19_900, 2],
+])('replaces a session that it gives up only if the member has just served (at %i ms)', async (ms, count) => {
+  const { client, clients, clock, links, answering } = rig();
+  client.become('connected');
+  await answering(300);
+  client.become('disconnected');
+  clock.pass(ms);
+  links.serves(MEMBER);
+  clock.pass(20_100 - ms);
+  expect([client.isClosed, clients.length]).toEqual([true, count]);
+});
