@@ -93,7 +93,9 @@ export const en = {
           : 'No member can be reached',
       evidence: noAnswer(v),
       source: STATUS,
-      consequence: 'It is not known whether clients can read and write.',
+      consequence: v.isUncertain
+        ? 'It is not known whether clients can read and write.'
+        : 'Clients with this connect string cannot read or write.',
       fix: v.isUnresolved
         ? CHECK_DNS
         : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,

@@ -68,7 +68,7 @@ export const zh: typeof en = {
           : '连接不到任何成员',
       evidence: noAnswer(v),
       source: STATUS,
-      consequence: '无法得知客户端能否读写。',
+      consequence: v.isUncertain ? '无法得知客户端能否读写。' : '使用相同地址的客户端无法读写。',
       fix: v.isUnresolved
         ? CHECK_DNS
         : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
