@@ -33,7 +33,7 @@ export const memberSilent = defineRule({
   id: 'member-silent',
   level: 'now',
   title: say((t) => t.memberSilent.title),
-  when: 'a member is down or not reachable from here; 15 s if it accepts connections',
+  when: 'a member is down or not reachable from here; 15 s if it accepts connections and the others have not left it out',
   // Enough for a member to restart or join.
   holdMs: 5_000,
   alert: { forMs: 60_000, calmMs: 10_000 },
@@ -76,7 +76,8 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   return {
     ...aboutMember(member),
     words,
-    ...(reason?.code === 'noAnswer' ? { holdMs: SLOW_MS } : {}),
+    // A member that the others have left out is more than slow.
+    ...(reason?.code === 'noAnswer' && member.condition.reason !== 'leftOut' ? { holdMs: SLOW_MS } : {}),
     isUnobserved,
     level: isCounted ? 'soon' : 'now',
   };
