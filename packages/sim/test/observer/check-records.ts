@@ -120,15 +120,16 @@ function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefine
  */
 function outageAt(
   atMs: number,
-  { gapSinceMs, gapMs, toEpoch }: FailoverRecord,
+  { gapSinceMs, gapMs, toEpoch, endedMs }: FailoverRecord,
   { outages, epochs }: Truth,
   { pauseMs }: SetUp,
 ): Outage | undefined {
   const at = outages.findLastIndex(({ fromMs }) => fromMs <= atMs);
   const [outage, next] = [outages[at], outages[at + 1]];
   if (outage === undefined || next === undefined) return outage;
-  // A record that ends with the leader between both has told them apart.
-  if ((epochs.get(toEpoch ?? 0)?.atMs ?? next.fromMs) < next.fromMs) return outage;
+  // A record that ends with the leader between both, while the next outage lasts, has told them apart.
+  const electedMs = epochs.get(toEpoch ?? 0)?.atMs ?? next.fromMs;
+  if (electedMs < next.fromMs && (endedMs ?? next.toMs) < next.toMs) return outage;
   // For up to `pauseMs` after an election, members still say that they do not serve.
   const isOne =
     next.fromMs - outage.toMs < UNSEEN_MS + pauseMs &&
