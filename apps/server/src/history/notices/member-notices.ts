@@ -225,7 +225,7 @@ export class MemberNotices {
 
   #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: Course<Fault>): void {
     if (phase !== 'firing') return;
-    const open = { fault, sinceMs };
+    const open = { fault, sinceMs, ...(fault.what === 'memberDown' && { answeredMs: endMs }) };
     this.#unended.set(keyOfFault(fault), open);
     if (!this.#end(open, endMs) && fault.what === 'memberDown')
       this.#notify(

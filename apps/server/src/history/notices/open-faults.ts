@@ -15,6 +15,8 @@ export type Fault = Extract<NoticeFacts, { what: 'quorumLost' | 'memberDown' | '
 export interface OpenFault {
   readonly fault: Fault;
   readonly sinceMs: number;
+  /** When a member that was down answered again. Its state dates its return from then on. */
+  readonly answeredMs?: number;
   /** Set if an earlier run has reported it. */
   readonly isUnobserved?: true;
 }
@@ -65,7 +67,7 @@ export function keysEndedBy(facts: NoticeFacts): string[] {
 
 /** Returns the event that ends a fault; null until its member, or the ensemble, is seen to have recovered. */
 export function endOf(
-  { fault, sinceMs, ...unseen }: OpenFault,
+  { fault, sinceMs, answeredMs, ...unseen }: OpenFault,
   { members, verdict }: EnsembleView,
   earliestMs: number,
 ): DatedNotice | null {
@@ -76,7 +78,7 @@ export function endOf(
   const { name } = fault;
   const member = members.find((each) => each.name === name);
   if (member === undefined || !serves(member)) return null;
-  const atMs = Math.max(earliestMs, member.condition.sinceMs ?? 0);
+  const atMs = Math.max(answeredMs ?? earliestMs, member.condition.sinceMs ?? earliestMs);
   const forMs = atMs - sinceMs;
   if (fault.what === 'memberDown')
     return { facts: { what: 'memberBack', name, awayMs: forMs, isServing: true, ...unseen }, atMs };

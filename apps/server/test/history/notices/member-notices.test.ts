@@ -348,3 +348,13 @@ it.each([
   await list({ 1: SERVING });
   expect(told.map(([what]) => what)).toEqual(ends);
 });
+
+it('dates the return of a member as its lane does, although a slow poll shows it later', async () => {
+  const { told, after, list } = watchMembers();
+  await after(0, 'memberUp');
+  await after(1_000, 'memberDown');
+  await after(5_000, 'memberUp', { state: 'notServing', reason: 'saysSo', sinceMs: null });
+  await vi.advanceTimersByTimeAsync(30_000);
+  await list({ 1: { ...SERVING, sinceMs: START_MS + 33_000 } });
+  expect(told.at(-1)).toEqual(['memberBack', 33_000, 32_000]);
+});
