@@ -3,11 +3,14 @@ import { because, type Reason } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { alertText } from '../../src/health/alerts/alert-text.ts';
 import { Notifier } from '../../src/health/alerts/notifier.ts';
+import { Checks } from '../../src/health/engine/checks.ts';
+import type { Collector, Reading } from '../../src/health/engine/collector.ts';
+import { healthOf } from '../../src/health/engine/health-view.ts';
 import { memberSilent } from '../../src/health/rules/members/member-silent.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { noSession } from '../../src/health/rules/members/no-session.ts';
 import { ensembleFamilies } from '../../src/http/metrics/ensemble-families.ts';
-import { judge, member, statusOf } from './rule-bench.ts';
+import { judge, member, settingOf, statusOf } from './rule-bench.ts';
 import { Scene, staged } from './scene.ts';
 
 const TIMEOUT: Reason = { code: 'noConnection', at: 'zk:2181', withinMs: 2_000 };
@@ -110,4 +113,38 @@ it('reports members that are not polled only if the leader misses one of them', 
       ({ text }) => text.en,
     );
   expect([found(2), found(1)]).toEqual([[], ['1 follower is not in sync with the leader']]);
+});
+
+it.each([
+  ['refuses', { state: 'down' }, false, 'Clients with this connect string cannot read or write.', '无法读写'],
+  [
+    'times out',
+    { unreachableSinceMs: 0 },
+    true,
+    'It is not known whether clients can read and write.',
+    '无法得知',
+  ],
+] as const)('says what is known about clients if every member %s', (_, fields, isUncertain, en, zh) => {
+  for (const ids of [[1], [1, 2, 3]]) {
+    const members = ids.map((id) => member(id, fields));
+    const status = statusOf(members, standing({ kind: 'unreachable', isUncertain }));
+    expect(judge(noLeader, { status }).findings).toMatchObject([
+      { consequence: { en, zh: expect.stringContaining(zh) } },
+    ]);
+  }
+});
+
+it.each([
+  [5_000, { state: 'down', reason: 'leftOut', sinceMs: 0 }],
+  [15_000, { state: 'silent', reason: 'noAnswer', sinceMs: 0 }],
+] as const)('reports a frozen member after %i ms if it is %o', (holdMs, condition) => {
+  const frozen = member(3, { condition, ...because({ code: 'noAnswer', at: 'zk:2181', withinMs: 5_000 }) });
+  const value: unknown = statusOf([member(1), member(2), frozen]);
+  const latest = <T>({ name }: Collector<T>): Reading<T> => (name === 'status' ? { value: value as T } : {});
+  const checks = new Checks([settingOf(memberSilent)]);
+  const found = [0, holdMs - 1, holdMs].map((nowMs) => {
+    const results = checks.step(latest, nowMs);
+    return healthOf({ results, muteOf: () => null, isUnreachable: false }).findings.length;
+  });
+  expect(found).toEqual([0, 0, 1]);
 });
