@@ -63,9 +63,9 @@ function corrected(
   after: EnsembleView,
   event: DatedEvent,
 ): UnobservedSpan {
-  const { askedMs } = event.times;
-  const untilMs =
-    span.untilMs ?? (hasQuorum(after.verdict) === null ? null : Math.max(span.sinceMs, askedMs));
+  // A standalone server may have been paused until it answered.
+  const seenMs = after.verdict.kind === 'standalone' ? event.wallMs : event.times.askedMs;
+  const untilMs = span.untilMs ?? (hasQuorum(after.verdict) === null ? null : Math.max(span.sinceMs, seenMs));
   const [oldZxid = 0, zxid = 0] = [before.evidence?.zxid, after.evidence?.zxid];
   // A new leader shows the first zxid of its epoch without any write.
   const isWrite = zxid > oldZxid && epochOf(zxid - 1) === epochOf(zxid);

@@ -164,8 +164,9 @@ function timeOf(
     return at(broken.sinceMs, broken.sinceMs - broken.afterMs);
   const wasRefusing = before.members.some((each) => each.id === id && each.failure?.kind === 'refused');
   const wasUnseen = thread === null && (last?.state === 'unknown' || (isMute(last?.state) && !wasRefusing));
-  // A paused member answers the waiting request when it resumes.
-  if (wasUnseen && last?.state === 'silent' && !isMute(condition.state)) return at(wallMs, wallMs - askedMs);
+  // A paused member answers the waiting request when it resumes. A standalone server's pause has no witness.
+  const mayHavePaused = last?.state === 'silent' || (isMute(last?.state) && condition.state === 'standalone');
+  if (wasUnseen && mayHavePaused && !isMute(condition.state)) return at(wallMs, wallMs - askedMs);
   // A member that was out of sight is known again only from this request on.
   return wasUnseen || id !== event.member ? at(askedMs, wallMs - askedMs) : at(sinceMs, resolutionMs);
 }
