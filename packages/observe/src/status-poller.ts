@@ -54,12 +54,15 @@ const [RETRY_MS, LATE_RETRY_MS, RECENT_MS] = [500, 3_000, 300_000];
 const CHANGES_MAX = 4;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
 const STARTING_MS = 30_000;
+/** A standalone server that may be starting is asked again after these times without an answer, ms. */
+const ASK_AGAIN_MS = [1_000, 2_000];
 /** Answers to commands that were sent within this time describe the same moment, ms. */
 const SAME_MOMENT_MS = 150;
 
 /**
  * Sends `srvr` to every member, and `mntr` if it is allowed, and emits the answers as events. Members are polled
  * independently: one that hangs does not delay the others, and gets no new command until its previous one has ended.
+ * The one exception is `askStarting`.
  */
 export class StatusPoller {
   private readonly options: StatusPollerOptions;
@@ -196,7 +199,8 @@ export class StatusPoller {
       if (each.mntrDueAtMs !== null && each.mntrDueAtMs <= this.options.clock.nowMs())
         await this.monitor(each);
       const survey = this.options.surveyOf?.(each.member);
-      const ask = (): Promise<Polled> => this.askStatus(each);
+      const ask = (): Promise<Polled> =>
+        isSpared && isStoppedStandalone(each) ? this.askStarting(each) : this.askStatus(each);
       const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, () => this.sessionSign(each)) ??
         ask());
       if (answer.outcome === 'text' && this.isMntrDue(each)) await this.monitor(each);
@@ -230,6 +234,23 @@ export class StatusPoller {
       given.outcome === 'refused' && (member.isForwarded === true || given.reason.code === 'notForwarded');
     const answer: Answer = isOfTunnel ? { ...given, outcome: 'unreachable' } : given;
     return { answer, askedAtMs, answeredAtMs: clock.nowMs() };
+  }
+
+  /** Repeats a request that hangs. Apache's standalone server can leave one from its start open while it answers others. */
+  private askStarting(each: Watched): Promise<Polled> {
+    return new Promise((resolve) => {
+      const timers = ASK_AGAIN_MS.map((ms) =>
+        this.options.clock.after(ms, () => {
+          if (this.isWatching(each))
+            void this.askStatus(each).then((next) => isMissed(next.answer) || end(next));
+        }),
+      );
+      const end = (polled: Polled): void => {
+        for (const cancel of timers) cancel();
+        resolve(polled);
+      };
+      void this.askStatus(each).then(end);
+    });
   }
 
   private sessionSign({ session }: Watched): SessionSign {
@@ -387,6 +408,10 @@ export class StatusPoller {
     this.sourceState = state;
     this.events.emit(0, { type: 'meansChanged', means: 'status-poll', state });
   }
+}
+
+function isStoppedStandalone({ mode, closedAtMs, last }: Watched): boolean {
+  return mode === 'standalone' && closedAtMs !== null && last !== 'timeout';
 }
 
 function hasAnswered(answer: Answer | null): boolean {
