@@ -2,7 +2,7 @@
 import { ZooKeeper } from '@vivarium/client';
 import type { ControlResult } from '@vivarium/contract';
 import { lineText, Shell } from '@vivarium/shell';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { auditText } from '../../audit-text.ts';
 import type { PageClient } from '../../page-client.ts';
 import { ConnectedDashboard } from './connected-dashboard.ts';
@@ -16,6 +16,14 @@ beforeAll(async () => {
   page = ensemble.page;
 });
 afterAll(() => ensemble.end());
+// The previous leader may still be joining, and cannot take over until then. A new session proves that it has joined.
+beforeEach(async () => {
+  for (const address of ensemble.connect.split(',')) {
+    const client = new ZooKeeper(address);
+    await client.connect({ deadlineMs: 60_000 });
+    await client.close();
+  }
+});
 
 const leaderNow = (): number | null => page.ensemble?.standing.leader ?? null;
 
