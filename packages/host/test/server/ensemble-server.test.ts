@@ -102,6 +102,7 @@ describe('three members and an observer', () => {
     ensemble = await EnsembleFixture.of('participant', 'participant', 'participant');
     await ensemble.startAll(1, 2, 3);
     const client = await ensemble.client(1);
+    await expect.poll(() => ensemble.running.get(2)!.sessions()).toHaveLength(1);
     const before = ensemble.running
       .get(2)!
       .sessions()

@@ -129,7 +129,9 @@ describe('reads with `at`', () => {
     const at = await now();
     await other.create('/beside');
     await other.setData('/steps/x', 'c');
-    const { before, after } = await get<PastSteps>(`/api/past/steps?path=/steps&at=${at}`);
+    const steps = () => get<PastSteps>(`/api/past/steps?path=/steps&at=${at}`);
+    await expect.poll(steps).toHaveProperty('after.zxid');
+    const { before, after } = await steps();
     expect(Number(before?.zxid)).toBeLessThan(Number(at));
     expect(textOf(await get<NodeView>(`/api/tree/node?path=/steps/x&at=${after?.zxid}`))).toBe('c');
     const byTime = await get<MomentView>(`/api/past/moment?at=${after?.atMs}`);
@@ -177,10 +179,12 @@ describe('restoring', () => {
     await other.setData('/one', 'bad');
     const job = await restore('/one', at, false);
     expect([job.state, countOf(job, 'changed'), countOf(job, 'failed')]).toEqual(['done', 1, 0]);
+    await other.sync('/');
     expect(Buffer.from((await other.getData('/one')).data ?? []).toString()).toBe('good');
     // A single write is undone at once, without a job.
     const undone = (await asker.post('/api/undo', { id: job.undo?.id })).json<UndoResult>();
     expect(undone.job).toBeNull();
+    await other.sync('/');
     expect(Buffer.from((await other.getData('/one')).data ?? []).toString()).toBe('bad');
   });
 
@@ -214,6 +218,7 @@ describe('restoring', () => {
     expect(['created', 'changed', 'skipped', 'failed'].map((name) => countOf(job, name))).toEqual([
       2, 1, 1, 0,
     ]);
+    await other.sync('/');
     expect((await other.getChildren('/tree')).children.sort()).toEqual(['in', 'newer']);
     expect((await other.getACL('/tree/in')).acl).toEqual(NO_CREATE);
     expect((await other.getACL('/tree/in/leaf')).acl).toEqual(OPEN);
@@ -226,6 +231,7 @@ describe('restoring', () => {
     await other.delete('/p/c');
     await other.delete('/p');
     await restore('/p/c', at, false);
+    await other.sync('/');
     expect(Buffer.from((await other.getData('/p')).data ?? []).toString()).toBe('parent');
   });
 

@@ -32,8 +32,10 @@ it('lets authorized users change the members, and stops observing removed member
   const version = /^version=(.+)$/m.exec(view.config)?.[1];
   expect(view.observed.map(({ server }) => server).sort()).toEqual([1, 2, 3]);
   // Remove a follower: removing the leader would close the connection before the reply arrives.
-  await page.until(() => page.ensemble?.members.at(0)?.id === 1);
-  const leaving = page.ensemble?.standing.leader === 3 ? '2' : '3';
+  const leader = () => page.ensemble?.members.find(({ mode }) => mode === 'leader');
+  await page.until(() => leader() !== undefined);
+  // Ids may still be positions in the connect string, which begins with server 3.
+  const leaving = leader()?.address === ensemble.connect.split(',')[0] ? '2' : '3';
   const change = async (more: object) => {
     const body = { joining: null, leaving, version, guard: GUARD, ...more };
     return page.post('/api/ensemble/members', body);

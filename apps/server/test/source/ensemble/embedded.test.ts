@@ -123,6 +123,7 @@ describe('embedded ensemble', () => {
 
   it('hands over the leadership, and shows this as the cause of the change', async () => {
     const leader = await page.settled();
+    await page.until(() => page.ensemble?.client.state === 'connected');
     const answer = await page.control({ action: 'handOver', member: leader, to: null });
     const { consequence, gapMs } = answer.json<ControlResult>();
     expect([answer.status, consequence.outcome]).toEqual([200, 'nothing']);

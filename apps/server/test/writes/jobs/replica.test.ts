@@ -13,7 +13,7 @@ import type {
   UploadResult,
 } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Dashboard, startDashboard } from '../../../src/index.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { PageClient } from '../../page-client.ts';
@@ -63,6 +63,9 @@ async function grow(top: string): Promise<void> {
 
 const node = async (path: string) =>
   (await asker.get(`/api/tree/node?path=${encodeURIComponent(path)}`)).json<NodeView>();
+/** Returns the first read that finds a znode. The dashboard's member may be behind that of `other`. */
+const arrived = (path: string): Promise<NodeView> =>
+  vi.waitUntil(() => node(path).then((view) => 'stat' in view && view), { timeout: 60_000 });
 /** Returns the `ephemeralOwner` of the three children of `top`, which encodes their kind. */
 const owners = async (top: string) =>
   Promise.all(
@@ -86,7 +89,7 @@ async function costOf(path: string, body: unknown) {
 it('returns empty data for a znode without data when several znodes are read from the replica', async () => {
   await other.create('/no-data', null);
   // The kind is known only once the replica has the znode.
-  expect(await node('/no-data')).toMatchObject({ kindKnown: true });
+  expect(await arrived('/no-data')).toMatchObject({ kindKnown: true });
   const answer = await asker.post('/api/tree/data', { paths: ['/no-data', '/missing'] });
   expect(answer.json()).toEqual({ data: ['', null] });
 });
@@ -143,6 +146,7 @@ describe('containers and TTL nodes, which clients cannot distinguish', () => {
 
   it('keep their kind when their deletion is undone', async () => {
     await grow('/undone');
+    await arrived('/undone/brief');
     const { stat } = await node('/undone/box');
     const { czxid, version } = stat;
     const deleted = await asker.post('/api/tree/delete', { path: '/undone/box', version, czxid });

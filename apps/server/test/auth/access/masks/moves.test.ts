@@ -276,6 +276,7 @@ describe('a value that was moved below a mask', () => {
     onTestFinished(() => team.mask(['/vault', '/later']));
     await move('/shop/plain', '/open/plain');
     expect(await restore('/shop', true)).toBe('done');
+    await team.zk.sync('/');
     expect(await team.zk.exists('/shop/plain/a')).not.toBeNull();
     await move('/shop/key', '/vault/key');
     expect(await restore('/shop', false)).toBe('done');
