@@ -68,8 +68,11 @@ export class Outline {
     this.#wholeFromMs = this.#startedMs;
     this.#unfollow = deps.hub.followEach((change, zxid) => {
       if (change.kind === 'reread') this.#wholeFromMs = deps.hub.nowMs;
-      else if (change.kind === 'znode' && change.path !== CANARY_PATH)
+      else if (change.kind === 'znode' && change.path !== CANARY_PATH) {
         this.#rates.note(change.path, change.change, deps.hub.nowMs, zxid);
+        // The next page must not be told first that the tree is empty.
+        if (change.change === 'created' && this.#view?.applications.length === 0) this.forgetValues();
+      }
     });
     this.#idle = setInterval(() => this.#redrawer.refresh(), IDLE_MS);
   }

@@ -1,7 +1,7 @@
 // @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import type { Change, OutlineView } from '@vivarium/contract';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { PageClient } from '../../page-client.ts';
 
@@ -30,6 +30,29 @@ async function outline(isWanted: (outline: OutlineView) => boolean): Promise<Out
   if (change.kind !== 'outline') throw new Error('not an outline');
   return change.outline;
 }
+
+it('does not tell a page that returns that a tree is empty which has been filled meanwhile', async () => {
+  const own = await startTestDashboard();
+  const [visitor, writer] = [await PageClient.enter(own.serving), new ZooKeeper(own.member)];
+  onTestFinished(async () => {
+    visitor.socket.close();
+    await writer.close();
+    await own.close();
+  });
+  const look = (of: PageClient, outline: boolean): void =>
+    of.socket.send(JSON.stringify({ type: 'look', open: ['/'], focus: null, outline }));
+  look(visitor, true);
+  await visitor.change(({ kind }) => kind === 'outline');
+  look(visitor, false);
+  await writer.create('/first');
+  await visitor.change((change) => change.kind === 'znode' && change.path === '/first');
+  const next = await PageClient.enter(own.serving);
+  onTestFinished(() => next.socket.close());
+  look(next, true);
+  expect(await next.change(({ kind }) => kind === 'outline')).toMatchObject({
+    outline: { applications: [{ path: '/first' }] },
+  });
+});
 
 describe('the outline of a real tree without a replica', () => {
   it('is empty while only ZooKeeper’s own znodes exist', async () => {

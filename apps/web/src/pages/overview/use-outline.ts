@@ -28,6 +28,8 @@ export function useOutline(): OutlineView | null {
     return () => {
       stop();
       session.look({ outline: false });
+      // The next visit must not call the tree empty unless the server still does.
+      if (outline.get()?.applications.length === 0) outline.set(null);
     };
   }, [session]);
   return useStore(outline, (now) => now);
