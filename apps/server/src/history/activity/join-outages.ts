@@ -6,13 +6,16 @@ import type { Dated } from './list-parts.ts';
 const ONE_ENTRY_MS = 60_000;
 /** If a member goes down within this many ms after a user stopped it, the outage gets no activity entry of its own. */
 const CAUSED_MS = 5_000;
-/** Members that go down, or come back, within this time of each other share one entry, ms. */
-const TOGETHER_MS = 5_000;
+/** Members share one entry if its time and its length are this close to their own, ms. */
+const TOGETHER_MS = 1_000;
+/** One fault of our link shows at the members up to this far apart, ms. */
+const ONE_LINK_MS = 5_000;
 /** A later event that dates the fault of a member this closely corrects the earlier one, ms. */
 const CORRECTED_MS = 2_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 
 type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
+type Back = Extract<NoticeFacts, { readonly what: 'memberBack' }>;
 
 /**
  * Merges the activity entries of one outage: the user's action in Vivarium, members going down and coming back, and the
@@ -57,11 +60,7 @@ export function joinOutages(events: readonly Dated[]): Dated[] {
 }
 
 /** Whether a member served again soon after `down`, which was the first event of its outage. */
-function isShortOutage(
-  down: Dated,
-  back: NoticeFacts & { readonly what: 'memberBack' },
-  atMs: number,
-): boolean {
+function isShortOutage(down: Dated, back: Back, atMs: number): boolean {
   const { awayMs, isNotServing, isUnobserved } = back;
   return (
     !isNotServing && !isUnobserved && awayMs <= ONE_ENTRY_MS && down.atMs - (atMs - awayMs) <= CORRECTED_MS
@@ -86,37 +85,37 @@ function joinAlerts(events: readonly Dated[]): Dated[] {
   return joined.sort((a, b) => a.atMs - b.atMs);
 }
 
-/**
- * Merges the entries of members that go down or come back together, for example because their machine is overloaded.
- */
+/** Merges the entries of members that go down or come back together, for example because their machine is overloaded. */
 function joinMembers(events: readonly Dated[]): Dated[] {
   const joined: Dated[] = [];
   for (const event of events) {
     const last = joined.at(-1);
-    const facts = last === undefined || event.atMs - last.atMs > TOGETHER_MS ? null : sumOf(last, event);
+    const facts = last === undefined ? null : sumOf(last, event);
     if (last === undefined || facts === null) joined.push(event);
     else joined[joined.length - 1] = withFacts(last, facts);
   }
   return joined;
 }
 
-/** Merges two `memberDown` or two `memberBack` events into one; null if they cannot be merged. */
-function sumOf({ told: a }: Dated, { told: b }: Dated): NoticeFacts | null {
-  if (a.kind !== 'event' || b.kind !== 'event') return null;
-  const [one, other] = [a.facts, b.facts];
-  if (one.what === 'memberBack' && other.what === 'memberBack' && one.isNotServing === other.isNotServing)
-    return {
-      ...one,
-      name: `${one.name}, ${other.name}`,
-      awayMs: Math.max(one.awayMs, other.awayMs),
-    };
-  if (one.what !== 'memberDown' || other.what !== 'memberDown') return null;
-  const [first, second] = [one, other].map(({ condition }) => condition && stateName(condition));
-  if (one.isUnobserved !== other.isUnobserved || first !== second) return null;
-  const name = `${one.name}, ${other.name}`;
-  if (one.awayMs === undefined && other.awayMs === undefined) return { ...one, name };
-  if (one.awayMs === undefined || other.awayMs === undefined) return null;
-  return { ...one, name, awayMs: Math.max(one.awayMs, other.awayMs) };
+/** Adds the member of `next` to an entry that says the same of other members; null if it does not. */
+function sumOf(entry: Dated, next: Dated): NoticeFacts | null {
+  const [one, other] = [outageOf(entry), outageOf(next)];
+  if (one === null || other === null || wordsOf(one) !== wordsOf(other)) return null;
+  const limitMs = one.isUnobserved ? ONE_LINK_MS : TOGETHER_MS;
+  const apartMs = Math.max(next.atMs - entry.atMs, Math.abs((one.awayMs ?? 0) - (other.awayMs ?? 0)));
+  return apartMs > limitMs ? null : { ...one, name: `${one.name}, ${other.name}` };
+}
+
+function outageOf({ told }: Dated): Down | Back | null {
+  const facts = told.kind === 'event' ? told.facts : null;
+  return facts?.what === 'memberDown' || facts?.what === 'memberBack' ? facts : null;
+}
+
+/** Returns a key that two events share if they differ only in the member, its failure and their times. */
+function wordsOf(facts: Down | Back): string {
+  const state =
+    facts.what === 'memberBack' ? facts.isNotServing : facts.condition && stateName(facts.condition);
+  return [facts.what, state, facts.isUnobserved, facts.awayMs === undefined].join();
 }
 
 function withFacts(event: Dated, facts: NoticeFacts): Dated {

@@ -1,6 +1,8 @@
 import { type AlertView, type NoticeFacts, noticeView } from '@vivarium/contract';
+import fc from 'fast-check';
 import Value from 'typebox/value';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { joinOutages } from '../../../src/history/activity/join-outages.ts';
 import { latestEvents } from '../../../src/history/activity/latest-events.ts';
 import type { Dated } from '../../../src/history/activity/list-parts.ts';
@@ -25,14 +27,40 @@ const textOf = ({ atMs, told }: Dated) => {
   return `${atMs} ${facts.what} ${facts.name} ${facts.awayMs ?? 'away'}`;
 };
 
-it('names members that stop together in one entry, with the longest outage', () => {
+it('names members that stop and return together in one entry', () => {
   const events = [
     down(1_000, 'zk-1'),
     down(1_400, 'zk-2'),
-    back(4_000, 'zk-2', 2_600),
+    back(4_800, 'zk-2', 3_400),
     back(5_000, 'zk-1', 4_000),
   ];
   expect(joinOutages(events).map(textOf)).toEqual(['1000 memberDown zk-1, zk-2 4000']);
+});
+
+it('gives an entry a time and a length that hold for each member that it names', () => {
+  const outage = fc.record({ atMs: fc.nat(8_000), awayMs: fc.integer({ min: 55_000, max: 65_000 }) });
+  const holds = (outages: { atMs: number; awayMs: number }[]): void => {
+    const events = outages
+      .flatMap(({ atMs, awayMs }, at) => [down(atMs, `${at}`), back(atMs + awayMs, `${at}`, awayMs)])
+      .sort((a, b) => a.atMs - b.atMs);
+    for (const { atMs, told } of joinOutages(events)) {
+      const facts = told.kind === 'event' ? told.facts : null;
+      if (facts?.what !== 'memberDown' && facts?.what !== 'memberBack') throw new Error('another entry');
+      for (const own of facts.name.split(', ').map((name) => outages[Number(name)]!)) {
+        const ownMs = own.atMs + (facts.what === 'memberBack' ? own.awayMs : 0);
+        expect(Math.abs(atMs - ownMs)).toBeLessThanOrEqual(1_000);
+        expect(Math.abs((facts.awayMs ?? own.awayMs) - own.awayMs)).toBeLessThanOrEqual(1_000);
+      }
+    }
+  };
+  fc.assert(fc.property(fc.array(outage, { maxLength: 5 }), holds), { numRuns: runs(500) });
+});
+
+it('lists a short fault of our link once, although the members are seen again seconds apart', () => {
+  const unseen = (name: string) =>
+    event(1_000, { what: 'memberDown', name, cause: '', reason: null, isUnobserved: true });
+  const events = [unseen('zk-1'), unseen('zk-2'), back(9_000, 'zk-1', 8_000), back(12_000, 'zk-2', 11_000)];
+  expect(joinOutages(events).map(textOf)).toEqual(['1000 memberDown zk-1, zk-2 8000']);
 });
 
 it('lists a member that stays down separately from one that returns', () => {
