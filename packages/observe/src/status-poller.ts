@@ -48,8 +48,10 @@ const TURNS_BETWEEN_MNTR = 4;
 const UNSETTLED_MS = 5_000;
 /** Apache's servers publish the durations of an election a moment after they begin to serve, ms. */
 const PUBLISHED_MS = 200;
-/** Intervals at which a closed port is tried: for `RECENT_MS` after it closed, and later, ms. */
-const [RETRY_MS, LATE_RETRY_MS, RECENT_MS] = [500, 3_000, 300_000];
+/** Intervals at which a closed port is tried, and a member that does not serve, which logs each request, ms. */
+const [CLOSED_RETRY_MS, JOINING_RETRY_MS] = [500, 1_000];
+/** Once either has lasted for `RECENT_MS`, the interval is `LATE_RETRY_MS`. */
+const [RECENT_MS, LATE_RETRY_MS] = [300_000, 3_000];
 /** One restart changes a member's answer this often. Further changes, as in a crash loop, cause no fast polling. */
 const CHANGES_MAX = 4;
 /** Docker's port accepts and drops connections while the server behind it starts, for up to this time, ms. */
@@ -213,14 +215,15 @@ export class StatusPoller {
     }
   }
 
-  /** Asks a member whose port is closed again soon. That costs it nothing, and its start shows at once. */
+  /** Asks a member that is stopped or does not serve again soon, because no session shows its return. */
   private awaitStart(each: Watched): void {
     each.cancelRetry?.();
     const { clock } = this.options;
-    const retryMs = clock.nowMs() - each.shakenAtMs < RECENT_MS ? RETRY_MS : LATE_RETRY_MS;
     const isStopped = each.closedAtMs !== null && clock.nowMs() - each.closedAtMs < STARTING_MS;
+    const soonMs = isStopped ? CLOSED_RETRY_MS : JOINING_RETRY_MS;
+    const retryMs = clock.nowMs() - each.shakenAtMs < RECENT_MS ? soonMs : LATE_RETRY_MS;
     each.cancelRetry =
-      isStopped && this.isWatching(each)
+      (isStopped || each.last === 'not-serving') && this.isWatching(each)
         ? clock.after(retryMs, () => void (this.isWatching(each) && this.poll(each, true)))
         : null;
   }

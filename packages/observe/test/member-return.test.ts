@@ -75,17 +75,32 @@ it('loses sight of a standalone server that hangs from its start on, and asks it
   expect(asks).toBeLessThanOrEqual(10);
 });
 
+const LEADER: Answer = { outcome: 'text', text: SRVR_LEADER };
+const FOLLOWER: Answer = { outcome: 'text', text: SRVR_LEADER.replace('Mode: leader', 'Mode: follower') };
+const QUORUM: Server[] = [() => [FOLLOWER], () => [LEADER]];
+
 it.each([13_300, 16_500, 23_500])(
-  'dates a follower that joins at %i ms to within half a poll',
+  'dates a follower that joins at %i ms to within a second',
   async (joinMs) => {
-    const follower: Answer = { outcome: 'text', text: SRVR_LEADER.replace('Mode: leader', 'Mode: follower') };
     const view = await observe(
-      (nowMs) => [nowMs < STOP_MS || nowMs >= joinMs ? follower : NOT_SERVING],
-      () => [follower],
-      () => [{ outcome: 'text', text: SRVR_LEADER }],
+      (nowMs) => [nowMs < STOP_MS || nowMs >= joinMs ? FOLLOWER : NOT_SERVING],
+      ...QUORUM,
     );
-    expect(Math.abs(view.members[0]!.condition.sinceMs! - START_MS - joinMs)).toBeLessThanOrEqual(
-      POLL_MS / 2,
+    expect(Math.abs(view.members[0]!.condition.sinceMs! - START_MS - joinMs)).toBeLessThanOrEqual(1_000);
+  },
+);
+
+it.each([18_000, 19_500, 21_000, 22_500])(
+  'sees a follower serve for 2 s from %i ms on, after it has long been joining',
+  async (joinMs) => {
+    const view = await observe(
+      (nowMs) => {
+        if (nowMs >= joinMs + 2_000) return [REFUSED];
+        return [nowMs < STOP_MS || nowMs >= joinMs ? FOLLOWER : NOT_SERVING];
+      },
+      ...QUORUM,
     );
+    const states = changesOf(view, 1).map(({ state }) => state);
+    expect(states.slice(-3)).toEqual(['notServing', 'serving', 'down']);
   },
 );
