@@ -99,13 +99,13 @@ export {
   type WriteState,
   withoutRepeats,
 } from './readers/drawn-lanes.ts';
-export { type DrawnState, drawnState, type StateFacts } from './readers/drawn-state.ts';
+export { countedState, type DrawnState, drawnState, type StateFacts } from './readers/drawn-state.ts';
 export { enStates } from './readers/english-states.ts';
 export { liveLanes } from './readers/live-lanes.ts';
 export { estimateOutage, type OutageEstimate } from './readers/outage-estimate.ts';
-export { ledSince, recordedLanes } from './readers/recorded-lanes.ts';
+export { countedLanes, ledSince, recordedLanes } from './readers/recorded-lanes.ts';
 export { hasWaitedForSyncLimit, type SeenCause, seenCause } from './readers/seen-cause.ts';
-export { type ServiceState, serviceStateOf } from './readers/service-state.ts';
+export { isDownUnlessRestarted, type ServiceState, serviceStateOf } from './readers/service-state.ts';
 export { type StateWords, stateClause, type Tense } from './readers/state-words.ts';
 export { zhReasons } from './reason/chinese-reasons.ts';
 export { because, type Caused, englishReason, textOf } from './reason/english-reasons.ts';

@@ -62,7 +62,7 @@ export type Verdict =
   | { readonly kind: 'split'; readonly standalone: readonly number[]; readonly leaders: readonly number[] };
 
 /** The fields that these functions read. This package's `Verdict` and the API's `VerdictView` both have them. */
-interface VerdictFacts {
+export interface VerdictFacts {
   readonly kind: Verdict['kind'];
   readonly isUncertain?: boolean;
   readonly isPartial?: boolean;

@@ -53,9 +53,7 @@ const STATE_OF_PHASE = {
  * @param seats the members' votes, if they are known; otherwise the record is taken to have a plain majority
  */
 export function recordedLanes(record: LaneRecord, seats?: readonly Seat[]): DrawnLanes {
-  const lanesBy = (draw: Draw): MemberLane[] =>
-    record.lanes.map((lane) => ({ id: lane.member, changes: memberChanges(record, lane, draw) }));
-  const [members, counted] = [lanesBy(drawnState), lanesBy(countedState)];
+  const [members, counted] = [lanesBy(record, drawnState), countedLanes(record)];
   const possible = possibleWrites(counted, seats ?? counted.map((lane) => seatOf(record, lane)));
   const measured = measuredWrites(record);
   if (measured === null) return { members, writes: possible };
@@ -69,6 +67,15 @@ export function recordedLanes(record: LaneRecord, seats?: readonly Seat[]): Draw
     return { tMs, state: state === 'writable' && (limit === 'blocked' || hasSilent) ? limit : state };
   });
   return { members, writes: withoutRepeats(writes) };
+}
+
+/** Returns the members' lanes with the states of `countedState`, in which a member that is behind keeps its role. */
+export function countedLanes(record: LaneRecord): MemberLane[] {
+  return lanesBy(record, countedState);
+}
+
+function lanesBy(record: LaneRecord, draw: Draw): MemberLane[] {
+  return record.lanes.map((lane) => ({ id: lane.member, changes: memberChanges(record, lane, draw) }));
 }
 
 /** Returns when the winner began to serve; undefined if that was not seen. */

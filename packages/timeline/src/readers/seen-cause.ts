@@ -2,7 +2,7 @@ import { stateName } from '../model/condition.ts';
 import type { FailoverCause } from '../model/failover.ts';
 import { PROMPT_MS } from '../model/waiting-times.ts';
 import type { DrawnState } from './drawn-state.ts';
-import { type LaneRecord, recordedLanes } from './recorded-lanes.ts';
+import { countedLanes, type LaneRecord, recordedLanes } from './recorded-lanes.ts';
 
 /** The observed cause of an election. `deliberate` is an action taken through Vivarium. */
 export type SeenCause =
@@ -50,16 +50,16 @@ export function hasWaitedForSyncLimit(record: LaneRecord): boolean {
   const isUnheard =
     ['paused', 'isolated', 'leaderDeposed'].includes(cause.kind) || seenCause(cause) === 'silent';
   if (!isUnheard || gapMs === null || gapSinceMs === null) return false;
-  const { members } = recordedLanes(record);
-  const leftTMs = members.flatMap(({ id, changes }) => {
+  const leftTMs = countedLanes(record).flatMap(({ id, changes }) => {
     const left =
-      changes[0]?.state === 'follower' || changes[0]?.state === 'behind'
+      changes[0]?.state === 'follower'
         ? changes.find(({ state }) => AFTER_LEAVING.includes(state))
         : undefined;
     return id === fromLeader || left === undefined ? [] : [left.tMs];
   });
   // The end of the leader's process frees its followers at once.
-  const end = members.find(({ id }) => id === fromLeader)?.changes.find(({ state }) => state === 'down');
+  const leader = recordedLanes(record).members.find(({ id }) => id === fromLeader);
+  const end = leader?.changes.find(({ state }) => state === 'down');
   if (end !== undefined && end.tMs < Math.min(...leftTMs) + PROMPT_MS) return false;
   const waitedMs = startedAtMs + Math.min(...leftTMs) - gapSinceMs;
   return leftTMs.length > 0 && waitedMs > Math.max(PROMPT_MS, gapMs / 2);

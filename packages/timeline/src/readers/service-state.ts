@@ -1,6 +1,8 @@
-import { isOneOfUnknown } from '../judgement/stop-safety.ts';
+import { isOneOfUnknown, type JudgedMember } from '../judgement/stop-safety.ts';
+import { stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
-import { hasQuorum } from '../model/verdict.ts';
+import { Quorum } from '../model/quorum.ts';
+import { hasQuorum, type VerdictFacts } from '../model/verdict.ts';
 
 /** `partial`: the ensemble serves, but not every member is seen to. */
 export type ServiceState = 'serving' | 'partial' | 'broken' | 'unknown';
@@ -14,4 +16,13 @@ export function serviceStateOf({ verdict, members }: EnsembleView): ServiceState
     condition.state === expected && failure === null && zxid !== null && !isShared;
   const isWhole = verdict.kind !== 'leaderUnseen' && !isOneOfUnknown(members) && members.every(isSeenServing);
   return isWhole ? 'serving' : 'partial';
+}
+
+/**
+ * Whether no member answers, and too many were seen to go down for a quorum. Their addresses have vanished since, as
+ * those of deleted pods do, so the ensemble serves only if they have started again out of our sight.
+ */
+export function isDownUnlessRestarted(verdict: VerdictFacts, members: readonly JudgedMember[]): boolean {
+  if (verdict.kind !== 'unreachable' || verdict.isUncertain !== true || isOneOfUnknown(members)) return false;
+  return !new Quorum(members).holds(members.filter(({ condition }) => stateName(condition) !== 'down'));
 }

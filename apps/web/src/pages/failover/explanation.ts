@@ -1,5 +1,5 @@
 import type { FailoverView } from '@vivarium/contract';
-import { hasWaitedForSyncLimit, isElection, ledSince, recordedLanes } from '@vivarium/timeline';
+import { countedLanes, hasWaitedForSyncLimit, isElection, ledSince, recordedLanes } from '@vivarium/timeline';
 import {
   causeSentence,
   faultText,
@@ -70,13 +70,13 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
   const { kind, member, members: gone = [member], absent = [] } = view.summary.cause;
   if (kind === 'beforeStart' || kind === 'silent') return null;
   const isPlanned = kind === 'started' || kind === 'handedOver';
-  const voters = recordedLanes(view).members.flatMap(({ id, changes }) => {
+  const voters = countedLanes(view).flatMap(({ id, changes }) => {
     const at = changes.findIndex(
       ({ state, tMs }) => ['looking', 'notServing', 'discovery', 'syncing'].includes(state) && tMs >= 0,
     );
     // Only a member that served until then can have noticed anything.
-    const role = changes.slice(0, at).findLast(({ state }) => state !== 'behind')?.state ?? 'follower';
-    const hasServed = at > 0 && (role === 'leader' || role === 'follower');
+    const role = changes[at - 1]?.state;
+    const hasServed = role === 'leader' || role === 'follower';
     const isOut = gone.includes(id) || absent.some((each) => each.member === id);
     const isTold = isPlanned ? changes.every(({ state }) => state !== 'observer') : hasServed && !isOut;
     const tMs = changes[at]?.tMs;

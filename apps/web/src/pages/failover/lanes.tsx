@@ -8,7 +8,25 @@ import { type Band, type Chart, type Lane, percent } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 
-const TIMED: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable', 'behind'];
+/** Whether a band shows how long its state has lasted. */
+const IS_TIMED: Readonly<Record<DrawnState, boolean>> = {
+  down: true,
+  silent: true,
+  paused: true,
+  unreachable: true,
+  behind: true,
+  isolated: false,
+  notServing: false,
+  looking: false,
+  discovery: false,
+  syncing: false,
+  'read-only': false,
+  leader: false,
+  follower: false,
+  observer: false,
+  standalone: false,
+  unknown: false,
+};
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {
@@ -34,7 +52,7 @@ export function Lanes({ chart: { lanes, writes, writeState }, label, beside, chi
     return took === undefined ? ft(`writes.${band.state}`) : ft('writes.blockedFor', { took });
   };
   const absence = ({ state, forMs = 0 }: Band<DrawnState>): string | undefined =>
-    TIMED.includes(state) && forMs >= 1_000 ? lastedText(1_000 * Math.round(forMs / 1_000), t) : undefined;
+    IS_TIMED[state] && forMs >= 1_000 ? lastedText(1_000 * Math.round(forMs / 1_000), t) : undefined;
   const Icon = WRITE_ICONS[writeState];
   return (
     <figure className={css.lanes} aria-label={label} style={{ '--members': lanes.length } as CSSProperties}>

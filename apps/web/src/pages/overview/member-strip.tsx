@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { glyphOf, lagText, roleWord } from '../../shared/member/appearance.ts';
+import { glyphOf, lagText, roleOf, roleWord } from '../../shared/member/appearance.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -13,8 +13,9 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { members, standing } = ensemble;
   const names = diagramNames(members.map(({ name }) => name));
   const longest = Math.max(...names.map(({ length }) => length));
-  const wordOf = (member: MemberView, kind: ReturnType<typeof glyphOf>): string => {
-    const isLearner = (kind === 'follower' || kind === 'observer' || kind === 'behind') && !member.isShared;
+  const wordOf = (member: MemberView): string => {
+    const role = roleOf(member, standing);
+    const isLearner = role !== undefined && role !== 'leader' && !member.isShared;
     return isLearner && member.lagTxns !== null ? lagText(member.lagTxns, t) : roleWord(member, standing, t);
   };
   return (
@@ -29,7 +30,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
             <Link to="/c/$conn/ensemble" params={{ conn: here }} search={{ member: String(member.id) }}>
               <Glyph kind={kind} size={14} />
               <span className="mono">{names[at]}</span>
-              <span className={css.word}>{wordOf(member, kind)}</span>
+              <span className={css.word}>{wordOf(member)}</span>
             </Link>
           </li>
         );

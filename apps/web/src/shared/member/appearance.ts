@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
-import { drawnState, isStale, votersInSync } from '@vivarium/timeline';
+import { countedState, drawnState, isStale, votersInSync } from '@vivarium/timeline';
 import { formatCount } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
@@ -20,8 +20,8 @@ export function isUnobserved({ condition }: MemberView): boolean {
 }
 
 /** Returns the state by which every page draws and names a member. */
-export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
-  const drawn = drawnState({ ...member.condition, mode: member.mode, phase: member.phase });
+export function glyphOf(member: MemberView, standing: StandingView, draw = drawnState): GlyphKind {
+  const drawn = draw({ ...member.condition, mode: member.mode, phase: member.phase });
   const { kind } = standing.verdict;
   if (member.isolated && drawn !== 'down' && drawn !== 'paused') return 'isolated';
   // A leader with leaderServes=no answers like a member that does not serve.
@@ -30,6 +30,12 @@ export function glyphOf(member: MemberView, standing: StandingView): GlyphKind {
   if (drawn === 'leader' && !leads(member, standing) && kind !== 'split')
     return isStale(member) ? 'unknown' : 'notServing';
   return drawn === 'discovery' ? 'syncing' : drawn;
+}
+
+/** Returns the role in which a member serves, also if it is behind; undefined if it is not seen to serve. */
+export function roleOf(member: MemberView, standing: StandingView): GlyphKind | undefined {
+  const counted = glyphOf(member, standing, countedState);
+  return ROLES.find((role) => role === counted);
 }
 
 /** Formats a member's lag behind the leader, in transactions. */

@@ -2,7 +2,7 @@ import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { hasQuorum, isInDoubt } from '@vivarium/timeline';
 import { useTranslate } from '../i18n/language.ts';
 import { useLive } from '../stores/live.ts';
-import { glyphOf, nameOfMember, ROLES } from './appearance.ts';
+import { nameOfMember, roleOf } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
 import { verdictSentence } from './verdict.ts';
 
@@ -16,7 +16,7 @@ export function useServingSentence(): string | null {
     if (verdict.kind === 'unknown' || verdict.kind === 'unreachable') return null;
     const isCounted = verdict.kind !== 'standalone' && !members.some(({ isShared }) => isShared);
     if (hasQuorum(verdict) !== true || !isCounted) return verdictSentence(verdict, t);
-    const serves = (member: MemberView): boolean => [...ROLES, 'behind'].includes(glyphOf(member, standing));
+    const serves = (member: MemberView): boolean => roleOf(member, standing) !== undefined;
     const [n, all] = [members.filter(serves).length, members.length];
     const isPartial = all === 1 || members.some(isInDoubt);
     const count = mt(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
