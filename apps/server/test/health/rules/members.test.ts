@@ -37,6 +37,18 @@ it('does not advise replacing the data of a member that has merely stopped', () 
   ]);
 });
 
+it('does not call an ensemble unobserved whose members went down before their addresses vanished', () => {
+  const condition = { state: 'down', reason: 'notBack', sinceMs: 1 } as const;
+  const members = [1, 2, 3].map((id) => member(id, { condition }));
+  const standing = { verdict: { kind: 'unreachable', silent: [], isUncertain: true } };
+  expect(judge(noLeader, { status: statusOf(members, { standing }) }).findings).toMatchObject([
+    {
+      text: { en: 'No member can be reached' },
+      consequence: { en: expect.stringMatching(/^Clients cannot read or write, unless/) },
+    },
+  ]);
+});
+
 it('blames the pause of a member for reconnecting clients, and not jute.maxbuffer', () => {
   const traffic = [{ alias: 'a', host: '10.0.0.9', member: member(1), connections: 4 }];
   const fixWith = (waits: readonly number[]) =>

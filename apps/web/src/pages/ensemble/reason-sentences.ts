@@ -1,5 +1,5 @@
 import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
-import { isAnswering, isPartlySeen } from '@vivarium/timeline';
+import { isAnswering, isDownUnlessRestarted, isPartlySeen } from '@vivarium/timeline';
 import type { Explain } from '../../shared/i18n/language.ts';
 import { nameOfMember } from '../../shared/member/appearance.ts';
 import type { EnsembleTranslate } from './en.ts';
@@ -22,11 +22,11 @@ export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, e
 /** Says why the ensemble has no margin; null if it has one, or if nothing more is known. */
 export function quorumSentence(ensemble: EnsembleView, et: EnsembleTranslate): string | null {
   const { verdict } = ensemble.standing;
-  if (verdict.kind === 'leaderUnseen') return null;
+  if (verdict.kind === 'leaderUnseen' || isDownUnlessRestarted(verdict, ensemble.members)) return null;
   if (isPartlySeen(verdict))
     return et(verdict.kind === 'unreachable' ? 'reason.unobserved' : 'reason.uncertain');
   if (verdict.kind === 'electing') {
-    if (verdict.isWeighted || verdict.unobserved !== undefined) return null;
+    if (verdict.isWeighted || verdict.unobserved !== undefined || verdict.voters === 1) return null;
     return et('reason.noLeader', { n: verdict.answering, needed: verdict.needed });
   }
   if (verdict.kind === 'noQuorum') {

@@ -93,7 +93,7 @@ export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Local
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing') {
     const electing = namesIn(card, ({ mode }) => mode === 'looking');
     if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
-    if (electing.length > 0)
+    if (electing.length > 0 && verdict.voters > 1)
       parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));
     if (connections > 0 && !isPartlySeen(verdict)) parts.push(et('why.clients', { n: connections }));
     return joined(parts, et);

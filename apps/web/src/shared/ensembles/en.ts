@@ -32,7 +32,10 @@ export const en = {
   'state.connecting': 'Connecting to its members',
   'state.unknown': 'Not observed: no member answers',
   'state.noQuorum': ({ n, all }) => `No quorum: ${voters(n, all)} ${answer(n)}`,
-  'state.electing': ({ n, all }) => `Electing a leader: ${voters(n, all)} ${answer(n)}`,
+  'state.electing': ({ n, all }) =>
+    Number(all) === 1
+      ? 'The only server is not serving'
+      : `Electing a leader: ${voters(n, all)} ${answer(n)}`,
   'state.uncertain': 'No observed member has a leader',
   'state.leaderUnobserved': 'The leader is not observed',
   'state.partly': ({ n, all }) => `Quorum held, ${voters(n, all)} not observed`,

@@ -108,7 +108,9 @@ export const en = {
   'verdict.noQuorum.weighted': ({ n, voters }) =>
     `No quorum: ${n} of ${voters} voters can be reached, too few by groups and weights.`,
   'verdict.electing': ({ n, voters }) =>
-    `No leader: ${n} of ${many(voters, 'voter', 'voters')} are electing one.`,
+    Number(voters) === 1
+      ? 'The only server is not serving.'
+      : `No leader: ${n} of ${voters} voters are electing one.`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
     `No quorum: ${n} of ${many(voters, 'voter', 'voters')} can be reached, ${needed} are needed.`,
   'verdict.down': ({ n }) =>
@@ -123,6 +125,8 @@ export const en = {
   'outage.server': 'No service',
   'outage.allRun': 'the voters have not agreed on a leader',
   'outage.closed': 'Clients cannot read or write.',
+  'outage.unlessRestarted': ({ who }) =>
+    `${who}. Clients cannot read or write, unless servers have started again out of sight.`,
   'outage.readOnly': 'Clients cannot write.',
   'outage.unavailable': 'Not available until ZooKeeper serves again.',
   ...stateMessages(enStates),

@@ -105,7 +105,8 @@ export const zh = {
   'verdict.down.uncertain': '未观测：从本机连接不到任何成员。',
   'verdict.noQuorum.weighted': ({ n, voters }) =>
     `失去多数派：${voters} 个投票成员中 ${n} 个可达，按分组和权重计算不足。`,
-  'verdict.electing': ({ n, voters }) => `没有 leader：${n} / ${voters} 个投票成员正在选举。`,
+  'verdict.electing': ({ n, voters }) =>
+    Number(voters) === 1 ? '唯一的服务器未提供服务。' : `没有 leader：${n} / ${voters} 个投票成员正在选举。`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
     `失去多数派：${n} / ${voters} 个投票成员可达，需要 ${needed} 个。`,
   'verdict.down': ({ n }) => (Number(n) === 1 ? '唯一的成员不可达。' : `${n} 个成员均不可达。`),
@@ -118,6 +119,7 @@ export const zh = {
   'outage.server': '服务中断',
   'outage.allRun': '投票成员尚未选出 leader',
   'outage.closed': '客户端无法读写。',
+  'outage.unlessRestarted': ({ who }) => `${who}。客户端无法读写，除非服务器已重新启动而本机观测不到。`,
   'outage.readOnly': '客户端无法写入。',
   'outage.unavailable': 'ZooKeeper 恢复服务后才可用。',
   ...stateMessages(zhStates),

@@ -1,5 +1,5 @@
 import type { EnsembleView, MemberView } from '@vivarium/contract';
-import { isVoter, type StateName, stateName } from '@vivarium/timeline';
+import { isDownUnlessRestarted, isVoter, type StateName, stateName } from '@vivarium/timeline';
 import { useLayoutEffect } from 'react';
 import { listNames } from '../failover/cause-sentence.ts';
 import { lastedText } from '../failover/outage-text.ts';
@@ -9,7 +9,21 @@ import { useOfNow } from '../stores/clock.ts';
 import { isLeaderless, useLive } from '../stores/live.ts';
 import { glyphOf, nameOfMember } from './appearance.ts';
 
-const ABSENT = ['down', 'silent', 'paused', 'isolated', 'unreachable', 'standalone'] as const;
+type Fault = Exclude<StateName, 'serving' | 'unknown'> | 'isolated';
+
+/** Whether a member in this state is out of the others' reach. Sentences name the states in this order. */
+const IS_ABSENT: Readonly<Record<Fault, boolean>> = {
+  down: true,
+  silent: true,
+  paused: true,
+  isolated: true,
+  unreachable: true,
+  standalone: true,
+  notServing: false,
+  behind: false,
+};
+const FAULTS = Object.keys(IS_ABSENT) as Fault[];
+const ABSENT = FAULTS.filter((each) => IS_ABSENT[each]);
 
 /** The verdict and the cut links can say more about a member than its own state. */
 function toldState(member: MemberView, { standing }: EnsembleView): StateName | 'isolated' {
@@ -23,7 +37,7 @@ function toldState(member: MemberView, { standing }: EnsembleView): StateName | 
 function absenceText(
   ensemble: EnsembleView,
   members: readonly MemberView[],
-  states: readonly ((typeof ABSENT)[number] | 'notServing' | 'behind')[],
+  states: readonly Fault[],
   t: Translate,
 ): string {
   const clauses = states.flatMap((state) => {
@@ -40,7 +54,7 @@ export function useAbsenceSentence(): string | null {
   return useLive(({ ensemble, link }) => {
     if (ensemble === null || link.state !== 'live' || ensemble.members.length < 2) return null;
     if (!('inStep' in ensemble.standing.verdict)) return null;
-    const what = absenceText(ensemble, ensemble.members, [...ABSENT, 'notServing', 'behind'], t);
+    const what = absenceText(ensemble, ensemble.members, FAULTS, t);
     return what === '' ? null : t('failover.heading', { what });
   });
 }
@@ -50,6 +64,7 @@ export function outageSentence(ensemble: EnsembleView, took: string | null, t: T
   const { members, standing } = ensemble;
   const lack = members.length === 1 ? 'server' : standing.verdict.kind === 'electing' ? 'leader' : 'quorum';
   const who = absenceText(ensemble, members.filter(isVoter), ABSENT, t);
+  if (isDownUnlessRestarted(standing.verdict, members)) return t('outage.unlessRestarted', { who });
   // A single server may run standalone, and then has nobody to agree with.
   const [only] = lack === 'server' ? members : [];
   const allRun =
@@ -67,7 +82,11 @@ export function outageSentence(ensemble: EnsembleView, took: string | null, t: T
 /** Returns the sentence about the present outage, with its length so far; null if there is none. */
 export function useOutageSentence(): string | null {
   const t = useTranslate();
-  const ensemble = useLive((now) => (isLeaderless(now) && now.link.state === 'live' ? now.ensemble : null));
+  const ensemble = useLive((now) => {
+    if (now.ensemble === null || now.link.state !== 'live') return null;
+    const { standing, members } = now.ensemble;
+    return isLeaderless(now) || isDownUnlessRestarted(standing.verdict, members) ? now.ensemble : null;
+  });
   const sinceMs = ensemble?.standing.gapSinceMs ?? null;
   const took = useOfNow((nowMs) =>
     sinceMs === null || nowMs - sinceMs < 1_000 ? null : lastedText(nowMs - sinceMs, t),

@@ -52,7 +52,7 @@ function ofStanding({ standing }: EnsembleView): Block | null {
   if (isPartlySeen(standing.verdict)) return null;
   switch (standing.verdict.kind) {
     case 'electing':
-      return 'write.electing';
+      return standing.verdict.voters === 1 ? 'write.noSession' : 'write.electing';
     case 'noQuorum':
     case 'unreachable':
       return 'write.noQuorum';

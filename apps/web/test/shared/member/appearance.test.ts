@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { en } from '../../../src/pages/ensemble/en.ts';
+import { quorumSentence } from '../../../src/pages/ensemble/reason-sentences.ts';
 import type { Translate } from '../../../src/shared/i18n/language.ts';
+import { translate } from '../../../src/shared/i18n/message.ts';
 import { glyphOf, isInQuorum, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
 import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
+import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { hasConnectionProblem, type Live } from '../../../src/shared/stores/live.ts';
 import { english } from '../../english.ts';
 import { ensemble, lost, member } from '../../pages/ensemble/members.ts';
@@ -75,7 +79,11 @@ describe('member appearance', () => {
 
 it('speaks of no voters while a single server loads its data', () => {
   const members = [member(1, { mode: 'looking', phase: null })];
-  expect(outageSentence({ ...lost(), members }, null, english)).toMatch(/^No service: \S+ is not serving\./);
+  const verdict = { kind: 'electing' as const, answering: 1, voters: 1, needed: 1, silent: [] };
+  const alone = ensemble({ members, standing: { ...standing, verdict, leader: null } });
+  expect(outageSentence(alone, null, english)).toMatch(/^No service: \S+ is not serving\./);
+  expect(verdictSentence(verdict, english)).toBe('The only server is not serving.');
+  expect(quorumSentence(alone, translate(en))).toBeNull();
 });
 
 it.each([
@@ -85,6 +93,26 @@ it.each([
 ] as const)('says of a member that is out as %s that it %s', (reason, words) => {
   const members = [member(1, { condition: { state: 'down', reason, sinceMs: 5_000 } }), member(2)];
   expect(outageSentence({ ...lost(), members }, null, english)).toContain(`zk-1 ${words}.`);
+});
+
+it('says that members are down while their addresses are gone, unless the others may be a quorum', () => {
+  const verdict = { kind: 'unreachable' as const, silent: [], isUncertain: true as const };
+  const withDown = (n: number) => {
+    const conditionOf = (id: number) =>
+      id <= n
+        ? ({ state: 'down', reason: 'notBack', sinceMs: 1 } as const)
+        : ({ state: 'unreachable', reason: 'noWitness', sinceMs: 1 } as const);
+    const members = [1, 2, 3].map((id) => member(id, { thread: null, condition: conditionOf(id) }));
+    return ensemble({ members, standing: { ...standing, verdict, leader: null } });
+  };
+  expect(outageSentence(withDown(2), null, english)).toBe(
+    'zk-1 and zk-2 are down, zk-3 is not reachable from here. Clients cannot read or write, unless servers have started again out of sight.',
+  );
+  expect([1, 2, 3].map((n) => quorumSentence(withDown(n), translate(en)))).toEqual([
+    expect.stringContaining('may still serve'),
+    null,
+    null,
+  ]);
 });
 
 it('drops the diagnosis that a server does not serve once that server serves', () => {

@@ -84,21 +84,25 @@ export const en = {
       fix: 'Read the end of its log. A server answers like this while it loads its data, and while its ensemble has no leader ("Cannot open channel").',
     }),
     unreachable: (
-      v: Silence & { isSingle: boolean; isUncertain: boolean; isUnresolved: boolean },
+      v: Silence & { isSingle: boolean; isUncertain: boolean; hasGoneDown: boolean; isUnresolved: boolean },
     ): Wording => ({
-      text: v.isUncertain
-        ? 'The ensemble is not observed: no member is reachable from here'
-        : v.isSingle
-          ? `The server ${v.silent} does not answer`
-          : 'No member can be reached',
+      text:
+        v.isUncertain && !v.hasGoneDown
+          ? 'The ensemble is not observed: no member is reachable from here'
+          : v.isSingle
+            ? `The server ${v.silent} does not answer`
+            : 'No member can be reached',
       evidence: noAnswer(v),
       source: STATUS,
-      consequence: v.isUncertain
-        ? 'It is not known whether clients can read and write.'
-        : 'Clients with this connect string cannot read or write.',
-      fix: v.isUnresolved
-        ? CHECK_DNS
-        : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
+      consequence: v.hasGoneDown
+        ? 'Clients cannot read or write, unless servers have started again out of sight.'
+        : v.isUncertain
+          ? 'It is not known whether clients can read and write.'
+          : 'Clients with this connect string cannot read or write.',
+      fix:
+        v.isUnresolved && !v.hasGoneDown
+          ? CHECK_DNS
+          : `Check the addresses, whether the servers run, and whether this machine can connect to them.${v.isSingle ? '' : ` ${KEEP_DOWN}`}`,
     }),
   },
   maybeAtLimit: {

@@ -1,6 +1,6 @@
 import { reasonText } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
-import { isPartlySeen, isSilent, isStoppedOnRequest } from '@vivarium/timeline';
+import { isDownUnlessRestarted, isPartlySeen, isSilent, isStoppedOnRequest } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
@@ -56,6 +56,7 @@ function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
             silent,
             why,
             isUncertain,
+            hasGoneDown: isDownUnlessRestarted(verdict, members),
             isSingle: members.length === 1,
             isUnresolved: members.some(isUnresolved),
           })

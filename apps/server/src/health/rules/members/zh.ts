@@ -61,17 +61,23 @@ export const zh: typeof en = {
       fix: '请查看其日志的末尾。服务器在加载数据时，或所在集群没有 leader 时（“Cannot open channel”），都会这样应答。',
     }),
     unreachable: (v) => ({
-      text: v.isUncertain
-        ? '集群未观测：从本机连接不到任何成员'
-        : v.isSingle
-          ? `服务器 ${v.silent} 无应答`
-          : '连接不到任何成员',
+      text:
+        v.isUncertain && !v.hasGoneDown
+          ? '集群未观测：从本机连接不到任何成员'
+          : v.isSingle
+            ? `服务器 ${v.silent} 无应答`
+            : '连接不到任何成员',
       evidence: noAnswer(v),
       source: STATUS,
-      consequence: v.isUncertain ? '无法得知客户端能否读写。' : '使用相同地址的客户端无法读写。',
-      fix: v.isUnresolved
-        ? CHECK_DNS
-        : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
+      consequence: v.hasGoneDown
+        ? '客户端无法读写，除非服务器已重新启动而本机观测不到。'
+        : v.isUncertain
+          ? '无法得知客户端能否读写。'
+          : '使用相同地址的客户端无法读写。',
+      fix:
+        v.isUnresolved && !v.hasGoneDown
+          ? CHECK_DNS
+          : `请检查地址是否正确、服务器是否在运行，以及本机能否连接到它们。${v.isSingle ? '' : KEEP_DOWN}`,
     }),
   },
   maybeAtLimit: {

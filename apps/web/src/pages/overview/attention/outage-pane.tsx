@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, VerdictView } from '@vivarium/contract';
-import { isPartlySeen } from '@vivarium/timeline';
+import { isDownUnlessRestarted, isPartlySeen } from '@vivarium/timeline';
 import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
@@ -32,16 +32,17 @@ export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
       : null;
   // If enough voters run, the cause is another, which the findings name.
   if (verdict.kind === 'noQuorum' && advice === null) return null;
+  const mayServe = verdict.isUncertain && !isDownUnlessRestarted(verdict, ensemble.members);
   return (
     <Pane title={at('todo')} className={css.pane}>
       <ul className={css.list}>
         <li data-tone="bad">
           <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
           <strong>
-            {advice ? shorten(advice.title) : at(verdict.isUncertain ? 'outage.uncertain' : 'outage.none')}
+            {advice ? shorten(advice.title) : at(mayServe ? 'outage.uncertain' : 'outage.none')}
           </strong>
           {advice === null ? null : <p>{advice.text + t('between.sentences') + at('outage.sessions')}</p>}
-          {verdict.isUncertain || ensemble.embedded ? null : (
+          {mayServe || ensemble.embedded ? null : (
             <p>
               {at('outage.files')} <ManualLink topic="dataLoss" />
             </p>
