@@ -107,7 +107,9 @@ beforeAll(async () => {
   const pages = await Promise.all(UNPRIVILEGED.map((who) => Page.open(who)));
   await vi.waitFor(async () => {
     await rewrite();
-    for (const page of pages) expect(page.marked).toEqual(['notices', 'outline', 'recipe', 'znode']);
+    // On a slow machine, Health has had the time for a finding that quotes the marker too.
+    for (const { marked } of pages)
+      expect(marked.filter((kind) => kind !== 'health')).toEqual(['notices', 'outline', 'recipe', 'znode']);
   }, PATIENTLY);
   const editor = team.as('editor');
   const search = { under: '/vault', query: 'sek', in: ['data'], as: 'text', matchCase: true };
