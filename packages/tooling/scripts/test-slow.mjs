@@ -3,11 +3,13 @@ import { availableParallelism } from 'node:os';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
+import { unitTests } from './steps/test-files.mjs';
 import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
 const PROJECTS = ['fuzz', 'servers', 'sim'];
 const CI_STAGES = [...PROJECTS, 'browser'];
 const STAGES = [...CI_STAGES, 'release', 'release-browser'];
+const RELEASE_TAG = /@module-tag release|tags:.*'release'/;
 /** These tests wait for timeouts more often than those of `npm test`. The harness has ports for 11 workers. */
 const WORKERS = `--maxWorkers=${Math.min(availableParallelism() + 2, 11)}`;
 
@@ -25,6 +27,8 @@ const tally = new Tally();
 const stages = named.length === 0 ? CI_STAGES : named;
 const chosen = PROJECTS.filter((name) => stages.includes(name));
 if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tagsFilter=!release', WORKERS]);
-if (stages.includes('release')) await runUnitTests(tally, [...projects(...PROJECTS), '--tagsFilter=release']);
+// Name the files, because vitest would load all others only to skip their tests.
+if (stages.includes('release'))
+  await runUnitTests(tally, ['--tagsFilter=release', ...unitTests(RELEASE_TAG).flat()]);
 for (const stage of stages) if (stage in BROWSER_STAGES) await runBrowserTests(tally, stage);
 tally.close();
