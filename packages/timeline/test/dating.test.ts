@@ -130,3 +130,25 @@ it.each([
     expect(watched.view.evidence?.flow?.sinceMs === sinceMs).toBe(isSteady);
   },
 );
+
+it.each([2_000, 4_000])('does not take elections %i ms apart for steady writes', (apartMs) => {
+  const watched = led(new Watched(THREE, [1, 2, 3]), 1);
+  const elect = (epoch: number): Watched =>
+    watched
+      .says(3, 'leader', zxidIn(epoch, 0))
+      .says(1, 'follower', zxidIn(epoch, 0))
+      .says(2, 'follower', zxidIn(epoch, 0));
+  for (const epoch of [2, 3]) {
+    watched.wait(apartMs);
+    elect(epoch);
+  }
+  for (let n = 0; n < 15; n++) {
+    watched.wait(850);
+    elect(3);
+  }
+  for (const id of [1, 2, 3]) watched.fold(id, { type: 'sessionSilent', isClosed: true });
+  for (const id of [1, 2, 3]) watched.fails(id, 'not-serving');
+  const record = elect(4).view.failovers.at(-1);
+  expect(record?.toEpoch).toBe(4);
+  expect(record?.gapBoundsMs?.min).toBeLessThan(1_000);
+});

@@ -17,14 +17,18 @@ export function foldEvidence(before: EnsembleView, after: EnsembleView, event: D
   let known = after.evidence ?? firstEvidence(askedMs);
   if (after.epoch !== before.epoch) known = { ...known, epochAskedMs: askedMs, epochSeenMs: event.wallMs };
   const next = withEvent(withLeader(known, before, after, event), before, after, event);
-  const evidence = next.zxid > known.zxid ? withFlow(next, next.zxid - known.zxid, event.wallMs) : next;
+  const evidence = next.zxid > known.zxid ? withFlow(next, known.zxid, event.wallMs) : next;
   return evidence === after.evidence ? after : { ...after, evidence };
 }
 
-/** A reading that is late, as on a busy machine, continues the flow if it shows a transaction for each one missed. */
-function withFlow(evidence: Evidence, txns: number, untilMs: number): Evidence {
-  const { flow } = evidence;
-  const allowedMs = clamp(txns * READ_MS, STEADY_MS, 2 * STEADY_MS);
+/**
+ * A reading that is late, as on a busy machine, continues the flow if it shows a transaction for each one missed.
+ * A new epoch starts a new flow, because an election raises the zxid without any write.
+ */
+function withFlow(evidence: Evidence, fromZxid: number, untilMs: number): Evidence {
+  const { zxid } = evidence;
+  const flow = epochOf(zxid) === epochOf(fromZxid) ? evidence.flow : undefined;
+  const allowedMs = clamp((zxid - fromZxid) * READ_MS, STEADY_MS, 2 * STEADY_MS);
   const sinceMs = flow !== undefined && untilMs - flow.untilMs <= allowedMs ? flow.sinceMs : untilMs;
   return { ...evidence, flow: { sinceMs, untilMs } };
 }
