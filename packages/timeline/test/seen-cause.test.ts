@@ -19,8 +19,8 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
     answer(answer(new Watched(seats, ids), ids, 1, zxidIn(1)).wait(40_000), ids, 1, zxidIn(1));
 
   /** Lets the followers elect member 2, and the request to member 1 time out. */
-  function replaced(watched: Watched, isElectionSeen: boolean) {
-    for (const id of others) watched.fold(id, { type: 'sessionSilent', isClosed: true });
+  function replaced(watched: Watched, isElectionSeen: boolean, connected = others) {
+    for (const id of connected) watched.fold(id, { type: 'sessionSilent', isClosed: true });
     for (const id of isElectionSeen ? others : []) watched.fails(id, 'not-serving');
     answer(answer(watched, others, 2, zxidIn(2)).wait(5_500), others, 2, zxidIn(2));
     const { members, failovers } = answer(watched.fails(1, 'timeout').wait(200), others, 2, zxidIn(2)).view;
@@ -56,6 +56,21 @@ describe.each([{ seats: THREE }, { seats: FIVE }])('among $seats.length voters',
       expect(replaced(watched.wait(4_000), true).told).toEqual(['silent', 'silent', true]);
     },
   );
+
+  it('a leader that answers a read after its followers have left is not called down', () => {
+    const watched = atRest();
+    for (const id of others) watched.fold(id, { type: 'sessionSilent', isClosed: true });
+    watched.wait(600).fold(1, { type: 'sessionSilent', isClosed: true });
+    const { record, told } = replaced(watched, true, []);
+    expect(told.slice(0, 2)).toEqual(['silent', 'unseen']);
+    expect(record.gapBoundsMs?.max).toBeGreaterThan(10_000);
+  });
+
+  it('a leader whose connections all close went down, although one of our sessions broke just before', () => {
+    const watched = atRest().fold(2, { type: 'sessionSilent', isClosed: true });
+    watched.wait(600).fold(1, { type: 'sessionSilent', isClosed: true });
+    expect(replaced(watched, true, others.slice(1)).told).toEqual(['down', 'ended', false]);
+  });
 
   it('the wait for a frozen leader counts although we have a session at only one follower', () => {
     const watched = atRest().fold(1, { type: 'sessionSilent' });

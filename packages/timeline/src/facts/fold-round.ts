@@ -5,6 +5,7 @@ import {
   type MemberView,
 } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
+import { isVoter } from '../model/quorum.ts';
 import { type Contact, type LostLeader, NO_ROUND } from '../model/round.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import {
@@ -152,7 +153,8 @@ function contactAfter(
       };
     }
     case 'sessionSilent': {
-      const led = event.isClosed === true && known?.said === 'leader' ? { ledUntilMs: earliestMs } : {};
+      const hasLed = known?.said === 'leader' && !hasOutlastedFollowers(view, event);
+      const led = event.isClosed === true && hasLed ? { ledUntilMs: earliestMs } : {};
       return known && { ...known, ...led, broken: { afterMs: earliestMs, sinceMs, seenMs: wallMs } };
     }
     case 'zxidSeen': {
@@ -162,6 +164,20 @@ function contactAfter(
     default:
       return known;
   }
+}
+
+/**
+ * Whether a leader answered a read that was sent after our sessions at all other voters in sight had broken. The end of
+ * its process cannot have made them leave, and its last answer does not prove that writes worked.
+ */
+function hasOutlastedFollowers({ members, round }: EnsembleView, { member, times }: DatedEvent): boolean {
+  const others = members
+    .filter((each) => each.id !== member && isVoter(each))
+    .flatMap(({ id }) => round?.contacts[id] ?? [])
+    .filter(({ said }) => said !== 'nothing');
+  const hasLeft = ({ broken, statusMs = 0 }: Contact): boolean =>
+    broken !== undefined && statusMs < broken.seenMs && broken.seenMs < times.earliestMs;
+  return others.length > 0 && others.every(hasLeft);
 }
 
 /** Whether a member's forwarded port was closed only while no other answered, and others are back. */
