@@ -25,9 +25,9 @@ function checkCause(record: FailoverRecord, truth: Truth, { voters }: SetUp, rep
   const { cause, startedMs, gapSinceMs, gapMs, endedMs } = record;
   const periods = truth.between(startedMs - LEAD_MS, endedMs ?? startedMs);
   const blamed = cause.kind === 'leaderDeposed' ? [] : (cause.members ?? [cause.member ?? []].flat());
-  // A member that answers throughout can rightly be blamed, as in the incident `stuckMember`:
+  // A member that answers throughout can rightly be blamed, as in a slower form of the incident `stuckMember`:
   // 1. Member 1 of three restarts and cannot reach the others. It answers, but does not serve.
-  // 2. Member 2 is killed 8 s later, and the leader resigns.
+  // 2. Member 2 is killed more than `LEAD_MS` later, and the leader resigns.
   // 3. That kill alone would have stopped nothing, so O19 demands that the cause names both.
   const wasOutBefore = (id: number): boolean =>
     cause.members?.includes(id) === true &&

@@ -6,6 +6,7 @@ import {
   isElection,
   isVague,
 } from '@vivarium/timeline';
+import type { HiddenResignation } from './hidden-resignations.ts';
 import type { Report } from './invariants.ts';
 import type { SetUp } from './set-up.ts';
 import type { Outage, Truth } from './truth.ts';
@@ -24,11 +25,12 @@ export function checkRecord(
   noticedMs: number,
   truth: Truth,
   setUp: SetUp,
+  hidden: readonly HiddenResignation[],
   report: Report,
 ): void {
   const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
   checkElection(record, truth, about);
-  checkOutage(record, noticedMs, truth, setUp, about);
+  checkOutage(record, noticedMs, truth, setUp, hidden, about);
   checkConsistency(record, about);
   checkFigures(record, truth, about);
 }
@@ -60,6 +62,7 @@ function checkOutage(
   noticedMs: number,
   truth: Truth,
   setUp: SetUp,
+  hidden: readonly HiddenResignation[],
   report: Report,
 ): void {
   const bounds = gapBoundsOf(record);
@@ -85,15 +88,27 @@ function checkOutage(
       ? outage.fromMs - truth.lastCommitMs(outage.fromMs)
       : 0;
   const longestMs = trueMs + idleMs + setUp.pauseMs;
-  if (!isRelated || longestMs < bounds.min - SLACK_MS || trueMs > bounds.max + SLACK_MS)
+  const shortestMs = isRelated ? trueMs - hiddenMs(record, outage, hidden) : 0;
+  if (!isRelated || longestMs < bounds.min - SLACK_MS || shortestMs > bounds.max + SLACK_MS)
     report('O3', `writes stopped for ${trueMs} ms, not ${bounds.min} to ${bounds.max}`);
   const told = estimateOutage(record);
   if (told !== null && (told.ms < 1 || told.kind === 'exact' || record.gapMs === 0))
     report('O14', `an outage of ${bounds.min} to ${bounds.max} ms is told as ${told.kind} ${told.ms}`);
   const printedMs = isVague(bounds) ? null : told?.kind === 'about' ? told.ms : record.gapMs;
-  const errorMs = printedMs === null ? 0 : Math.max(trueMs - printedMs, printedMs - longestMs);
+  const errorMs = printedMs === null ? 0 : Math.max(shortestMs - printedMs, printedMs - longestMs);
   if (errorMs > Math.max(1_500, trueMs / 3))
     report('O14', `writes stopped for ${trueMs} ms, not about ${printedMs}`);
+}
+
+/** Returns how long an outage had lasted when the leader resigned, if the record takes that for the end of its process. */
+function hiddenMs({ cause }: FailoverRecord, outage: Outage, hidden: readonly HiddenResignation[]): number {
+  const resignation = hidden.find(
+    ({ member, fromMs }) =>
+      fromMs >= outage.fromMs &&
+      fromMs <= outage.toMs &&
+      cause.absent?.some((each) => each.member === member && each.reason === 'closed'),
+  );
+  return (resignation?.fromMs ?? outage.fromMs) - outage.fromMs;
 }
 
 /**
@@ -113,7 +128,7 @@ function abortedMs({ toEpoch }: FailoverRecord, truth: Truth): number | undefine
 
 /**
  * Returns the outage at a time, together with the next if the record goes on and no poll fitted between both. A
- * counter-example to comparing with the first alone:
+ * counter-example to comparing with the first alone, as in the incident of seed 183:
  * 1. A poll finds that no member serves.
  * 2. A leader is elected, and is killed 100 ms later, before the next poll.
  * 3. That poll again finds that no member serves. The skipped epoch proves nothing, because a failed attempt uses one too.

@@ -35,8 +35,11 @@ export function checkSentences(
     if (seen.toMs <= seen.fromMs) continue;
     const records = failovers.filter((each) => lengthIn(stoppedIn(each), seen) > 0);
     const toldMs = records.reduce((sum, each) => sum + lengthIn(stoppedIn(each), seen), 0);
-    // A leader still commits what a follower acknowledged before it failed.
-    const stoppedMs = Math.max(seen.fromMs, truth.lastCommitMs(fromMs + IN_FLIGHT_MS));
+    // A record may begin with the last commit in an outage. A counter-example to "it begins with the fault":
+    // 1. A write is under way when the leader or its quorum fails. By the truth, the outage begins here.
+    // 2. A member that still runs commits the write. In the incident of seed 319, that is 7 ms later.
+    // 3. One sync in a hundred takes up to 176 ms, so a commit that waits for it comes after the slack.
+    const stoppedMs = Math.max(seen.fromMs, truth.lastCommitMs(Math.min(toMs, fromMs + IN_FLIGHT_MS)));
     if (toldMs < seen.toMs - stoppedMs - 1)
       report(
         'O18',

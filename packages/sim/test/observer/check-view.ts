@@ -7,6 +7,7 @@ import {
   stateName,
   stateOf,
 } from '@vivarium/timeline';
+import type { HiddenResignation } from './hidden-resignations.ts';
 import type { Report } from './invariants.ts';
 import type { Period, TrueMember, Truth } from './truth.ts';
 
@@ -28,7 +29,7 @@ export function checkStatements(
   truth: Truth,
   sinceMs: number,
   strandedMs: number,
-  seemsEnded: (id: number) => boolean,
+  hidden: readonly HiddenResignation[],
   report: Report,
 ): void {
   for (const member of view.members) {
@@ -49,9 +50,11 @@ export function checkStatements(
       !was(failure.sinceMs, ({ isInTouch }) => isInTouch)
     )
       report('O8', `member ${id} is lost, and the leader is said to count it`);
+    const seemsEnded =
+      condition.reason === 'closed' && hidden.some((each) => each.member === id && each.toMs >= downSinceMs);
     if (
       stateName(condition) === 'down' &&
-      !seemsEnded(id) &&
+      !seemsEnded &&
       !was(downSinceMs, (real) => real.mode === 'killed' || real.mode === 'off')
     )
       report('O22', `the process of member ${id} runs, and is called down (${condition.reason})`);

@@ -6,6 +6,7 @@ import { checkReaders } from './check-readers.ts';
 import { checkEpochs, checkPrecision, checkRecord, checkSpans } from './check-records.ts';
 import { checkKilled, checkStatements, checkSteadyView, STALE_MS } from './check-view.ts';
 import type { Faults, Stage } from './faults.ts';
+import { hiddenResignations } from './hidden-resignations.ts';
 import type { ObserverInvariant, Report } from './invariants.ts';
 import { checkKnowsAsMuch, checkStatus, pollNaively, serves } from './naive-poller.ts';
 import { observeOnce } from './start-observer.ts';
@@ -17,10 +18,6 @@ const FRESH_MS = 3_500;
 const SPARED_MS = 24_000;
 /** A commit shows in the members' zxids within this time, ms. */
 const UNREAD_MS = 2_000;
-/** A leader that is cut off resigns within this time of its followers, ms. */
-const CLOSING_MS = 2_000;
-/** The faults of sight that spare open connections. */
-const NAME_FAULTS = ['silent', 'nameFails', 'nameChanged'];
 
 /** Decides when each check applies, and collects the first violation of each invariant. */
 export class Examiner {
@@ -133,43 +130,18 @@ export class Examiner {
     const said = view.members.map(({ failure, mode }) => failure?.kind ?? mode ?? '');
     if (said.includes('not-serving') && !said.some(serves)) this.#strandedMs = nowMs;
     const answeredMs = Math.min(sinceMs, ...view.members.map(({ failure }) => failure?.sinceMs ?? sinceMs));
-    const seemsEnded = (id: number): boolean =>
-      this.#hasResignedUnseen(id, view.round?.contacts[id]?.ledUntilMs);
+    const hidden = hiddenResignations(this.#stage, this.#faults);
     if (!this.#faults.wasMisled(answeredMs - STALE_MS, nowMs))
-      checkStatements(view, truth, sinceMs, this.#strandedMs, seemsEnded, this.#report);
+      checkStatements(view, truth, sinceMs, this.#strandedMs, hidden, this.#report);
   }
 
   #checkRecord(record: FailoverRecord): void {
     const { truth, setUp } = this.#stage;
     const { startedMs, endedMs, isUnobserved } = record;
-    const seemsEnded = record.cause.absent?.some(
-      ({ member, reason }) => reason === 'closed' && this.#hasResignedUnseen(member, startedMs),
-    );
-    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, (invariant, message) => {
-      if (!seemsEnded || (invariant !== 'O3' && invariant !== 'O14')) this.#report(invariant, message);
-    });
+    const hidden = hiddenResignations(this.#stage, this.#faults);
+    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, hidden, this.#report);
     if (isUnobserved !== true && this.#wasInSight(startedMs, endedMs ?? startedMs))
       checkCausesAndLanes(record, truth, setUp, this.#report);
-  }
-
-  /**
-   * Whether a leader resigned at about this time, while only open connections reached it. It may then be called down, and
-   * its outage be dated from then. A counter-example to O22, O3 and O14:
-   * 1. The leader's name leads nowhere, but our session at it lasts. It is cut off from its followers, and answers reads.
-   * 2. After syncLimit ticks all members close their sessions together, and no request reaches the leader again.
-   * 3. In another run, the clients stop writing at 1, and the leader's container is stopped at 2. Both runs give the same
-   *    answers at the same times, and O7 demands close bounds in the second.
-   */
-  #hasResignedUnseen(id: number, atMs: number | undefined): boolean {
-    if (atMs === undefined) return false;
-    return this.#stage.truth
-      .between(atMs - CLOSING_MS, atMs + CLOSING_MS)
-      .some(
-        ({ members, fromMs }, at, periods) =>
-          periods[at - 1]?.members[id - 1]?.mode === 'leader' &&
-          members[id - 1]?.mode === 'looking' &&
-          NAME_FAULTS.some((name) => this.#faults.hadSightFault(fromMs, fromMs, name)),
-      );
   }
 
   /** Compares the observer and `vivarium status` with a naive poller, once in each steady state. */
@@ -192,7 +164,8 @@ export class Examiner {
 }
 
 /**
- * A fault of sight may leave a record that states a silence, and no more. A counter-example to "no record":
+ * A fault of sight may leave a record that states a silence, and no more. A counter-example to "no record",
+ * as in seed 242:
  * 1. Nobody writes, and the way to the leader loses all packets for 6 s, while the followers answer.
  * 2. In another run, the leader is paused for the same 6 s, which is less than syncLimit ticks.
  * 3. Both runs give the same answers at the same times, and O18 demands a record of the second.

@@ -87,11 +87,22 @@ function sightFaults({ world, machine, way, setUp }: Stage): Record<string, Faul
   };
 }
 
+/** The faults of sight that affect all members, whichever victims were drawn. */
+const OF_ALL = ['tunnelEnds', 'slow', 'sleep', 'stop'];
+
+interface SightFault {
+  readonly name: string;
+  /** Server ids. */
+  readonly victims: readonly number[];
+  readonly fromMs: number;
+  toMs: number;
+}
+
 /** Runs two independent series of faults: one in the ensemble, and one between it and the dashboard. */
 export class Faults {
   count = 0;
   /** The faults of sight so far. */
-  readonly #ofSight: { readonly name: string; readonly fromMs: number; toMs: number }[] = [];
+  readonly #ofSight: SightFault[] = [];
   readonly #stage: Stage;
   readonly #prng: Prng;
   readonly #untilUs: number;
@@ -115,6 +126,16 @@ export class Faults {
     );
   }
 
+  /** Returns the faults on the way to one member in this time. */
+  hiding(id: number, fromMs: number, toMs: number): readonly Readonly<SightFault>[] {
+    return this.#ofSight.filter(
+      (each) =>
+        each.fromMs <= toMs &&
+        each.toMs >= fromMs &&
+        (each.victims.includes(id) || OF_ALL.includes(each.name)),
+    );
+  }
+
   /** Whether a tunnel that the dashboard cannot recognise was closed in this time. That looks like stopped members. */
   wasMisled(fromMs: number, toMs: number): boolean {
     return !isKnownTunnel(this.#stage.setUp) && this.hadSightFault(fromMs, toMs, 'tunnelEnds');
@@ -128,15 +149,15 @@ export class Faults {
         for (const port of ports) port.update();
       });
     if (setUp.faults !== 'ensemble')
-      this.#series(sightFaults(this.#stage), (name) => {
+      this.#series(sightFaults(this.#stage), (name, victims) => {
         const open = this.#ofSight.find(({ toMs }) => !Number.isFinite(toMs));
         if (open === undefined)
-          this.#ofSight.push({ name, fromMs: machine.wallMs(), toMs: Number.POSITIVE_INFINITY });
+          this.#ofSight.push({ name, victims, fromMs: machine.wallMs(), toMs: Number.POSITIVE_INFINITY });
         else open.toMs = machine.wallMs();
       });
   }
 
-  #series(faults: Record<string, Fault>, changed: (name: string) => void): void {
+  #series(faults: Record<string, Fault>, changed: (name: string, victims: number[]) => void): void {
     const { world, log } = this.#stage;
     const { schedule } = world;
     const [name, fault] = this.#prng.pick(Object.entries(faults));
@@ -144,14 +165,15 @@ export class Faults {
     if (schedule.nowUs + restUs + forUs > this.#untilUs) return;
     schedule.after(restUs, () => {
       const victims = this.#victims();
-      log(`fault ${name} of ${victims.map(({ sid }) => sid)} for ${forUs / SECOND_US} s`);
+      const sids = victims.map(({ sid }) => sid);
+      log(`fault ${name} of ${sids} for ${forUs / SECOND_US} s`);
       const end = fault(victims, forUs);
       this.count += 1;
-      changed(name);
+      changed(name, sids);
       schedule.after(forUs, () => {
         log(`end of ${name}`);
         end();
-        changed(name);
+        changed(name, sids);
         this.#series(faults, changed);
       });
     });
