@@ -6,7 +6,8 @@ import {
   isElection,
   isVague,
 } from '@vivarium/timeline';
-import type { HiddenResignation } from './hidden-resignations.ts';
+import type { Faults, Stage } from './faults.ts';
+import { type HiddenResignation, hiddenResignations } from './hidden-resignations.ts';
 import type { Report } from './invariants.ts';
 import type { SetUp } from './set-up.ts';
 import type { Outage, Truth } from './truth.ts';
@@ -19,18 +20,21 @@ const PRECISION_MS = 500;
 /** A leader that serves for less than this may fall between two polls, ms. */
 const UNSEEN_MS = 200;
 
+/** The zxid of a steady flow of writes is read within this time of each commit, ms. */
+const FLOW_MS = 5_000;
+
 /** Checks a record that has ended. `noticedMs` is when the observer created it. */
 export function checkRecord(
   record: FailoverRecord,
   noticedMs: number,
-  truth: Truth,
-  setUp: SetUp,
-  hidden: readonly HiddenResignation[],
+  stage: Stage,
+  faults: Faults,
   report: Report,
 ): void {
+  const { truth } = stage;
   const about: Report = (invariant, message) => report(invariant, `record ${record.id}: ${message}`);
   checkElection(record, truth, about);
-  checkOutage(record, noticedMs, truth, setUp, hidden, about);
+  checkOutage(record, noticedMs, stage, faults, about);
   checkConsistency(record, about);
   checkFigures(record, truth, about);
 }
@@ -60,11 +64,11 @@ function checkElection(record: FailoverRecord, { epochs }: Truth, report: Report
 function checkOutage(
   record: FailoverRecord,
   noticedMs: number,
-  truth: Truth,
-  setUp: SetUp,
-  hidden: readonly HiddenResignation[],
+  stage: Stage,
+  faults: Faults,
   report: Report,
 ): void {
+  const { truth, setUp } = stage;
   const bounds = gapBoundsOf(record);
   if (bounds === null) {
     const outage = truth.outages.findLast(({ fromMs }) => fromMs <= noticedMs);
@@ -82,13 +86,10 @@ function checkOutage(
   const outage = outageAt(withinMs, record, truth, setUp);
   const isRelated = outage !== undefined && outage.toMs >= record.startedMs - bounds.max;
   const trueMs = isRelated ? (abortedMs(record, truth) ?? outage.toMs) - outage.fromMs : 0;
-  // An outage that was noticed late may count from the last write before it.
-  const idleMs =
-    isRelated && (record.gapSinceMs ?? noticedMs) < noticedMs - 2_000
-      ? outage.fromMs - truth.lastCommitMs(outage.fromMs)
-      : 0;
+  const isLate = (record.gapSinceMs ?? noticedMs) < noticedMs - 2_000;
+  const idleMs = isRelated && isLate ? idleBeforeMs(record, outage, truth, faults) : 0;
   const longestMs = trueMs + idleMs + setUp.pauseMs;
-  const shortestMs = isRelated ? trueMs - hiddenMs(record, outage, hidden) : 0;
+  const shortestMs = isRelated ? trueMs - hiddenMs(record, outage, hiddenResignations(stage, faults)) : 0;
   if (!isRelated || longestMs < bounds.min - SLACK_MS || shortestMs > bounds.max + SLACK_MS)
     report('O3', `writes stopped for ${trueMs} ms, not ${bounds.min} to ${bounds.max}`);
   const told = estimateOutage(record);
@@ -98,6 +99,24 @@ function checkOutage(
   const errorMs = printedMs === null ? 0 : Math.max(shortestMs - printedMs, printedMs - longestMs);
   if (errorMs > Math.max(1_500, trueMs / 3))
     report('O14', `writes stopped for ${trueMs} ms, not about ${printedMs}`);
+}
+
+/**
+ * Returns for how long nothing was written before an outage, if the record had a reason to count from earlier.
+ * A counter-example to comparing with the outage alone:
+ * 1. The clients stop writing, or nobody writes and the way to the leader fails. Some seconds later the leader is cut off.
+ * 2. In another run, the leader is cut off or paused at the first of these moments, and syncLimit is that much longer.
+ * 3. Both runs give the same answers at the same times, and O14 demands the whole length of the second.
+ * An earlier outage after which nothing was written looks the same.
+ */
+function idleBeforeMs(record: FailoverRecord, { fromMs }: Outage, truth: Truth, faults: Faults): number {
+  const sinceMs = record.gapSinceMs ?? fromMs;
+  const writtenMs = truth.lastCommitMs(fromMs);
+  const hadReason =
+    writtenMs >= sinceMs - FLOW_MS ||
+    faults.hadSightFault(sinceMs, fromMs) ||
+    truth.outages.some(({ toMs }) => toMs >= sinceMs && toMs <= fromMs);
+  return hadReason ? fromMs - writtenMs : 0;
 }
 
 /** Returns how long an outage had lasted when the leader resigned, if the record takes that for the end of its process. */

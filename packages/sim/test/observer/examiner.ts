@@ -138,8 +138,7 @@ export class Examiner {
   #checkRecord(record: FailoverRecord): void {
     const { truth, setUp } = this.#stage;
     const { startedMs, endedMs, isUnobserved } = record;
-    const hidden = hiddenResignations(this.#stage, this.#faults);
-    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, truth, setUp, hidden, this.#report);
+    checkRecord(record, this.#noticedMs.get(startedMs) ?? 0, this.#stage, this.#faults, this.#report);
     if (isUnobserved !== true && this.#wasInSight(startedMs, endedMs ?? startedMs))
       checkCausesAndLanes(record, truth, setUp, this.#report);
   }
