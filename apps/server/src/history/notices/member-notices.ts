@@ -167,7 +167,8 @@ export class MemberNotices {
         reason: reason ?? null,
         ...unseen,
       } as const;
-      if (this.#corrects(key, facts)) this.#notify(facts, sinceMs);
+      const isBooting = stateName(condition) === 'down' && this.#followsLostHost(member, sinceMs);
+      if (this.#corrects(key, facts) && !isBooting) this.#notify(facts, sinceMs);
       this.#note(key, facts, atMs);
     }
   }
@@ -195,6 +196,19 @@ export class MemberNotices {
     if (told.condition === undefined || condition === undefined || condition.reason === 'noWitness')
       return false;
     return stateName(told.condition) !== stateName(condition);
+  }
+
+  /**
+   * Whether the state that began at `sinceMs` follows a time in which the member's host took no connection. A host that
+   * boots refuses them before its server starts, and nothing goes down at that moment.
+   */
+  #followsLostHost(name: string, sinceMs: number): boolean {
+    const view = this.#viewModel.current;
+    const changes = changesOf(view, view.members.find((each) => each.name === name)?.id ?? 0);
+    const before = changes.findLast((each) => each.sinceMs < sinceMs);
+    return (
+      before !== undefined && stateName(before) === 'silent' && before.failure?.reason.code !== 'noAnswer'
+    );
   }
 
   /** Records a failure or a recovery, and judges it again when it may have lasted. */

@@ -1,5 +1,5 @@
 import type { Change, EventView, FailoverSummary, VerdictView } from '@vivarium/contract';
-import { type Condition, isMute, unknownMember, type Verdict } from '@vivarium/timeline';
+import { type Condition, isMute, type StateChange, unknownMember, type Verdict } from '@vivarium/timeline';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
@@ -116,6 +116,28 @@ it('tells a late member as silent, and corrects that when its end shows', async 
     ['refused', undefined],
   ]);
 });
+
+it.each([
+  ['noConnection', ['leftOut']],
+  ['noAnswer', ['leftOut', 'refused']],
+] as const)(
+  'tells the closed port of a member that was silent by %s with the events %j',
+  async (code, reasons) => {
+    const { members, viewModel, after } = watchMembers();
+    const told: unknown[] = [];
+    members.listen((facts) => facts.what === 'memberDown' && told.push(facts.condition?.reason));
+    await after(0, 'memberUp');
+    await after(1_000, 'memberDown', { state: 'down', reason: 'leftOut', sinceMs: null });
+    const changes = [
+      { state: 'down', reason: 'leftOut', sinceMs: Date.now(), failure: { reason: { code } } },
+      { state: 'down', reason: 'refused', sinceMs: Date.now() + 35_000 },
+    ] as StateChange[];
+    viewModel.update({ ...viewModel.current, changes: { '#1': changes } });
+    await after(35_000, 'memberDown');
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(told).toEqual(reasons);
+  },
+);
 
 it('ends a lost quorum once there is a leader, and a fault that an earlier run has left open', async () => {
   const { members, told, quorum, after } = watchMembers();
