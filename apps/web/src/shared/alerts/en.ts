@@ -21,7 +21,7 @@ export const en = {
   'rule.no-leader': ({ time }) => `No leader has been reachable for ${time}`,
   'rule.two-leaders': ({ time }) => `Two members claim to be leader for ${time}`,
   'rule.member-silent': ({ time }) => `A member has been unreachable for ${time}`,
-  'rule.leader-changes': ({ limit }) => `More than ${limit} leader changes in 10 min`,
+  'rule.leader-changes': ({ limit }) => `More than ${limit} elections in 10 min`,
   'rule.outstanding': ({ time, limit }) => `More than ${limit} outstanding requests for ${time}`,
   'rule.fsync': ({ time, limit }) => `Average fsync time stays above ${limit} ms for ${time}`,
   'rule.open-files': ({ time, limit }) => `More than ${limit} % of the file descriptors in use for ${time}`,
@@ -34,7 +34,7 @@ export const en = {
   'alert.no-leader': 'No leader can be reached',
   'alert.two-leaders': ({ value }) => `${value} members claim to be leader`,
   'alert.member-silent': ({ about }) => `${about} does not answer`,
-  'alert.leader-changes': ({ value }) => `${value} leader changes in 10 min`,
+  'alert.leader-changes': ({ value }) => `${value} elections in 10 min`,
   'alert.outstanding': ({ about, value }) => `${about} has ${count(value)} outstanding requests`,
   'alert.fsync': ({ about, value }) =>
     `${about} takes ${count(value)} ms to write its transaction log to disk`,

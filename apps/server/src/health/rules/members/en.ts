@@ -73,7 +73,7 @@ export const en = {
       source: STATUS,
       consequence: `Clients${v.isUncertain ? ' of these members' : ''} cannot write, and usually cannot read.`,
       fix: v.isEnough
-        ? 'Enough members run, so they cannot reach each other or cannot load their data. Search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
+        ? 'Enough members run, and should elect a leader within seconds of loading their data. If they do not, search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
         : `A quorum of the members should run and be reachable. The log of a stopped one says why. ${KEEP_DOWN}`,
     }),
     alone: (name: string): Wording => ({

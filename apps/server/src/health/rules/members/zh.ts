@@ -50,7 +50,7 @@ export const zh: typeof en = {
       source: STATUS,
       consequence: `${v.isUncertain ? '这些成员的' : ''}客户端无法写入，通常也无法读取。`,
       fix: v.isEnough
-        ? '运行中的成员已足够，说明它们互相连不上或无法加载数据。请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
+        ? '运行中的成员已足够，加载完数据后几秒内就应选出 leader。如果一直选不出，请在日志中搜索“Cannot open channel”、“Unreasonable length”和“Unable to load database”。'
         : `正在运行且可以连通的成员应足以构成多数派。成员停止的原因见其日志。${KEEP_DOWN}`,
     }),
     alone: (name) => ({
