@@ -6,6 +6,7 @@ import { type Poll, polls } from '../../../src/health/facts/polls.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { RULES } from '../../../src/health/rules/all-rules.ts';
 import { reconnectLoop } from '../../../src/health/rules/clients/reconnect-loop.ts';
+import { serverRefusals } from '../../../src/health/rules/clients/server-refusals.ts';
 import { badVersion } from '../../../src/health/rules/members/bad-version.ts';
 import { configDrift } from '../../../src/health/rules/members/config-drift.ts';
 import { memberPauses } from '../../../src/health/rules/members/member-pauses.ts';
@@ -47,6 +48,26 @@ it('does not call an ensemble unobserved whose members went down before their ad
       consequence: { en: expect.stringMatching(/^Clients cannot read or write, unless/) },
     },
   ]);
+});
+
+it('does not report the thread that Apache loses on a follower whose leader stops', () => {
+  const failed = (id: number) =>
+    answersOf(id, {
+      0: metricsOf({ unrecoverable_error_count: 0 }),
+      30000: metricsOf({ unrecoverable_error_count: 1 }),
+    });
+  const election = {
+    cause: { kind: 'leaderLost' },
+    fromLeader: 1,
+    toLeader: 2,
+    toEpoch: 2,
+    endedAtMs: 20_000,
+  };
+  const found = (id: number, failovers: object[]) =>
+    levels(judge(serverRefusals, { status: statusOf(undefined, { failovers }), mntr: [failed(id)] }, 30_000));
+  expect(found(3, [election])).toEqual([]);
+  expect(found(1, [election])).toEqual(['soon 10.0.0.1:2181']);
+  expect(found(3, [{ ...election, endedAtMs: -600_000 }])).toEqual(['soon 10.0.0.3:2181']);
 });
 
 it('blames the pause of a member for reconnecting clients, and not jute.maxbuffer', () => {

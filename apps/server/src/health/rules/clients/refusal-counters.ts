@@ -6,6 +6,8 @@ export interface Counter {
   readonly least: number;
   /** Set if Vivarium's own attempts raise it while it has no session. */
   readonly mayBeOwn?: true;
+  /** Set if it can rise by one on a follower whose leader is lost. */
+  readonly risesInElection?: true;
 }
 
 const REFUSAL = { level: 'soon', least: 3 } as const;
@@ -26,7 +28,8 @@ export const COUNTERS = {
   restore_rate_limited_count: HINT,
   snapshot_error_count: FAULT,
   restore_error_count: FAULT,
-  unrecoverable_error_count: FAULT,
+  // FollowerRequestProcessor ends with "Socket closed" if it forwards a write at that moment.
+  unrecoverable_error_count: { ...FAULT, risesInElection: true },
   quit_leading_due_to_disloyal_voter: FAULT,
 } satisfies Record<string, Counter>;
 

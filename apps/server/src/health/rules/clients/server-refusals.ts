@@ -1,3 +1,4 @@
+import type { FailoverSummary } from '@vivarium/contract';
 import { memoized } from '../../../base/memoized.ts';
 import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
@@ -35,7 +36,11 @@ export const serverRefusals = defineRule({
     // Without a session Vivarium keeps trying to connect, and its own failures cannot be told from others.
     const isTrying = status.client.state !== 'connected';
     const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, nowMs);
-    const counted = [...risenIn(answers)].flatMap(
+    // The answer that shows a rise can be a window later than its election.
+    const elections = status.failovers.filter(
+      ({ endedAtMs }) => nowMs - (endedAtMs ?? nowMs) < 2 * WINDOW_MS,
+    );
+    const counted = [...risenIn(answers, elections)].flatMap(
       ([name, { counter, members, by, spanMs }]): FindingDraft[] => {
         if (by < counter.least || (isTrying && counter.mayBeOwn) || inLogs.some(({ key }) => key === name))
           return [];
@@ -68,12 +73,16 @@ const countersIn = memoized((metrics: Metrics) =>
   }),
 );
 
-function risenIn(answers: readonly MemberAnswer<Metrics>[]): Map<string, Risen> {
+function risenIn(
+  answers: readonly MemberAnswer<Metrics>[],
+  elections: readonly FailoverSummary[],
+): Map<string, Risen> {
   const risen = new Map<string, Risen>();
   for (const answer of answers) {
+    const lostLeaders = elections.filter(({ fromLeader }) => fromLeader !== answer.member.id).length;
     for (const [name, counter] of countersIn(answer.value)) {
       const step = rise(answer, (each) => metric(each, name), WINDOW_MS);
-      if (step === null || step.by === 0) continue;
+      if (step === null || step.by <= (counter.risesInElection ? lostLeaders : 0)) continue;
       const { members = [], by = 0, spanMs = 0 } = risen.get(name) ?? {};
       risen.set(name, {
         counter,
