@@ -16,7 +16,7 @@ import type {
   VerdictView,
 } from '@vivarium/contract';
 import { EVENTS_KEPT, FAILOVERS_KEPT, JOBS_KEPT, TXN_BUCKETS_KEPT } from '@vivarium/contract';
-import { isPartlySeen } from '@vivarium/timeline';
+import { hasQuorum, isPartlySeen } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 
 /** Connection between the page and the Vivarium server, not the state of the members. */
@@ -121,7 +121,12 @@ export function hasConnectionProblem(now: Live): boolean {
       ({ address, condition, isShared }) =>
         address === problem.server && condition?.reason === 'answers' && !isShared,
     );
-  if (isOutdated) return false;
+  // The name of a service stands for any member.
+  const isOfAnyMember =
+    problem.kind === 'notServing' &&
+    problem.withheldFrom === undefined &&
+    members.every(({ address }) => address !== problem.server);
+  if (isOutdated || (isOfAnyMember && hasQuorum(standing.verdict) === true)) return false;
   const isOutage =
     'answering' in standing.verdict ||
     (isQuorumLost(now) && members.some(({ polledAtMs }) => polledAtMs !== null));

@@ -127,3 +127,14 @@ it('drops the diagnosis that a server does not serve once that server serves', (
   expect(shows({ state: 'notServing', reason: 'saysSo', sinceMs: 0 })).toBe(true);
   expect(shows({ state: 'serving', reason: 'answers', sinceMs: 0 })).toBe(false);
 });
+
+it('drops the diagnosis that a name of several members does not serve once they have a leader', () => {
+  const problem = { kind: 'notServing', about: null, step: 'srvr', server: 'zk-headless:2181' };
+  const shows = (more: object): boolean => {
+    const view = ensemble();
+    return hasConnectionProblem({
+      ensemble: { ...view, client: { ...view.client, problem: { ...problem, ...more } } },
+    } as Live);
+  };
+  expect([shows({}), shows({ withheldFrom: ['zk-1:2181'] })]).toEqual([false, true]);
+});
