@@ -8,7 +8,7 @@ const pageOf = (root: string) => `/c/local/applications?app=${encodeURIComponent
 const pane = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
 const partitions = (page: Page) => pane(page, 'Partitions').locator('tr[data-status]');
 
-test('an outage of an application appears, is found in the past, and ends @release', async ({
+test('an outage of an application appears, is found in the past, and ends @ci', async ({
   page,
   vivarium,
   other,

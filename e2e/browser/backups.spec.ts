@@ -1,7 +1,7 @@
 import { accessibilityProblems, expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
 
-test('a backup is made, pinned and downloaded, restores a deleted subtree, and is deleted @release', async ({
+test('a backup is made, pinned and downloaded, restores a deleted subtree, and is deleted @ci', async ({
   page,
   vivarium,
   other,

@@ -4,7 +4,7 @@ import { editor, expect, row, test, treeUrl } from './vivarium.ts';
 
 mayRepeat('measures the layout of a live page');
 
-test('theme and language can be changed and persist after a reload @release', async ({ page, vivarium }) => {
+test('theme and language can be changed and persist after a reload @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/'));
   await expect(row(page, '/zookeeper')).toBeVisible();
   const ground = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);

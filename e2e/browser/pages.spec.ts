@@ -100,7 +100,7 @@ for (const half of [0, 1]) {
   });
 }
 
-test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @release', async ({
+test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @ci', async ({
   page,
   vivarium,
   other,

@@ -4,7 +4,7 @@ import { openPage } from './menu.ts';
 import { expectClean, inBothStyles, PHONE } from './page-checks.ts';
 import { expect, recording, row, test, treeUrl } from './vivarium.ts';
 
-test('a changed znode and a deleted subtree are found in the past and restored @release', async ({
+test('a changed znode and a deleted subtree are found in the past and restored @ci', async ({
   page,
   vivarium,
   other,

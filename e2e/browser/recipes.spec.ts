@@ -8,7 +8,7 @@ mayRepeat('waits for watch events and elections');
 const recipes = (kind: string, path?: string) =>
   `/c/local/recipes/${kind}${path === undefined ? '' : `?path=${encodeURIComponent(path)}`}`;
 
-test('a lock is found, and the next client is shown when its holder releases it @release', async ({
+test('a lock is found, and the next client is shown when its holder releases it @ci', async ({
   page,
   vivarium,
   other,

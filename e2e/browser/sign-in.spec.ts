@@ -68,7 +68,7 @@ async function signInAtProvider(page: Page): Promise<void> {
 
 const isLive = (page: Page) => expect(page.locator('[data-link=live]').first()).toBeVisible();
 
-test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both @release', async ({
+test('a person signs in at an OpenID provider, opens the wanted page, and signs out of both @ci', async ({
   page,
 }) => {
   await page.goto(`${origin}/c/prod/tree?path=%2Fzookeeper`);

@@ -20,7 +20,7 @@ async function write(port: number, path: string, times: number): Promise<void> {
   await client.close();
 }
 
-test('if another ensemble answers at the known address, the page stops writing and asks which it is @release', async ({
+test('if another ensemble answers at the known address, the page stops writing and asks which it is @ci', async ({
   page,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), 'vivarium-taken-over-'));

@@ -116,7 +116,7 @@ test('actions that a role lacks are disabled and say why @ci', async ({ page }) 
   await screenshots(page, 'locked');
 });
 
-test('the second person sees the plan before approving, and the author cannot approve @release', async ({
+test('the second person sees the plan before approving, and the author cannot approve @ci', async ({
   page,
   other,
 }) => {

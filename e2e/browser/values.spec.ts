@@ -61,7 +61,7 @@ test('Latin-1 is edited only after a question, and never gets a character that i
   expect((await stored(other, '/latin1')).toString('latin1')).toBe('name=Müller\ncity=Köln\ntown=Zürich');
 });
 
-test('a counter shows as a number, and its bytes are edited, reviewed and undone @release', async ({
+test('a counter shows as a number, and its bytes are edited, reviewed and undone @ci', async ({
   page,
   vivarium,
   other,

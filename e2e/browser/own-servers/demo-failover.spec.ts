@@ -81,6 +81,6 @@ test('no page of the demo shows an error, and its leader is killed and replayed 
   await failOver(page, demo);
 });
 
-test('no page of the demo shows an error during or after a loss of the quorum @release', async ({ page }) => {
+test('no page of the demo shows an error during or after a loss of the quorum @ci', async ({ page }) => {
   await failOver(page, demo, async () => expect(await errorsOn(page, pages)).toEqual([]));
 });

@@ -19,9 +19,7 @@ async function explainLines(page: Page): Promise<void> {
   await expect(pane).toContainText(/cannot read a transaction of 2\.19 MiB.*vivarium open/);
 }
 
-test('the finding about a stopped member is read, downloaded, muted and unmuted @release', async ({
-  page,
-}) => {
+test('the finding about a stopped member is read, downloaded, muted and unmuted @ci', async ({ page }) => {
   const vivarium = await Vivarium.start();
   await vivarium.open(page, '/c/local');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^4 members serve/);
