@@ -80,12 +80,17 @@ function watch({ line, at }: SetUp, connect: readonly string[], running: Set<num
       ),
     };
   };
+  const runStandalone = (address: string): void => {
+    const status = { mode: 'standalone', version: '3.9.6' };
+    addresses.notice(whereOf(address), { type: 'statusPolled', status } as TimelineEvent);
+  };
   /** Lets a member answer as the leader that counts this many followers. */
   const lead = (sid: number, followersInSync: number): void => {
     const status = { mode: 'leader', version: '3.9.6', figures: { followersInSync } };
     addresses.notice(whereOf(at(sid)), { type: 'statusPolled', status } as TimelineEvent);
   };
-  return { round, lead, tryPorts: async (tried: number[]) => finder.tryPorts(tried, lines, await given()) };
+  const tryPorts = async (tried: number[]) => finder.tryPorts(tried, lines, await given());
+  return { round, lead, runStandalone, tryPorts };
 }
 
 it('polls the same members whichever wrong addresses the connect string has, and names each of them', async () => {
@@ -164,6 +169,16 @@ it('asks for the ports of members on one machine, and polls those that answer th
   expect((await round()).asksAt).toEqual(['vm']);
   expect(await tryPorts([2183, 2184, 2182])).toEqual([2183, 2182]);
   expect(await round()).toMatchObject({ seats: SIDS.map((sid) => [sid, `vm:218${sid}`]), asksAt: [] });
+});
+
+it('asks for the port of a member although a standalone server on its machine is given', async () => {
+  const { round, runStandalone } = watch(
+    SET_UPS.oneMachine,
+    ['vm:2181', 'vm:2182', 'vm:9000'],
+    new Set(SIDS),
+  );
+  runStandalone('vm:9000');
+  expect((await round()).asksAt).toEqual(['vm']);
 });
 
 it('asks for no port if enough given addresses have not shown their server ids, as with leaderServes=no', () => {

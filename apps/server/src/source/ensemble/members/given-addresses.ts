@@ -149,11 +149,14 @@ export class GivenAddresses {
     const usable = this.#contacts.filter(
       ({ sid, hasAnswered, isDuplicate }) => !isDuplicate && (hasAnswered || sid !== null),
     );
-    return (usable.length > 0 ? usable : this.#contacts).map(({ member, sid, isShared, provenSid }) => ({
-      ...{ member, sid, isShared },
-      ...(member === this.#leftOver?.member ? { isLeftOver: true } : {}),
-      ...(provenSid === null && this.#contacts.length > 1 ? { isUnproven: true } : {}),
-    }));
+    return (usable.length > 0 ? usable : this.#contacts).map(
+      ({ member, sid, isShared, provenSid, wasStandalone }) => ({
+        ...{ member, sid, isShared },
+        ...(wasStandalone ? { isStandalone: true } : {}),
+        ...(member === this.#leftOver?.member ? { isLeftOver: true } : {}),
+        ...(provenSid === null && this.#contacts.length > 1 ? { isUnproven: true } : {}),
+      }),
+    );
   }
 
   /** Leaves out the servers that the configuration does not list, unless they hold other data: that is a fault. */

@@ -30,6 +30,8 @@ export interface GivenAddress {
   readonly isUnproven?: boolean;
   /** Set if it has `sid` only because no other address and line are left. That is too weak to be saved. */
   readonly isLeftOver?: boolean;
+  /** Set if the server there ran standalone when it last served. */
+  readonly isStandalone?: boolean;
 }
 
 export interface FinderPorts {
@@ -143,7 +145,8 @@ export class MemberFinder {
   hostsWithoutPort(sids: readonly number[], lines: ServerLines, given: readonly GivenAddress[]): string[] {
     // A member that serves no clients cannot show its server id, but its port may well be given.
     const unmatched = given.filter(
-      ({ sid, isShared, isUnproven }) => sid === null && isUnproven && !isShared,
+      ({ sid, isShared, isUnproven, isStandalone }) =>
+        sid === null && isUnproven && !isShared && !isStandalone,
     );
     const open = sids.filter((sid) => this.#lineAddress(sid, lines, given) === null);
     const hosts = open.flatMap((sid) => this.#sharedHost(sid, lines, given) ?? []);
