@@ -110,12 +110,8 @@ function withWriters(read: readonly Read[], members: readonly MemberView[]): Mem
 /** Judges a member's rotated files by the end of its newest one. */
 function byNewestClock(logs: readonly MemberLogFact[]): MemberLogFact[] {
   return logs.map((log) => {
-    const {
-      lagMs = 0,
-      isStale = false,
-      isOutdated = false,
-    } = (log.member && newestLogOf(logs, log.member.id)) ?? log;
-    return { ...log, lagMs, isStale, isOutdated };
+    const { lagMs = 0, isStale = false } = (log.member && newestLogOf(logs, log.member.id)) ?? log;
+    return { ...log, lagMs, isStale };
   });
 }
 

@@ -7,7 +7,10 @@ import type { Report, ReportedFinding } from './report.ts';
 const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
 /** The gaps that a summary names while there is no leader, in this order. */
-const OF_OUTAGE = ['outage', 'noCause', 'logUnreadable', 'logEmpty', 'logUnknown', 'logOfStranger', 'noLog'];
+const OF_OUTAGE = [
+  ...['outage', 'noCause', 'logUnreadable', 'logEmpty', 'logUnknown', 'logOfStranger', 'noLog'],
+  'oldError',
+];
 
 /** How the parts of a report are written. Each function gets text that may come from users. */
 interface Style {

@@ -16,8 +16,6 @@ export interface FollowedReport extends LogReport {
   readonly lagMs: number;
   /** Whether the file may lack the latest entries. */
   readonly isStale: boolean;
-  /** Whether it is also undated, or too old to be judged as of its last entry. */
-  readonly isOutdated: boolean;
 }
 
 /** Follows a member's log in a pipe or a file, also over rotation and truncation, and keeps what it says. */
@@ -76,8 +74,7 @@ export class FollowedLog {
     const ageMs = (this.#hasGrown ? this.#readAtMs : Date.now()) - endMs;
     const lagMs = ageMs > LAG_MAX_MS ? 0 : ageMs;
     const isStale = !this.#hasGrown && Math.abs(Date.now() - endMs) > CURRENT_MS;
-    const isOutdated = isStale && ageMs > LAG_MAX_MS;
-    return reports.map((report) => ({ ...report, lagMs, isStale, isOutdated }));
+    return reports.map((report) => ({ ...report, lagMs, isStale }));
   }
 
   async close(): Promise<void> {

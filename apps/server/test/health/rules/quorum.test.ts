@@ -109,8 +109,16 @@ describe('last-error', () => {
       expect(counts).toEqual([ids.length, 0]);
     });
 
-    it('believes an outdated log only if the leader misses them all', () => {
-      const age = { isStale: true, isOutdated: true };
+    it('quotes the fatal entry of a log that may be an old copy, without blaming them', () => {
+      const { findings, unchecked } = withLogs([FATAL], {}, { isStale: true });
+      expect(findings).toEqual([]);
+      const reasons = unchecked.flatMap(({ gaps = [] }) => gaps.map(({ reason }) => reason.en));
+      for (const { name } of unpolled)
+        expect(reasons).toContainEqual(expect.stringMatching(`^${name} may have restarted.*NovelException`));
+    });
+
+    it('believes a log that may be an old copy only if the leader misses them all', () => {
+      const age = { isStale: true };
       expect(withLogs([FATAL], {}, age)).toMatchObject({ findings: [], passed: [] });
       expect(withLogs([FATAL], { followersInSync: 3 - ids.length }, age).findings).toEqual([]);
       expect(withLogs([FATAL], { followersInSync: 2 - ids.length }, age).findings).toHaveLength(ids.length);

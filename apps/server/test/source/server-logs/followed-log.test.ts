@@ -101,12 +101,13 @@ it('reads each entry of a growing gzip file once', async () => {
 
 it.each([
   [0, false],
-  [20, false],
+  [1, true],
+  [20, true],
   [30, true],
   [null, true],
-])('calls a copy whose last entry is %s hours old outdated: %s', async (hours, isOutdated) => {
+])('calls a copy whose last entry is %s hours old stale: %s', async (hours, isStale) => {
   const time = hours === null ? '' : new Date(Date.now() - hours * 3_600_000).toISOString();
   writeFileSync(path, `${time} ERROR Unable to load database on disk\n`);
   await follow();
-  expect(log.reports()).toMatchObject([{ isOutdated }]);
+  expect(log.reports()).toMatchObject([{ isStale }]);
 });

@@ -187,6 +187,8 @@ export const en = {
   killed: (name: string): string =>
     `The log of ${name} shows no cause. Its process was stopped or killed, as by a memory limit (see dmesg or kubectl describe pod), or it hangs or cannot be reached.`,
   quiet: (name: string): string => `The log of ${name} shows no cause so far.`,
+  oldError: (name: string, line: string): string =>
+    `${name} may have restarted since its log ended with this error: ${line}`,
   repeatedTitle: 'No warning keeps coming',
   repeated: (v: Where, meaning: Meaning | null, rate: Rate): Wording => ({
     text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,

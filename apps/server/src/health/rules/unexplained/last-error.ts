@@ -11,7 +11,7 @@ import { isAwaited, isServing, isUnseen, status, unanswered } from '../../facts/
 import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
 import { say } from './say.ts';
-import { endedLogs, possiblyOut } from './unseen-members.ts';
+import { isMissed, possiblyOut } from './unseen-members.ts';
 
 /** A warning counts if it was last logged this long before the end of the log. */
 const RECENT_MS = 600_000;
@@ -71,7 +71,14 @@ export const lastError = defineRule({
         unmatched.flatMap((log) => errorIn(log) ?? []),
       ),
     );
-    errors.push(...endedLogs(unseen, logs, facts.status).flatMap((log) => errorIn(log) ?? []));
+    for (const member of unseen) {
+      const log = newestLogOf(logs, member.id);
+      // Warnings do not count, because the member may serve despite them.
+      const complaint = log?.trouble?.fatal;
+      if (!complaint) continue;
+      if (!log.isStale || isMissed(member, facts.status)) errors.push({ log, complaint });
+      else gaps.push(oldErrorOf(member, complaint));
+    }
     // Members that fail for the same known reason are one finding.
     const groups = grouped(
       errors,
@@ -141,6 +148,12 @@ function findingOf(
       const words = say((t) => t.warning({ ...quoted, times: count, isSilent: candidates.some(isSilent) }));
       return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, words };
     });
+}
+
+/** A stale log may be a copy that was made before a restart, so its fatal entry is only quoted. */
+function oldErrorOf({ name }: MemberView, { quote }: Complaint): Gap {
+  const reason = say((t) => t.oldError(name, quote.replaceAll('\n', ' ')));
+  return { code: 'oldError', about: name, reason, members: [name] };
 }
 
 function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonly MemberLogFact[]): Gap {

@@ -1,6 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
 import { isUnreachable, isVoter } from '@vivarium/timeline';
-import { type MemberLogFact, newestLogOf } from '../../facts/server-logs.ts';
 import { isUnseen, missedUnseen, type StatusFact } from '../../facts/status.ts';
 
 /** Returns the members that are not polled, unless the leader's count of followers shows that they serve. */
@@ -8,20 +7,8 @@ export function possiblyOut(fact: StatusFact): MemberView[] {
   return fact.members.filter((each) => isUnseen(each) && isMissed(each, fact) !== false);
 }
 
-/** Returns the logs that show the end of such a member. Warnings do not count, because it may serve despite them. */
-export function endedLogs(
-  members: readonly MemberView[],
-  logs: readonly MemberLogFact[],
-  fact: StatusFact,
-): MemberLogFact[] {
-  return members.flatMap((member) => {
-    const log = newestLogOf(logs, member.id);
-    return log?.trouble?.fatal && (!log.isOutdated || isMissed(member, fact) === true) ? log : [];
-  });
-}
-
 /** Whether the leader misses an unseen member; null if its count leaves that open. */
-function isMissed(member: MemberView, fact: StatusFact): boolean | null {
+export function isMissed(member: MemberView, fact: StatusFact): boolean | null {
   const missed = missedUnseen(fact);
   if (missed === null || !isVoter(member)) return null;
   const voters = fact.members.filter(isVoter);

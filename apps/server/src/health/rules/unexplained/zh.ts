@@ -154,6 +154,7 @@ export const zh: typeof en = {
   killed: (name) =>
     `${name} 的日志中看不出原因。它的进程可能被停止或被杀掉（例如超出内存限制，可查看 dmesg 或 kubectl describe pod），也可能已卡住或网络不通。`,
   quiet: (name) => `${name} 的日志中暂时看不出原因。`,
+  oldError: (name, line) => `${name} 之后可能已经重启，它的日志以这条错误结尾：${line}`,
   repeatedTitle: '没有反复出现的警告',
   repeated: (v, meaning, rate) => ({
     text: `${v.name} 反复记录同一条警告${meaning === null ? '' : `：${MEANINGS[meaning][0]}`}`,
