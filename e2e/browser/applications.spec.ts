@@ -1,7 +1,7 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { createKafka, createTopic, registerBroker } from './kafka-tree.ts';
 import { chooseDelete } from './node-menu.ts';
-import { expectClean, inBothStyles, PHONE, prefer, WIDE } from './page-checks.ts';
+import { expectClean, inBothStyles, LAPTOP, PHONE, prefer, WIDE } from './page-checks.ts';
 import { editor, expect, recording, test, treeUrl } from './vivarium.ts';
 
 const pageOf = (root: string) => `/c/local/applications?app=${encodeURIComponent(`kafka:${root}`)}`;
@@ -126,4 +126,36 @@ test('a znode of an application is explained, and changed only after its name is
   await dialog.getByLabel('Type orders to delete 4 znodes').fill('orders');
   await start.click();
   await expect.poll(() => other.exists(topic)).toBeNull();
+});
+
+test('the tabs and the list of applications show long paths whole @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const roots = Array.from(
+    { length: 8 },
+    (_, nth) => `/kafka-of-the-payments-team-in-frankfurt-production-${nth}`,
+  );
+  const expectWhole = async (paths: Locator): Promise<void> => {
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      for (const path of await paths.all()) {
+        await path.scrollIntoViewIfNeeded();
+        await expect(path).toBeInViewport({ ratio: 0.99 });
+        expect(await path.evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+      }
+    }
+  };
+  for (const root of roots.slice(0, 2)) await createKafka(other, root);
+  await vivarium.open(page, pageOf(roots[0]!));
+  const tabs = page.getByRole('navigation', { name: 'Tabs of Applications' }).getByText(/^\/kafka-of/);
+  await expect(tabs).toHaveText(roots.slice(0, 2));
+  await expectWhole(tabs);
+
+  for (const root of roots.slice(2)) await createKafka(other, root);
+  await page.getByRole('button', { name: /^Kafka.*8 applications/ }).click();
+  const listed = page.getByRole('option').getByText(/^\/kafka-of/);
+  await expect(listed).toHaveText(roots);
+  await expectWhole(listed);
 });

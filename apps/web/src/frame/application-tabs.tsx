@@ -40,7 +40,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
       {listed.length >= LIST_FROM ? (
         <Chooser listed={listed} current={listed.find(({ id }) => id === app)} />
       ) : listed.length === 0 ? null : (
-        <div className={group}>
+        <div className={`${group} ${css.tabs}`}>
           {listed.map((each) => (
             <Link
               key={each.id}
@@ -76,7 +76,7 @@ function Face({ of, hasRoot }: { readonly of: Listed; readonly hasRoot: boolean 
     <>
       {level === null ? null : <Icon size={13} className={css.mark} data-level={level} />}
       {name}
-      {hasRoot ? <span className={`mono cut ${css.root}`}>{visible(root)}</span> : null}
+      {hasRoot ? <span className={`mono ${css.root}`}>{visible(root)}</span> : null}
       {level === null ? null : <span className="unseen"> ({ft(`level.${level}`)})</span>}
     </>
   );
