@@ -1,9 +1,9 @@
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { JobStatus, type JobStatusProps } from './job-status.tsx';
 
-const UndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
+export const LazyUndoDialog = lazyPart(async () => (await import('./undo-dialog.tsx')).UndoDialog);
 
 /** A `JobStatus` that loads the dialog of its undo on demand. */
 export function JobProgress(props: Omit<JobStatusProps, 'UndoDialog'>) {
-  return <JobStatus {...props} UndoDialog={UndoDialog} />;
+  return <JobStatus {...props} UndoDialog={LazyUndoDialog} />;
 }

@@ -1,14 +1,8 @@
 import type { JobView } from '@vivarium/contract';
-import { JobProgress } from './job-progress.tsx';
-import { LeftItems } from './left-items.tsx';
+import { LazyUndoDialog } from './job-progress.tsx';
+import { ReportBody } from './report-body.tsx';
 
-/** Shows the progress of a job in a dialog, with the list of the znodes that it has left. */
+/** A `ReportBody` that loads the dialog of its undo on demand. */
 export function JobReport({ job }: { readonly job: JobView }) {
-  return (
-    <div data-grows="true">
-      <JobProgress job={job}>
-        <LeftItems job={job} />
-      </JobProgress>
-    </div>
-  );
+  return <ReportBody job={job} UndoDialog={LazyUndoDialog} />;
 }

@@ -18,9 +18,8 @@ import { here } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import type { UndoDialogProps } from './job-acts.tsx';
-import { JobStatus } from './job-status.tsx';
-import { LeftItems } from './left-items.tsx';
 import { isComplete } from './outcome.ts';
+import { ReportBody } from './report-body.tsx';
 import { useJob, useJobEnd } from './use-job.ts';
 
 /**
@@ -45,11 +44,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   if (job !== undefined) {
     return (
       <Dialog title={ut('undo')} onClose={onClose}>
-        <div data-grows="true">
-          <JobStatus job={job} UndoDialog={UndoDialog}>
-            <LeftItems job={job} />
-          </JobStatus>
-        </div>
+        <ReportBody job={job} UndoDialog={UndoDialog} />
         <DialogActions onClose={onClose} autoFocus />
       </Dialog>
     );

@@ -1,0 +1,16 @@
+import { ItemList } from './item-list.tsx';
+import { JobStatus, type JobStatusProps } from './job-status.tsx';
+import { isHeld } from './job-words.ts';
+import { useJobItems } from './use-job.ts';
+
+/** Shows the progress of a job in a dialog, with the list of the znodes that it has left. */
+export function ReportBody({ job, UndoDialog }: Omit<JobStatusProps, 'children'>) {
+  const items = useJobItems(job);
+  return (
+    <div data-grows="true">
+      <JobStatus job={job} UndoDialog={UndoDialog}>
+        {job.items === 0 || isHeld(job) ? null : <ItemList job={job} items={items} />}
+      </JobStatus>
+    </div>
+  );
+}
