@@ -36,7 +36,7 @@ test('after a server restart an open page keeps its draft and shows the changes 
     await again.create('/kept/meanwhile');
     await again.close();
     // Each start prints a new sign-in link. Opening it in a second tab also signs in the first tab.
-    await expect(page.getByRole('alert').filter({ hasText: 'NO_SESSION' }).first()).toBeVisible();
+    await expect(page.getByRole('alert').filter({ hasText: 'NO_SESSION' })).toBeVisible();
     const tab = await page.context().newPage();
     await second.open(tab);
     await expect(tab.getByTestId('verdict')).toContainText('Standalone server, running.');
