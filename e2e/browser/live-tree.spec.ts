@@ -18,21 +18,22 @@ function marksOf(page: Page, path: string) {
 }
 
 test('changes by other clients appear without a reload', async ({ page, vivarium, other }) => {
+  // After 200 changed znodes in a minute, which an earlier test may cause, Events names only those of configuration.
   await other.create('/live');
-  await vivarium.open(page, treeUrl('/live/box'));
+  await vivarium.open(page, treeUrl('/live/config'));
   await expect(row(page, '/live')).toHaveAttribute('aria-expanded', 'true');
   await expect(page.getByRole('tree')).not.toContainText('Reading…');
-  const marks = await marksOf(page, '/live/box');
-  await other.create('/live/box', 'one');
+  const marks = await marksOf(page, '/live/config');
+  await other.create('/live/config', 'one');
   await expect.poll(() => marks.jsonValue()).toContain('created');
   await expect(editor(page)).toHaveText('one');
-  await other.setData('/live/box', 'two');
+  await other.setData('/live/config', 'two');
   await expect(editor(page)).toHaveText('two');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
-  await expect(page.getByRole('region', { name: 'Events' })).toContainText('/live/box');
-  await other.delete('/live/box');
+  await expect(page.getByRole('region', { name: 'Events' })).toContainText('/live/config');
+  await other.delete('/live/config');
   await expect.poll(() => marks.jsonValue()).toContain('deleted');
-  await expect(row(page, '/live/box')).toHaveCount(0);
+  await expect(row(page, '/live/config')).toHaveCount(0);
   await expect(page.getByText('Deleted. This is its last known state.')).toBeVisible();
 });
 
