@@ -104,7 +104,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
   const expands = (to: string) => () => expect(row(page, '/keys')).toHaveAttribute('aria-expanded', to);
   for (const [key, name] of [
     ['Insert', 'Create a znode'],
-    ['Delete', 'Delete /'],
+    ['Delete', /^Delete \/keys\/host$/],
     ['F2', 'Rename'],
   ] as const) {
     await check(key, () => expect(page.getByRole('dialog', { name })).toBeVisible());

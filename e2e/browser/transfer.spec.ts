@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { OPEN_ACL, type ZooKeeper } from '@vivarium/client';
+import { openPage } from './menu.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, keepMessages, test, treeUrl, type Vivarium } from './vivarium.ts';
 
@@ -10,6 +11,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   vivarium,
   other,
 }) => {
+  await keepMessages(page);
   await other.create('/away');
   for (const name of NAMES) await other.create(`/away/${name}`, `data of ${name}`);
   await other.create('/away/binary', Buffer.from([0, 255, 1, 254]));
@@ -32,6 +34,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   expect(await other.exists('/back')).toBeNull();
   await dialog.getByRole('button', { name: 'Import (9 writes)' }).click();
   await expect(dialog).toHaveCount(0);
+  await expect(page.getByTestId('toast')).toContainText('Imported, 9 znodes written');
   for (const name of NAMES) {
     const { data } = await other.getData(`/back/${name}`);
     expect(Buffer.from(data ?? []).toString()).toBe(`data of ${name}`);
@@ -49,7 +52,11 @@ test('an export is imported unchanged, with unusual node names @release', async 
   await expect(dialog.locator('[data-count=same]')).toContainText('7');
   await dialog.getByRole('button', { name: 'Import (1 write)', exact: true }).click();
   await expect(dialog).toHaveCount(0);
+  await expect(page.getByTestId('toast')).toContainText('Imported, 1 znode written');
   expect(Buffer.from((await other.getData('/back/a b')).data ?? []).toString()).toBe('changed since');
+  await openPage(page, 'Jobs');
+  await page.getByRole('link', { name: 'Import a file into /back' }).first().click();
+  await expect(page.getByTestId('job').locator('[data-count=kept]')).toHaveText('1 unchanged');
 });
 
 test('a file that cannot be imported is refused with the cause @release', async ({ page, vivarium }) => {

@@ -48,7 +48,7 @@ export function useDrawnApplications(): RecognisedApplication[] | undefined {
 }
 
 /** Returns what the outline shares with the cards: the top-level paths, and the clients of each application. */
-export function drawnBesideCards(
+function drawnBesideCards(
   outline: OutlineView,
   recognised: readonly Pick<RecognisedApplication, 'root'>[],
 ): string {

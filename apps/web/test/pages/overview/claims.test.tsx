@@ -1,14 +1,16 @@
 // @vitest-environment happy-dom
-import { cleanup, render } from '@testing-library/react';
+import { act, cleanup, render } from '@testing-library/react';
 import type { EnsembleView, OutlineApplication, OutlineView } from '@vivarium/contract';
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { recipeSentence } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
 import { Pace } from '../../../src/pages/overview/pace.tsx';
 import { isUnreadable, treeStateOf } from '../../../src/pages/overview/tree-state.ts';
-import { drawnBesideCards } from '../../../src/shared/applications/use-applications.ts';
+import { useDrawnApplications } from '../../../src/shared/applications/use-applications.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
+import { changes } from '../../../src/shared/stores/changes.ts';
 import { live } from '../../../src/shared/stores/live.ts';
+import { PageBench } from '../../page-bench.tsx';
 
 const before = live.get();
 
@@ -63,14 +65,23 @@ it('shows the current rate of an application, not its average since a burst', ()
   expect(container.textContent).toBe('13 writes/s');
 });
 
-it('fetches the applications again when brokers are drawn, but not when a lock changes hands', () => {
-  const drawn = (brokers: number, waiting: number): string => {
+it('fetches the applications again when brokers are drawn, but not when a lock changes hands', async () => {
+  const bench = new PageBench();
+  const fetched = vi.fn(() => ({ applications: [{ root: '/kafka' }] }));
+  bench.answers['/applications'] = fetched;
+  const Cards = () => useDrawnApplications()?.length;
+  await bench.show(<Cards />);
+  const fetchesAfter = async (brokers: number, waiting: number): Promise<number> => {
     const applications = [
       { path: '/kafka', ephemerals: brokers },
       { path: '/locks', ephemerals: waiting },
     ];
-    return drawnBesideCards({ applications } as OutlineView, [{ root: '/kafka' }]);
+    fetched.mockClear();
+    changes.tell({ kind: 'outline', outline: { applications } as OutlineView });
+    await act(() => vi.advanceTimersByTimeAsync(2_000));
+    return fetched.mock.calls.length;
   };
-  expect(drawn(0, 2)).toBe(drawn(0, 1));
-  expect(drawn(3, 1)).not.toBe(drawn(0, 1));
+  await fetchesAfter(0, 1);
+  expect(await fetchesAfter(0, 2)).toBe(0);
+  expect(await fetchesAfter(3, 2)).toBe(1);
 });
