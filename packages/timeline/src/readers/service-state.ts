@@ -1,8 +1,10 @@
+import { isClosedPort } from '../facts/fold-round.ts';
 import { isOneOfUnknown, type JudgedMember } from '../judgement/stop-safety.ts';
 import { stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import { Quorum } from '../model/quorum.ts';
 import { hasQuorum, type VerdictFacts } from '../model/verdict.ts';
+import type { Reason } from '../reason/reason.ts';
 
 /** `partial`: the ensemble serves, but not every member is seen to. */
 export type ServiceState = 'serving' | 'partial' | 'broken' | 'unknown';
@@ -18,11 +20,17 @@ export function serviceStateOf({ verdict, members }: EnsembleView): ServiceState
   return isWhole ? 'serving' : 'partial';
 }
 
+/** A member with the reason for which its last request failed. */
+type FailedMember = JudgedMember & { readonly reason: Reason | null };
+
 /**
  * Whether no member answers, and too many were seen to go down for a quorum. Their addresses have vanished since, as
  * those of deleted pods do, so the ensemble serves only if they have started again out of our sight.
  */
-export function isDownUnlessRestarted(verdict: VerdictFacts, members: readonly JudgedMember[]): boolean {
+export function isDownUnlessRestarted(verdict: VerdictFacts, members: readonly FailedMember[]): boolean {
   if (verdict.kind !== 'unreachable' || verdict.isUncertain !== true || isOneOfUnknown(members)) return false;
-  return !new Quorum(members).holds(members.filter(({ condition }) => stateName(condition) !== 'down'));
+  // A port that is still closed is a forwarded one, and tunnels can end one after another.
+  const hasVanished = ({ condition, reason }: FailedMember): boolean =>
+    stateName(condition) === 'down' && (reason === null || !isClosedPort({ kind: 'unreachable', reason }));
+  return !new Quorum(members).holds(members.filter((each) => !hasVanished(each)));
 }

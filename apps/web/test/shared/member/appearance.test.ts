@@ -97,12 +97,12 @@ it.each([
 
 it('says that members are down while their addresses are gone, unless the others may be a quorum', () => {
   const verdict = { kind: 'unreachable' as const, silent: [], isUncertain: true as const };
-  const withDown = (n: number) => {
+  const withDown = (n: number, reason: ReturnType<typeof member>['reason'] = null) => {
     const conditionOf = (id: number) =>
       id <= n
         ? ({ state: 'down', reason: 'notBack', sinceMs: 1 } as const)
         : ({ state: 'unreachable', reason: 'noWitness', sinceMs: 1 } as const);
-    const members = [1, 2, 3].map((id) => member(id, { thread: null, condition: conditionOf(id) }));
+    const members = [1, 2, 3].map((id) => member(id, { thread: null, reason, condition: conditionOf(id) }));
     return ensemble({ members, standing: { ...standing, verdict, leader: null } });
   };
   expect(outageSentence(withDown(2), null, english)).toBe(
@@ -113,6 +113,8 @@ it('says that members are down while their addresses are gone, unless the others
     null,
     null,
   ]);
+  const behindEndedTunnels = withDown(3, { code: 'nothingListens', at: 'localhost:2181' });
+  expect(quorumSentence(behindEndedTunnels, translate(en))).toContain('may still serve');
 });
 
 it('drops the diagnosis that a server does not serve once that server serves', () => {
