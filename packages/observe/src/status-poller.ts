@@ -50,7 +50,7 @@ const UNSETTLED_MS = 5_000;
 const PUBLISHED_MS = 200;
 /** Intervals at which a closed port is tried, and a member that does not serve, which logs each request, ms. */
 const [CLOSED_RETRY_MS, JOINING_RETRY_MS] = [500, 1_000];
-/** Once either has lasted for `RECENT_MS`, the interval is `LATE_RETRY_MS`. */
+/** They apply for `RECENT_MS`. A closed port is then tried at `LATE_RETRY_MS`, and the other is polled as usual. */
 const [RECENT_MS, LATE_RETRY_MS] = [300_000, 3_000];
 /** One restart changes a member's answer this often. Further changes, as in a crash loop, cause no fast polling. */
 const CHANGES_MAX = 4;
@@ -220,10 +220,11 @@ export class StatusPoller {
     each.cancelRetry?.();
     const { clock } = this.options;
     const isStopped = each.closedAtMs !== null && clock.nowMs() - each.closedAtMs < STARTING_MS;
-    const soonMs = isStopped ? CLOSED_RETRY_MS : JOINING_RETRY_MS;
-    const retryMs = clock.nowMs() - each.shakenAtMs < RECENT_MS ? soonMs : LATE_RETRY_MS;
+    const isRecent = clock.nowMs() - each.shakenAtMs < RECENT_MS;
+    const isJoining = isRecent && each.last === 'not-serving';
+    const retryMs = isJoining ? JOINING_RETRY_MS : isRecent ? CLOSED_RETRY_MS : LATE_RETRY_MS;
     each.cancelRetry =
-      (isStopped || each.last === 'not-serving') && this.isWatching(each)
+      (isStopped || isJoining) && this.isWatching(each)
         ? clock.after(retryMs, () => void (this.isWatching(each) && this.poll(each, true)))
         : null;
   }

@@ -14,8 +14,10 @@ const TIMEOUT: Answer = { outcome: 'timeout', ...because({ code: 'noAnswer', at,
 
 type Server = (nowMs: number) => readonly [answer: Answer, afterMs?: number];
 
-/** Returns the view after the servers have been polled for 40 s. */
-async function observe(...servers: Server[]): Promise<EnsembleView> {
+const observe = (...servers: Server[]): Promise<EnsembleView> => observeFor(40_000, servers);
+
+/** Returns the view after the servers have been polled for this time. */
+async function observeFor(forMs: number, servers: Server[]): Promise<EnsembleView> {
   const clock = new ManualClock();
   const observer = new EnsembleObserver({
     members: servers.map((_, port) => ({ id: port + 1, name: `zk${port + 1}`, host: 'zk', port })),
@@ -31,7 +33,7 @@ async function observe(...servers: Server[]): Promise<EnsembleView> {
     },
   });
   observer.start();
-  while (clock.nowMs() < 40_000) {
+  while (clock.nowMs() < forMs) {
     await new Promise(setImmediate);
     clock.pass(STEP_MS);
   }
@@ -104,3 +106,13 @@ it.each([18_000, 19_500, 21_000, 22_500])(
     expect(states.slice(-3)).toEqual(['notServing', 'serving', 'down']);
   },
 );
+
+it('polls a member that never serves again at the usual pace after five minutes', async () => {
+  let asks = 0;
+  const stuck: Server = (nowMs) => {
+    if (nowMs > 320_000) asks += 1;
+    return [nowMs < STOP_MS ? FOLLOWER : NOT_SERVING];
+  };
+  await observeFor(380_000, [stuck, ...QUORUM]);
+  expect(asks).toBe(60_000 / POLL_MS);
+});

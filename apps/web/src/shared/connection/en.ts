@@ -38,7 +38,7 @@ export const en = {
     `Vivarium gave up copying the tree, because it took too long: the leader keeps all new writes in memory meanwhile. Next attempt in ${minutes} min. If this repeats, give Vivarium a faster link or more CPU time, or turn the tap off.`,
   'waiting.cutOff': ({ minutes }) =>
     `The leader closed the connection while Vivarium was copying the tree. A tree of this size may need a higher initLimit. Next attempt in ${minutes} min.`,
-  cost: 'Load on each server: one session with one read a second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election). Each command adds a line to the server’s log.',
+  cost: 'Load on each server: one session with one read a second (ten on the leader), and one srvr or mntr command about every 6 s (every 50 ms during an election, and every second while the server joins). Each command adds a line to the server’s log.',
   every: ({ ms }) => `time resolution ${formatSpan(Number(ms))}`,
   everyBusy: ({ ms, busy }) => `resolution ${formatSpan(Number(ms))} (election: ${formatSpan(Number(busy))})`,
   what: 'Connected ensemble',
