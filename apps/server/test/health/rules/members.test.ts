@@ -66,6 +66,8 @@ it('does not report the thread that Apache loses on a follower whose leader stop
   const found = (id: number, failovers: object[]) =>
     levels(judge(serverRefusals, { status: statusOf(undefined, { failovers }), mntr: [failed(id)] }, 30_000));
   expect(found(3, [election])).toEqual([]);
+  const ownFault = { ...election, cause: { kind: 'quorumLost', members: [2, 3] } };
+  expect(found(3, [ownFault])).toEqual(['soon 10.0.0.3:2181']);
   expect(found(1, [election])).toEqual(['soon 10.0.0.1:2181']);
   expect(found(3, [{ ...election, endedAtMs: -600_000 }])).toEqual(['soon 10.0.0.3:2181']);
 });

@@ -193,7 +193,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const { after, needed } = safety;
   // A warning stays, but an old state must not encourage anybody to stop a member.
   const isWithheld = isLate && (safety.outcome === 'safe' || safety.outcome === 'newElection');
-  const isAlone = safety.outcome === 'noQuorum' && safety.voters === 1 && !isObserver(member);
+  const isAlone = safety.outcome === 'noQuorum' && ensemble.members.length === 1;
   const outcome = isWithheld ? 'unknown' : isAlone ? 'onlyServer' : safety.outcome;
   // Head counts explain the outcome only if all voters are observed and weigh the same.
   const isBare = outcome === 'quorumLost' && safety.margin !== undefined;

@@ -1,4 +1,5 @@
 import type { FailoverSummary } from '@vivarium/contract';
+import { isElection } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
 import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
@@ -38,7 +39,7 @@ export const serverRefusals = defineRule({
     const inLogs = isTrying ? [] : refusedInLogs({ status, serverLogs }, nowMs);
     // The answer that shows a rise can be a window later than its election.
     const elections = status.failovers.filter(
-      ({ endedAtMs }) => nowMs - (endedAtMs ?? nowMs) < 2 * WINDOW_MS,
+      (each) => isElection(each) && nowMs - (each.endedAtMs ?? nowMs) < 2 * WINDOW_MS,
     );
     const counted = [...risenIn(answers, elections)].flatMap(
       ([name, { counter, members, by, spanMs }]): FindingDraft[] => {
@@ -79,7 +80,7 @@ function risenIn(
 ): Map<string, Risen> {
   const risen = new Map<string, Risen>();
   for (const answer of answers) {
-    const lostLeaders = elections.filter(({ fromLeader }) => fromLeader !== answer.member.id).length;
+    const lostLeaders = elections.filter((each) => hasLostLeader(answer.member.id, each)).length;
     for (const [name, counter] of countersIn(answer.value)) {
       const step = rise(answer, (each) => metric(each, name), WINDOW_MS);
       if (step === null || step.by <= (counter.risesInElection ? lostLeaders : 0)) continue;
@@ -93,6 +94,12 @@ function risenIn(
     }
   }
   return risen;
+}
+
+/** Whether a member lost its leader in an election, and is not among those that caused it. */
+function hasLostLeader(id: number, { fromLeader, cause }: FailoverSummary): boolean {
+  const causers = [fromLeader, ...(cause.members ?? []), ...(cause.absent ?? []).map(({ member }) => member)];
+  return fromLeader !== null && !causers.includes(id);
 }
 
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
