@@ -58,7 +58,10 @@ export class JobRunner {
   readonly #options: JobRunnerOptions;
   readonly #past: Map<string, StoredJob>;
   readonly #jobs = new Map<string, Job>();
-  readonly #running = new Map<string, Promise<void>>();
+  /** The jobs that count for `RUNNING_MAX`. */
+  readonly #running = new Set<string>();
+  /** The latest run of each job, which lasts until its end is stored. */
+  readonly #runs = new Map<string, Promise<void>>();
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   readonly #keeping = new Turns();
@@ -185,16 +188,16 @@ export class JobRunner {
     return this.#jobs.get(id)?.items ?? readItems(this.folder(id));
   }
 
-  /** Resolves when a job has ended. */
+  /** Resolves when a job has ended, and its end is stored. */
   async ended(id: string): Promise<void> {
-    await this.#running.get(id);
+    await this.#runs.get(id);
   }
 
   /** Interrupts running jobs, and resolves when their state is stored. */
   async close(): Promise<void> {
     this.#isClosing = true;
     for (const job of this.#jobs.values()) if (!job.isOver) job.interrupt();
-    await Promise.all(this.#running.values());
+    await Promise.all(this.#runs.values());
     for (const timer of this.#unpublished.values()) clearTimeout(timer);
     await this.#keeping.settled();
   }
@@ -210,7 +213,8 @@ export class JobRunner {
     job.offer((this.#jobs.get(id) ?? this.#past.get(id))?.view.undo ?? null);
     // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
     const kept = this.#keep(job);
-    this.#running.set(id, this.#run(job, work, kept));
+    this.#running.add(id);
+    this.#runs.set(id, this.#run(job, work, kept));
     this.#past.delete(id);
     this.#jobs.set(id, job);
     this.#soon(job);
@@ -271,6 +275,7 @@ export class JobRunner {
       this.#jobs.delete(id);
       this.#past.delete(id);
       this.#keptAtMs.delete(id);
+      this.#runs.delete(id);
       await rm(this.folder(id), { recursive: true, force: true });
     }
   }

@@ -17,13 +17,10 @@ async function search({ signal }: Job): Promise<void> {
   signal.throwIfAborted();
 }
 
-it('resumes a job once, and keeps its new state, while its end is still being audited', async () => {
+/** Starts a search and cancels it. The audit of its end waits for `audited`. */
+async function cancelledSearch(audited: Promise<void>) {
   const dir = await mkdtemp(join(tmpdir(), 'vivarium-jobs-'));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
-  let finishAudit = (): void => undefined;
-  const audited = new Promise<void>((resolve) => {
-    finishAudit = resolve;
-  });
   const published: string[] = [];
   const jobs = await JobRunner.open({
     dir,
@@ -37,6 +34,24 @@ it('resumes a job once, and keeps its new state, while its end is still being au
   });
   const { id } = await jobs.start({ kind: 'search', path: '/', target: null, query: 'a', body: {}, author });
   jobs.cancel(id);
+  return { jobs, id, published };
+}
+
+it('waits for the stored end of a job, also if it is asked while that is being written', async () => {
+  const { jobs, id, published } = await cancelledSearch(Promise.resolve());
+  await new Promise(setImmediate);
+  await jobs.ended(id);
+  expect(published.at(-1)).toBe('cancelled');
+  expect((await readStoredJob(jobs.folder(id)))?.view.state).toBe('cancelled');
+  await jobs.close();
+});
+
+it('resumes a job once, and keeps its new state, while its end is still being audited', async () => {
+  let finishAudit = (): void => undefined;
+  const audited = new Promise<void>((resolve) => {
+    finishAudit = resolve;
+  });
+  const { jobs, id, published } = await cancelledSearch(audited);
   await expect.poll(() => jobs.view(id).canResume).toBe(true);
 
   const resumes = Promise.allSettled([jobs.resume(id, author), jobs.resume(id, author)]);
