@@ -48,7 +48,10 @@ export class Editing {
 
   /** Returns the id of the undo's own record; undefined if it wrote nothing. */
   async undo(id: string | undefined): Promise<string | undefined> {
-    const { job, undo } = (await this.asker.post('/api/undo', { id, guard })).json<Partial<UndoResult>>();
+    const sent = await this.asker.post('/api/undo', { id, guard });
+    // A failure of the connection must not pass for a refusal.
+    if (sent.status >= 500) throw new Error(`the undo of ${id}: ${sent.text}`);
+    const { job, undo } = sent.json<Partial<UndoResult>>();
     return job ? (await this.asker.until(job)).undo?.id : undo?.id;
   }
 
