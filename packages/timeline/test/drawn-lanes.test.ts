@@ -19,15 +19,15 @@ const FACTS = {
 type Name = keyof typeof FACTS;
 
 /** Each row is the states of three voters, one second after the row before. */
-function live(...rows: readonly (readonly Name[])[]) {
-  return liveLanes(
-    [0, 1, 2].map((at) => ({
-      id: at + 1,
-      role: 'voter',
-      changes: rows.map((row, second) => ({ ...FACTS[row[at] ?? 'unknown'], sinceMs: 1_000 * second })),
-    })),
-  );
+function seats(rows: readonly (readonly Name[])[]) {
+  return [0, 1, 2].map((at) => ({
+    id: at + 1,
+    role: 'voter' as const,
+    changes: rows.map((row, second) => ({ ...FACTS[row[at] ?? 'unknown'], sinceMs: 1_000 * second })),
+  }));
 }
+
+const live = (...rows: readonly (readonly Name[])[]) => liveLanes(seats(rows));
 
 function recorded(rows: readonly (readonly Name[])[], facts: Partial<LaneRecord['summary']> = {}) {
   const cause = { kind: 'leaderLost', member: 1, members: [1, 2, 3], text: '' } as const;
@@ -101,6 +101,24 @@ describe('the lane of writes', () => {
     expect(recorded([LED], { gapSinceMs: 47_000, gapMs: 3_400 }).writes.slice(1)).toEqual([
       { tMs: -3_000, state: 'blocked' },
       { tMs: 400, state: 'writable' },
+    ]);
+  });
+
+  it('is stopped beyond the lower bound of an outage while the lanes of the members show no quorum', () => {
+    const rows = [LED, ...Array<Name[]>(8).fill(['down', 'down', 'down']), LED];
+    const summary = {
+      cause: { kind: 'quorumLost', member: null, text: '' },
+      state: 'ended',
+      startedAtMs: 1_000,
+      fromLeader: 1,
+      toLeader: 1,
+      gapSinceMs: 1_000,
+      gapMs: 8_000,
+      gapBoundsMs: { min: 2_600, max: 28_000 },
+    } as const;
+    expect(liveLanes(seats(rows), [summary]).writes.slice(2)).toEqual([
+      { tMs: 1_000, state: 'blocked' },
+      { tMs: 9_000, state: 'writable' },
     ]);
   });
 

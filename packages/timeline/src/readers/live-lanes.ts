@@ -1,6 +1,7 @@
 import type { Seat } from '../model/quorum.ts';
 import {
   BEFORE,
+  byTime,
   type DrawnLanes,
   type LaneChange,
   type MemberLane,
@@ -40,10 +41,19 @@ function withMeasured(
     .map(({ tMs, state }) => ({ tMs: summary.startedAtMs + tMs, state }));
   const [end, start] = [outage.pop(), outage[0]];
   if (start === undefined || end === undefined) return writes;
+  // Where the measurement leaves a time open, the members' states can still rule out writes.
+  const within = writes.filter(({ tMs }) => tMs > start.tMs && tMs < end.tMs);
+  const during = [...outage, ...within]
+    .map(({ tMs }) => tMs)
+    .sort(byTime)
+    .map(
+      (tMs) =>
+        ({ tMs, state: stateAt(writes, tMs) === 'blocked' ? 'blocked' : stateAt(outage, tMs) }) as const,
+    );
   const after = { tMs: end.tMs, state: stateAt(writes, end.tMs) };
   return withoutRepeats([
     ...writes.filter(({ tMs }) => tMs < start.tMs),
-    ...outage,
+    ...during,
     after,
     ...writes.filter(({ tMs }) => tMs > end.tMs),
   ]);
