@@ -4,7 +4,7 @@
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
-import { projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
+import { QUICK_PROJECTS, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
 const WITHOUT_SERVERS = ['applications', 'contract', 'engine', 'jute', 'shell', 'timeline', 'web'].map(
   (name) => `/${name}/test/`,
@@ -14,7 +14,7 @@ const given = process.argv.slice(2);
 const isQuick = given.includes('--quick');
 const args = given.filter((argument) => argument !== '--quick');
 const isSelection = args.some((argument) => !argument.startsWith('-') || argument.startsWith('--project'));
-const usual = [...(isQuick ? WITHOUT_SERVERS : []), ...projects('unit', 'page', 'isolated')];
+const usual = [...(isQuick ? WITHOUT_SERVERS : []), ...QUICK_PROJECTS];
 const importsSource = isQuick || args.some((argument) => argument.startsWith('--coverage'));
 await ensureInstalled();
 if (!isQuick) await ensureBuilt();

@@ -4,6 +4,7 @@ import { DRILL_STAGES } from './drill-stages.mjs';
 import { DASHBOARD_SUITES, SERVER_SUITES } from './interop-stages.mjs';
 import { bin, FROM_SOURCE } from './run.mjs';
 import { unitTests } from './test-files.mjs';
+import { QUICK_PROJECTS } from './test-runners.mjs';
 
 const HERE = 'packages/tooling/scripts/steps';
 const SIM = 'packages/sim/bin/sim.mjs';
@@ -157,11 +158,11 @@ const SERVER_STAGES = [
       environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
     },
   },
-  // The gate tries only the newest Node.js beside its own.
+  // The gate tries only the newest Node.js beside its own, and repeats only the unit tests of `npm test` there.
   {
     name: 'Node 26',
     runsAlone: true,
-    gate: otherNode('26', '.test.', '--tagsFilter=!release'),
+    gate: { ...otherNode('26', ...QUICK_PROJECTS), environment: () => ({ VIVARIUM_TEST_SCALE: '0.2' }) },
     long: otherNode('26'),
   },
   ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),

@@ -31,6 +31,9 @@ const thrifty = () => ({
 /** Returns the arguments that select projects of vitest.config.ts. */
 export const projects = (...names) => names.map((name) => `--project=${name}`);
 
+/** Selects the unit tests of `npm test`. */
+export const QUICK_PROJECTS = projects('unit', 'page', 'isolated');
+
 const newReport = () => join(mkdtempSync(join(tmpdir(), 'vivarium-test-')), 'report.json');
 
 export function runUnitTests(tally, args, env = {}) {
