@@ -7,7 +7,7 @@ import { simulateObserver } from './simulate-observer.ts';
 const SAMPLE = Array.from({ length: 3 }, (_, index) => 1 + index);
 /** Seeds that once found a bug. */
 const PINNED = [
-  11, 30, 44, 81, 111, 164, 187, 189, 280, 465, 562, 599, 600, 893, 998, 1097, 1777, 1922, 808700131,
+  11, 30, 44, 81, 111, 164, 187, 189, 280, 312, 465, 562, 599, 600, 893, 998, 1097, 1777, 1922, 808700131,
   808700178, 1030647098, 1030647200, 1058670896, 1058670927,
 ];
 const PINNED_INCIDENTS = new Map<number, IncidentCase>([

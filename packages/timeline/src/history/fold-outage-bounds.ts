@@ -31,13 +31,20 @@ export function foldOutageBounds(before: EnsembleView, after: EnsembleView, even
   }
   if (gap === null)
     return evidence.outage === null ? after : { ...after, evidence: { ...evidence, outage: null } };
-  let outage = evidence.outage ?? outageNoticedAt(event.wallMs, after, evidence);
+  let outage = evidence.outage ?? provenBy(event, outageNoticedAt(event.wallMs, after, evidence));
   const endedMs = isSuddenEnd(before, event) ? event.times.earliestMs : closedPortMs(after, outage.latestMs);
   if (endedMs > outage.earliestMs) outage = { ...outage, earliestMs: Math.min(endedMs, outage.latestMs) };
   const provenMs = lastProofMs(after, evidence);
   if (provenMs > outage.provenMs && provenMs - outage.provenMs <= PROOF_STEP_MS)
     outage = { ...outage, provenMs };
   return outage === evidence.outage ? after : { ...after, evidence: { ...evidence, outage } };
+}
+
+/** On a slow link the election can be over when a vote arrives, so a stall is proven only until the probe's previous question. */
+function provenBy({ type, wallMs, times }: DatedEvent, outage: OutageEvidence): OutageEvidence {
+  return type === 'voteSeen' && outage.stalledMs !== undefined
+    ? { ...outage, provenMs: Math.max(times.earliestMs, wallMs - PROMPT_MS) }
+    : outage;
 }
 
 /** If writes were steady or the leader fell silent, and the zxid then stood still, the outage counts from that moment. */
@@ -80,7 +87,7 @@ export function stalledSinceMs({ stalledMs, earliestMs }: OutageEvidence): numbe
 /** Returns the bounds of an outage that was seen to be over at `untilMs`. */
 export function boundsOf(outage: OutageEvidence, untilMs: number): Bounds {
   const stalledMs = stalledSinceMs(outage);
-  const min = outage.provenMs - (stalledMs === null ? outage.latestMs : stalledMs + READ_MS);
+  const min = Math.max(0, outage.provenMs - (stalledMs === null ? outage.latestMs : stalledMs + READ_MS));
   return { min, max: Math.max(min, untilMs - outage.earliestMs) };
 }
 
