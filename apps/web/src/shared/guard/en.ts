@@ -28,7 +28,8 @@ export const en = {
   'own.longer': 'Extend 15 min',
   'unlock.title': 'Unlock writes for 15 minutes',
   'unlock.until': ({ time }) => `Writes are unlocked only for you, until ${time}.`,
-  'unlock.clients': ({ n }) => `${many(n, 'client is', 'clients are')} using this ensemble.`,
+  'unlock.clients': ({ n }) =>
+    `This ensemble has ${many(n, 'connection', 'connections')}, including those of Vivarium.`,
   'unlock.reason': ({ n }) => `Reason, kept in the audit log; at least ${n} characters`,
   'unlock.ticket': 'Ticket number, optional',
   'unlock.name': ({ name }) => `Type ${name} to confirm`,
