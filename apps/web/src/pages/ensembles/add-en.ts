@@ -6,7 +6,7 @@ export const en = {
   how: 'Connection details',
   'field.servers': 'Connection string, or the text of a configuration file',
   formats:
-    'One server’s address is enough. You can also paste a zoo.cfg, a Spring or Dubbo file, Kafka’s server.properties, hbase-site.xml, ClickHouse’s <zookeeper> or solr.in.sh, and a JAAS section with it.',
+    'One server’s address is enough, unless the members share a machine. You can also paste a zoo.cfg, a Spring or Dubbo file, Kafka’s server.properties, hbase-site.xml, ClickHouse’s <zookeeper> or solr.in.sh, and a JAAS section with it.',
   mistake: 'This text cannot be read:',
   'read.servers': 'Servers',
   'read.noServers': 'None in this text. Add a line such as zookeeper.connect=zk1:2181.',

@@ -6,7 +6,7 @@ export const zh: Record<keyof typeof en, Message> = {
   how: '连接信息',
   'field.servers': '连接字符串，或配置文件的内容',
   formats:
-    '一台服务器的地址即可。也可以粘贴 zoo.cfg、Spring 或 Dubbo 的配置、Kafka 的 server.properties、hbase-site.xml、ClickHouse 的 <zookeeper> 或 solr.in.sh，并可附上 JAAS 配置段。',
+    '填一台服务器的地址即可；多个成员在同一台机器上时请全部填写。也可以粘贴 zoo.cfg、Spring 或 Dubbo 的配置、Kafka 的 server.properties、hbase-site.xml、ClickHouse 的 <zookeeper> 或 solr.in.sh，并可附上 JAAS 配置段。',
   mistake: '无法解析这段文本：',
   'read.servers': '服务器',
   'read.noServers': '文本中没有服务器。请添加一行，例如 zookeeper.connect=zk1:2181。',
