@@ -29,8 +29,9 @@ type FailedMember = JudgedMember & { readonly reason: Reason | null };
  */
 export function isDownUnlessRestarted(verdict: VerdictFacts, members: readonly FailedMember[]): boolean {
   if (verdict.kind !== 'unreachable' || verdict.isUncertain !== true || isOneOfUnknown(members)) return false;
-  // A port that is still closed is a forwarded one, and tunnels can end one after another.
-  const hasVanished = ({ condition, reason }: FailedMember): boolean =>
-    stateName(condition) === 'down' && (reason === null || !isClosedPort({ kind: 'unreachable', reason }));
-  return !new Quorum(members).holds(members.filter((each) => !hasVanished(each)));
+  // A port that is closed, but does not count as refusing, is a forwarded one. Tunnels can end one after another.
+  const mayBeTunnel = ({ condition, reason }: FailedMember): boolean =>
+    condition.reason !== 'refused' && reason !== null && isClosedPort({ kind: 'unreachable', reason });
+  const others = members.filter((each) => stateName(each.condition) !== 'down' || mayBeTunnel(each));
+  return !new Quorum(members).holds(others);
 }

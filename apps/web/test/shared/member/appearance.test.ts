@@ -115,6 +115,9 @@ it('says that members are down while their addresses are gone, unless the others
   ]);
   const behindEndedTunnels = withDown(3, { code: 'nothingListens', at: 'localhost:2181' });
   expect(quorumSentence(behindEndedTunnels, translate(en))).toContain('may still serve');
+  const refusing = member(1, { state: 'down', reason: { code: 'nothingListens', at: 'zk-1:2181' } });
+  const mixed = { ...withDown(2), members: withDown(2).members.with(0, refusing) };
+  expect(quorumSentence(mixed, translate(en))).toBeNull();
 });
 
 it('drops the diagnosis that a server does not serve once that server serves', () => {
