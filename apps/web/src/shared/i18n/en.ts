@@ -125,8 +125,7 @@ export const en = {
   'outage.server': 'No service',
   'outage.allRun': 'the voters have not agreed on a leader',
   'outage.closed': 'Clients cannot read or write.',
-  'outage.unlessRestarted': ({ who }) =>
-    `${who}. Clients cannot read or write, unless servers have started again out of sight.`,
+  'outage.unlessRestarted': ({ who }) => `${who}. Clients probably cannot read or write.`,
   'outage.readOnly': 'Clients cannot write.',
   'outage.unavailable': 'Not available until ZooKeeper serves again.',
   ...stateMessages(enStates),

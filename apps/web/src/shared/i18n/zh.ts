@@ -119,7 +119,7 @@ export const zh = {
   'outage.server': '服务中断',
   'outage.allRun': '投票成员尚未选出 leader',
   'outage.closed': '客户端无法读写。',
-  'outage.unlessRestarted': ({ who }) => `${who}。客户端无法读写，除非服务器已重新启动而本机观测不到。`,
+  'outage.unlessRestarted': ({ who }) => `${who}。客户端很可能无法读写。`,
   'outage.readOnly': '客户端无法写入。',
   'outage.unavailable': 'ZooKeeper 恢复服务后才可用。',
   ...stateMessages(zhStates),

@@ -106,7 +106,7 @@ it('says that members are down while their addresses are gone, unless the others
     return ensemble({ members, standing: { ...standing, verdict, leader: null } });
   };
   expect(outageSentence(withDown(2), null, english)).toBe(
-    'zk-1 and zk-2 are down, zk-3 is not reachable from here. Clients cannot read or write, unless servers have started again out of sight.',
+    'zk-1 and zk-2 are down, zk-3 is not reachable from here. Clients probably cannot read or write.',
   );
   expect([1, 2, 3].map((n) => quorumSentence(withDown(n), translate(en)))).toEqual([
     expect.stringContaining('may still serve'),
