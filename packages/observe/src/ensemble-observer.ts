@@ -147,7 +147,7 @@ export class EnsembleObserver {
       open,
       clock,
       onAnswer: (id, zxid, askedAtMs) => {
-        this.poller.heard(id);
+        this.poller.heard(id, askedAtMs);
         const member = this.current.members.find((each) => each.id === id);
         // An unchanged zxid is news only if the leader is ahead.
         if (zxid === null || (member?.zxid === zxid && !lacksWrites(member, this.current))) return;

@@ -1,5 +1,5 @@
 import type { SessionSign } from './address-survey.ts';
-import type { Since } from './since.ts';
+import { between, type Since } from './since.ts';
 
 /** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
@@ -13,15 +13,23 @@ export class SessionSigns {
   /** When a break was noticed that no status has followed yet. A member may return from it in another role. */
   #brokenAtMs: number | null = null;
   #heardAtMs = Number.NEGATIVE_INFINITY;
+  /** When the last answered read was sent. */
+  #askedAtMs = Number.NEGATIVE_INFINITY;
 
   silent(silence: Since, nowMs: number): void {
     this.silence ??= silence;
     this.#brokenAtMs = nowMs;
   }
 
-  heard(nowMs: number): void {
+  heard(nowMs: number, askedAtMs: number): void {
     this.silence = null;
     this.#heardAtMs = nowMs;
+    this.#askedAtMs = askedAtMs;
+  }
+
+  /** Dates a refusal that arrives before the end of the connection; null if no session was held until now. */
+  refusedAt(nowMs: number): Since | null {
+    return this.signAt(nowMs) === 'held' ? between(this.#askedAtMs, nowMs) : null;
   }
 
   /** Notes that the member answered a `srvr` that was sent at `askedAtMs` with its status. */

@@ -44,10 +44,12 @@ export class StatusEvents {
     const isDatedBySession = !isAbsent(each.last) || answer.outcome === 'refused';
     const unbroken =
       each.last === 'text' && each.session.signAt(nowMs) === 'held' ? { isUnbroken: true as const } : {};
+    const refusal =
+      each.last === 'text' && answer.outcome === 'refused' ? each.session.refusedAt(nowMs) : null;
     each.last = answer.outcome;
     this.tellFaults(each, answer);
     if (answer.outcome !== 'text') {
-      const since = isDatedBySession ? { ...seen, ...each.session.silence } : seen;
+      const since = isDatedBySession ? { ...seen, ...refusal, ...each.session.silence } : seen;
       if (isAbsent(answer.outcome)) each.session.absent(nowMs);
       if (answer.outcome === 'not-serving') this.changeMode(each, 'looking', since);
       if (this.tellFullDisk(each, answer.rest ?? '', since)) return;

@@ -152,10 +152,10 @@ export class StatusPoller {
   }
 
   /** Records that a member answered a read request on our monitoring session. */
-  heard(id: number): void {
+  heard(id: number, askedAtMs: number = this.options.clock.nowMs()): void {
     const each = this.watched.find(({ member }) => member.id === id);
     const isBack = each?.last === 'timeout' && each.session.silence !== null;
-    each?.session.heard(this.options.clock.nowMs());
+    each?.session.heard(this.options.clock.nowMs(), askedAtMs);
     // The end of a pause shows here first.
     if (isBack) this.shake(each);
   }

@@ -23,3 +23,19 @@ it.each([
   const failures = told.filter(({ type }) => type === 'statusUnavailable');
   expect(failures.map(({ sinceAtMs }) => sinceAtMs)).toEqual([0, 20_000, 30_000]);
 });
+
+it.each([0, 400, 1_500])(
+  'dates a refusal that overtakes the end of the session by the read of %i ms before',
+  (agoMs) => {
+    const nowMs = 11_000;
+    const told: TimelineEvent[] = [];
+    const clock = { ...systemClock, nowMs: () => nowMs };
+    const events = new StatusEvents({ clock, onEvent: (event) => told.push(event) });
+    const member = watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 });
+    member.last = 'text';
+    member.session.heard(nowMs - agoMs, nowMs - agoMs - 20);
+    const refusal = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'zk1' }) } as const;
+    events.tell(member, refusal, 1, between(0, nowMs));
+    expect(told).toMatchObject([between(nowMs - agoMs - 20, nowMs)]);
+  },
+);
