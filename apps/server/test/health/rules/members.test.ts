@@ -67,6 +67,7 @@ it('does not report the thread that Apache loses on a follower whose leader stop
     levels(judge(serverRefusals, { status: statusOf(undefined, { failovers }), mntr: [failed(id)] }, 30_000));
   expect(found(3, [election])).toEqual([]);
   expect(found(3, [{ ...election, fromLeader: null }])).toEqual([]);
+  expect(found(3, [{ ...election, cause: { kind: 'beforeStart' } }])).toEqual(['soon 10.0.0.3:2181']);
   const ownFault = { ...election, cause: { kind: 'quorumLost', members: [2, 3] } };
   expect(found(3, [ownFault])).toEqual(['soon 10.0.0.3:2181']);
   expect(found(1, [election])).toEqual(['soon 10.0.0.1:2181']);

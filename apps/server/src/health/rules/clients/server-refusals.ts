@@ -99,7 +99,7 @@ function risenIn(
 /** Whether a member lost its leader in an election, and is not among those that caused it. */
 function hasLostLeader(id: number, { fromLeader, cause }: FailoverSummary): boolean {
   const causers = [fromLeader, ...(cause.members ?? []), ...(cause.absent ?? []).map(({ member }) => member)];
-  return cause.kind !== 'started' && !causers.includes(id);
+  return cause.kind !== 'started' && cause.kind !== 'beforeStart' && !causers.includes(id);
 }
 
 function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
