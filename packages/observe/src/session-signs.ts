@@ -27,9 +27,10 @@ export class SessionSigns {
     this.#askedAtMs = askedAtMs;
   }
 
-  /** Dates a refusal that arrives before the end of the connection; null if no session was held until now. */
-  refusedAt(nowMs: number): Since | null {
-    return this.signAt(nowMs) === 'held' ? between(this.#askedAtMs, nowMs) : null;
+  /** Dates a refusal that arrives before the end of the connection; null unless that is closer than `polled`. */
+  refusedAt(nowMs: number, polled: Since): Since | null {
+    const read = between(this.#askedAtMs, nowMs);
+    return this.signAt(nowMs) === 'held' && read.resolutionMs < polled.resolutionMs ? read : null;
   }
 
   /** Notes that the member answered a `srvr` that was sent at `askedAtMs` with its status. */

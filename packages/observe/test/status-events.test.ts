@@ -24,18 +24,22 @@ it.each([
   expect(failures.map(({ sinceAtMs }) => sinceAtMs)).toEqual([0, 20_000, 30_000]);
 });
 
-it.each([0, 400, 1_500])(
-  'dates a refusal that overtakes the end of the session by the read of %i ms before',
-  (agoMs) => {
+it.each([
+  [10_980, 0],
+  [9_500, 0],
+  [10_100, 10_950],
+])(
+  'dates a refusal that overtakes the end of the session by a read at %i or a poll at %i ms',
+  (readMs, pollMs) => {
     const nowMs = 11_000;
     const told: TimelineEvent[] = [];
     const clock = { ...systemClock, nowMs: () => nowMs };
     const events = new StatusEvents({ clock, onEvent: (event) => told.push(event) });
     const member = watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 });
     member.last = 'text';
-    member.session.heard(nowMs - agoMs, nowMs - agoMs - 20);
+    member.session.heard(readMs + 20, readMs);
     const refusal = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'zk1' }) } as const;
-    events.tell(member, refusal, 1, between(0, nowMs));
-    expect(told).toMatchObject([between(nowMs - agoMs - 20, nowMs)]);
+    events.tell(member, refusal, 1, between(pollMs, nowMs));
+    expect(told).toMatchObject([between(Math.max(readMs, pollMs), nowMs)]);
   },
 );

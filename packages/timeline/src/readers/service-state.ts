@@ -24,8 +24,8 @@ export function serviceStateOf({ verdict, members }: EnsembleView): ServiceState
 type FailedMember = JudgedMember & { readonly reason: Reason | null };
 
 /**
- * Whether no member answers, and too many were seen to go down for a quorum. Their addresses have vanished since, as
- * those of deleted pods do, so the ensemble serves only if they have started again out of our sight.
+ * Whether no member answers, and too many were seen to go down for a quorum. They refuse, or their addresses have
+ * vanished as those of deleted pods do, so the ensemble serves only if they have started again out of our sight.
  */
 export function isDownUnlessRestarted(verdict: VerdictFacts, members: readonly FailedMember[]): boolean {
   if (verdict.kind !== 'unreachable' || verdict.isUncertain !== true || isOneOfUnknown(members)) return false;
