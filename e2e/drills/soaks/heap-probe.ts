@@ -4,6 +4,11 @@ import { freshDirectory } from '../../harness/index.ts';
 import { until } from '../../harness/until.ts';
 
 const MIB = 2 ** 20;
+/** The types of a snapshot whose name is that of a class or a function. The name of a string is its text. */
+const NAMED_TYPES = ['object', 'closure', 'native'];
+
+/** The sizes of what a heap holds, MiB, by V8's type and the name of the class. */
+export type Census = ReadonlyMap<string, number>;
 
 /** The beginning of a heap snapshot. `nodes` has the `node_fields` of one object after the other, and the type is the first. */
 interface HeapSnapshot {
@@ -49,10 +54,10 @@ export class HeapProbe {
   }
 
   /**
-   * Returns the size of V8's compiled code, bytecode and type feedback. It pauses the process for a heap snapshot,
-   * because `getHeapCodeStatistics` leaves out the feedback and the data for deoptimization.
+   * Pauses the process for a heap snapshot, and sums it up. The kind `code` is V8's compiled code, bytecode and type
+   * feedback; `getHeapCodeStatistics` leaves out the feedback and the data for deoptimization.
    */
-  async codeMiB(pid: number): Promise<number> {
+  async census(pid: number): Promise<Census> {
     writeFileSync(this.#snapshot, '');
     await this.liveMiB(pid);
     const file = readFileSync(this.#snapshot);
@@ -61,10 +66,15 @@ export class HeapProbe {
     const head = file.toString('utf8', 0, file.indexOf(']', file.indexOf('"nodes":')));
     const { snapshot, nodes } = JSON.parse(`${head}]}`) as HeapSnapshot;
     const { node_fields: fields, node_types: types } = snapshot.meta;
-    const [code, size] = [types[0].indexOf('code'), fields.indexOf('self_size')];
-    let bytes = 0;
-    for (let at = 0; at < nodes.length; at += fields.length)
-      if (nodes[at] === code) bytes += nodes[at + size] ?? 0;
-    return bytes / MIB;
+    const tail = file.toString('utf8', file.indexOf('"strings":', head.length));
+    const { strings } = JSON.parse(`{${tail}`) as { strings: string[] };
+    const [name, size] = [fields.indexOf('name'), fields.indexOf('self_size')];
+    const sizes = new Map<string, number>();
+    for (let at = 0; at < nodes.length; at += fields.length) {
+      const type = types[0][nodes[at] ?? 0] ?? '';
+      const kind = NAMED_TYPES.includes(type) ? `${type} ${strings[nodes[at + name] ?? 0]}` : type;
+      sizes.set(kind, (sizes.get(kind) ?? 0) + (nodes[at + size] ?? 0) / MIB);
+    }
+    return sizes;
   }
 }

@@ -7,7 +7,7 @@ import { Site, type Watcher } from '../../bench/watching/site.ts';
 import { type WatchedTree, watchedTrees } from '../../bench/watching/trees.ts';
 import { installApacheVersion, vivariumCommand } from '../../harness/index.ts';
 import { busyTree, keepBusy } from './busy-tree.ts';
-import { HeapProbe } from './heap-probe.ts';
+import { type Census, HeapProbe } from './heap-probe.ts';
 
 const GROWTH_MAX_MIB_PER_MINUTE = 0.01;
 const READS_MAX_PER_MINUTE = 20;
@@ -17,6 +17,7 @@ const SCRAPE_MS = 2_000;
 const PERIOD_MINUTES = 10;
 /** Work in progress only adds to a sample, so the least of several is closest to what stays. */
 const SAMPLES_PER_MINUTE = 4;
+const KINDS_SHOWN = 10;
 
 type Print = (line: string) => void;
 
@@ -44,16 +45,22 @@ export async function soakMemory(version: string, minutes: number, print: Print)
       judge(reads < READS_MAX_PER_MINUTE * restMinutes, `${reads} reads in ${restMinutes} min at rest`);
     }
     const end = new AbortController();
-    const [writes, { heaps, codeAtHalf }] = await Promise.all([
+    const [writes, { heaps, atHalf }] = await Promise.all([
       keepBusy(site.processes, kafka, end.signal),
       liveHeaps(watcher, probe, minutes, print).finally(() => end.abort()),
     ]);
     const rate = Math.round(writes / minutes / 60);
     judge(rate >= WRITES_MIN_PER_SECOND, `${rate} writes a second for ${minutes} min`);
     const secondHalf = heaps.slice(minutes / 2);
+    const grown = new Map(
+      [...(await probe.census(Number(watcher.dashboard.pid)))]
+        .map(([kind, mib]) => [kind, mib - (atHalf.get(kind) ?? 0)] as const)
+        .sort(([, a], [, b]) => b - a),
+    );
+    for (const [kind, mib] of [...grown].slice(0, KINDS_SHOWN))
+      print(`grown by ${mib.toFixed(3)} MiB in the second half: ${kind}`);
     // V8 keeps optimizing rarely called functions for hours, which is no leak.
-    const codeGrowth =
-      ((await probe.codeMiB(Number(watcher.dashboard.pid))) - codeAtHalf) / secondHalf.length;
+    const codeGrowth = (grown.get('code') ?? 0) / secondHalf.length;
     print(`V8's code and feedback changed by ${codeGrowth.toFixed(4)} MiB a minute in the second half`);
     const growth = growthOf(secondHalf) - codeGrowth;
     judge(
@@ -64,18 +71,18 @@ export async function soakMemory(version: string, minutes: number, print: Print)
   return isWell;
 }
 
-/** Returns the least live heap of each minute, and V8's code in it when the second half begins, MiB. */
+/** Returns the least live heap of each minute in MiB, and what it holds when the second half begins. */
 async function liveHeaps(
   { dashboard, gate, tally }: Watcher,
   probe: HeapProbe,
   minutes: number,
   print: Print,
-): Promise<{ heaps: number[]; codeAtHalf: number }> {
+): Promise<{ heaps: number[]; atHalf: Census }> {
   const startedMs = performance.now();
   const heaps: number[] = [];
-  let codeAtHalf = 0;
+  let atHalf: Census = new Map();
   for (let minute = 1; minute <= minutes; minute += 1) {
-    if (heaps.length === Math.floor(minutes / 2)) codeAtHalf = await probe.codeMiB(Number(dashboard.pid));
+    if (heaps.length === Math.floor(minutes / 2)) atHalf = await probe.census(Number(dashboard.pid));
     const isCut = minute % PERIOD_MINUTES === 3;
     tally.reset();
     if (isCut) {
@@ -99,7 +106,7 @@ async function liveHeaps(
         `${tally.reads} reads, ${doubts.length} scrapes not healthy ${[...new Set(doubts.flat())].join(' ')}`,
     );
   }
-  return { heaps, codeAtHalf };
+  return { heaps, atHalf };
 }
 
 /** Returns the rules that were open or had a finding, for each scrape at which `vivarium_healthy` was not 1. */
