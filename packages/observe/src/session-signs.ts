@@ -27,7 +27,7 @@ export class SessionSigns {
     this.#askedAtMs = askedAtMs;
   }
 
-  /** Dates a refusal that arrives before the end of the connection; null unless that is closer than `polled`. */
+  /** Dates a refusal that arrives before the end of the connection; null if `polled` dates it at least as closely. */
   refusedAt(nowMs: number, polled: Since): Since | null {
     const read = between(this.#askedAtMs, nowMs);
     return this.signAt(nowMs) === 'held' && read.resolutionMs < polled.resolutionMs ? read : null;

@@ -41,15 +41,13 @@ function withMeasured(
     .map(({ tMs, state }) => ({ tMs: summary.startedAtMs + tMs, state }));
   const [end, start] = [outage.pop(), outage[0]];
   if (start === undefined || end === undefined) return writes;
-  // Where the measurement leaves a time open, the members' states can still rule out writes.
   const within = writes.filter(({ tMs }) => tMs > start.tMs && tMs < end.tMs);
-  const during = [...outage, ...within]
-    .map(({ tMs }) => tMs)
-    .sort(byTime)
-    .map(
-      (tMs) =>
-        ({ tMs, state: stateAt(writes, tMs) === 'blocked' ? 'blocked' : stateAt(outage, tMs) }) as const,
-    );
+  const times = [...outage, ...within].map(({ tMs }) => tMs).sort(byTime);
+  // The members' states can rule out writes at a time that the measurement leaves open.
+  const during = times.map((tMs): LaneChange<WriteState> => {
+    const limit = stateAt(writes, tMs);
+    return { tMs, state: limit === 'blocked' ? limit : stateAt(outage, tMs) };
+  });
   const after = { tMs: end.tMs, state: stateAt(writes, end.tMs) };
   return withoutRepeats([
     ...writes.filter(({ tMs }) => tMs < start.tMs),

@@ -8,7 +8,13 @@ const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
 /** The gaps that a summary names while there is no leader, in this order. */
 const OF_OUTAGE = [
-  ...['outage', 'noCause', 'logUnreadable', 'logEmpty', 'logUnknown', 'logOfStranger', 'noLog'],
+  'outage',
+  'noCause',
+  'logUnreadable',
+  'logEmpty',
+  'logUnknown',
+  'logOfStranger',
+  'noLog',
   'oldError',
 ];
 
