@@ -241,14 +241,14 @@ function withFailover(ensemble: EnsembleView, failover: FailoverSummary): Ensemb
   return { ...ensemble, failovers };
 }
 
-/** Adds a job that this page has started or stopped, before the socket reports it. */
+/**
+ * Adds a job that this page has started or resumed, before the socket reports it. Once that run is known, only the socket
+ * updates it, because an answer can arrive after newer messages.
+ */
 export function noteJob(job: JobView): void {
   const now = live.get();
   const known = now.jobs.find(({ id }) => id === job.id);
-  // Keep the stored job if the WebSocket has already delivered a newer state than this HTTP response.
-  if (known !== undefined && (known.done > job.done || known.endedAtMs !== null)) {
-    if (known.startedAtMs >= job.startedAtMs) return;
-  }
+  if (known !== undefined && known.startedAtMs >= job.startedAtMs) return;
   live.set({ ...now, jobs: withJob(now.jobs, job) });
 }
 
