@@ -88,26 +88,31 @@ function isStale(step) {
   return !existsSync(step.output) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted;
 }
 
-async function runSteps(steps, { inParallel = false } = {}) {
+/** Runs the stale chains side by side, and the steps of each chain in order. */
+async function runChains(...chains) {
+  const stale = chains.filter((chain) => chain.some(isStale));
+  const steps = stale.flat();
   for (const step of steps) rmSync(stampOf(step), { force: true });
-  const runStep = async (step, at) => {
-    console.log(`[${at + 1}/${steps.length}] ${step.title}…`);
-    await step.run();
-    mkdirSync(stamps, { recursive: true });
-    writeFileSync(stampOf(step), fingerprintOf(step));
+  let started = 0;
+  const runChain = async (chain) => {
+    for (const step of chain) {
+      started += 1;
+      console.log(`[${started}/${steps.length}] ${step.title}…`);
+      await step.run();
+      mkdirSync(stamps, { recursive: true });
+      writeFileSync(stampOf(step), fingerprintOf(step));
+    }
   };
-  if (inParallel) await Promise.all(steps.map(runStep));
-  else for (const [at, step] of steps.entries()) await runStep(step, at);
+  await Promise.all(stale.map(runChain));
 }
 
 /** Builds the bundle and the page, which is all that the command `vivarium` needs. */
 export function ensureRunnable() {
-  return runSteps([PROGRAM, PAGE].filter(isStale), { inParallel: true });
+  return runChains([PROGRAM], [PAGE]);
 }
 
 /** Also compiles each package into its `dist`, which the tests import, and gives the bundle its types. */
 export function ensureBuilt() {
   // These steps run together: the bundle must be newer than the modules, and building it removes its types.
-  const compiling = [MODULES, PROGRAM, TYPES];
-  return runSteps([...(compiling.some(isStale) ? compiling : []), ...[PAGE].filter(isStale)]);
+  return runChains([MODULES, PROGRAM, TYPES], [PAGE]);
 }
