@@ -52,7 +52,7 @@ describe('the 32 invariants', () => {
     const missing = (): InvariantId[] => IDS.filter((id) => !UNCOUNTED.includes(id) && !looks.has(id));
     for (let run = 0; run < RUNS_MAX && missing().length > 0; run++) {
       const seed = FIRST_SEED + run;
-      const result = simulate({ seed, members: 5, observers: 1, minutes: 2 });
+      const result = simulate({ seed, members: 5, observers: 1, minutes: 1 });
       for (const [id, times] of Object.entries(result.looks)) if (times > 0) looks.set(id, times);
     }
     expect(missing()).toEqual([]);
