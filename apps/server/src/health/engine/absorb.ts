@@ -115,6 +115,8 @@ function reaches(
   if (scope !== 'subject') return true;
   const names = namesOf(subject);
   if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
+  const { someOf } = symptom.found;
+  if (someOf !== undefined) return someOf.names.filter((name) => names.includes(name)).length >= someOf.n;
   return namesOf(symptom.finding.subject).every((name) => names.includes(name));
 }
 

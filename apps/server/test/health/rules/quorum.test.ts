@@ -3,11 +3,13 @@ import { type AddressInfo, createServer } from 'node:net';
 import type { MemberView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Checks, type Latest } from '../../../src/health/engine/checks.ts';
+import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { explainLines } from '../../../src/health/explain-lines.ts';
 import { electionPorts } from '../../../src/health/facts/election-ports.ts';
 import { joinAttempts } from '../../../src/health/facts/join-attempts.ts';
 import { stalledQueues } from '../../../src/health/facts/stalled-queues.ts';
 import { status } from '../../../src/health/facts/status.ts';
+import { memberSilent } from '../../../src/health/rules/members/member-silent.ts';
 import { heapUse } from '../../../src/health/rules/memory/heap-use.ts';
 import { joinLoop } from '../../../src/health/rules/quorum/join-loop.ts';
 import { memberIdentity } from '../../../src/health/rules/quorum/member-identity.ts';
@@ -107,6 +109,22 @@ describe('last-error', () => {
         return checks.step(latest as Latest, NOW_MS + at * 60_000)[0]?.checks.length;
       });
       expect(counts).toEqual([ids.length, 0]);
+    });
+
+    it.each(ids.map((_, at) => at + 1))('explains that the leader misses %i only by as many crashes', (n) => {
+      const crashed = `${FATAL}: myid file is missing`;
+      for (let crashes = 1; crashes <= n; crashes += 1) {
+        const facts = factsOf([crashed], { followersInSync: 2 - n });
+        const latest = (collector: unknown) => ({
+          value: collector === status ? facts.status : facts.serverLogs.slice(0, crashes),
+        });
+        const checks = new Checks([settingOf(lastError), settingOf(memberSilent)], 0);
+        checks.step(latest as Latest, NOW_MS);
+        const results = checks.step(latest as Latest, NOW_MS + 60_000);
+        const { findings } = healthOf({ results, muteOf: () => null, isUnreachable: false });
+        const missed = findings.filter(({ rule }) => rule === 'member-silent');
+        expect(missed.map(({ symptomOf }) => symptomOf !== undefined)).toEqual([crashes === n]);
+      }
     });
 
     it('quotes the fatal entry of a log that may be an old copy, without blaming them', () => {

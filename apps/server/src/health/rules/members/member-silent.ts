@@ -98,5 +98,6 @@ function missingFollowers(fact: StatusFact): FindingDraft[] {
   const n = missedUnseen(fact) ?? 0;
   if (unpolled.length === 0 || n <= 0) return [];
   const words = say((t) => t.memberSilent.missing(n, namesOf(unpolled)));
-  return [{ ...aboutEnsemble(fact.members), words, isUnobserved: true, holdMs: SLOW_MS }];
+  const someOf = { names: unpolled.map((each) => aboutMember(each).subject.name), n };
+  return [{ ...aboutEnsemble(fact.members), someOf, words, isUnobserved: true, holdMs: SLOW_MS }];
 }
