@@ -12,7 +12,7 @@ import { DeleteDialog } from '../../../../src/pages/tree/node/delete-dialog.tsx'
 import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
 import { templateOf } from '../../../../src/pages/tree/node/template.ts';
 import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api/tree.ts';
-import { drafts } from '../../../../src/shared/stores/drafts.ts';
+import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
 import {
   button,
@@ -26,6 +26,7 @@ import {
   textOf,
 } from '../../../page-bench.tsx';
 import { heldJob } from '../../../shared/jobs/held-job.ts';
+import { ensemble, member } from '../../ensemble/members.ts';
 import { base64, nodeOf } from './nodes.ts';
 
 const guard = { reviewed: true };
@@ -73,11 +74,18 @@ async function save(): Promise<void> {
   await press('Save');
 }
 
-async function expectUndo(): Promise<void> {
+async function openDelete(node: NodeView) {
+  const onGone = vi.fn();
+  cacheNode(bench.queries, '/a', node);
+  await bench.show(<DeleteDialog path="/a" onClose={ignore} onGone={onGone} />);
+  return onGone;
+}
+
+async function expectUndo(sent: object = guard): Promise<void> {
   bench.answers['/undo'] = () => ({ job: null });
   toast.get()?.action?.run();
   await settle();
-  expect([bench.posts.at(-1), toast.get()?.text]).toEqual([['/undo', { ...undo, guard }], 'Undone']);
+  expect([bench.posts.at(-1), toast.get()?.text]).toEqual([['/undo', { ...undo, guard: sent }], 'Undone']);
 }
 
 describe('the editor of a znode', () => {
@@ -411,6 +419,22 @@ describe('the dialog that creates a znode', () => {
     expect(bench.posts).toMatchObject([['/tree/create', { path }]]);
   });
 
+  it('waits for a valid TTL and for a protected path, and shows the operation', async () => {
+    report({ guard: { ...OPEN, prefixes: ['/a/b'] } });
+    await bench.show(<CreateDialog parent="/a" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
+    fill('Node type', 'ttl-sequential');
+    for (const [ttl, path, isDisabled] of [
+      ['0', '/a/b', true],
+      ['1', '', true],
+      ['1', '/a/b', false],
+    ] as const) {
+      fill('TTL, ms', ttl);
+      fill('Type /a/b to confirm', path);
+      expect(button('Create').disabled).toBe(isDisabled);
+    }
+    screen.getByText('create -s -t 1 /a/b');
+  });
+
   it('refuses an empty name, and sends the ACL and the wish for parents', async () => {
     await bench.show(<CreateDialog parent="/" name="b" onClose={ignore} onMade={ignore} onAdded={ignore} />);
     for (const name of ['', '/']) {
@@ -425,4 +449,122 @@ describe('the dialog that creates a znode', () => {
     const acl = [{ scheme: 'digest', id: 'ann:secret', perms: 31 }];
     expect(bench.posts).toMatchObject([['/tree/create', { path: '/b/c', parents: true, acl }]]);
   });
+});
+
+describe.each([
+  ['a delete', 'Delete', '/tree/delete'],
+  ['a new ACL', 'Save', '/tree/acl'],
+  ['new data', 'Save', '/tree/set'],
+])('%s', (_, action, route) => {
+  it('waits for both the protected path and the name of an application’s znode, and undoes with them', async () => {
+    const said = { en: 'In use.', zh: '' };
+    const effect = { risk: 'harmful', text: said };
+    const own = {
+      id: 'solr:/a',
+      name: said,
+      root: '/a',
+      text: said,
+      ifDeleted: effect,
+      ifChanged: effect,
+      ifAclChanged: effect,
+    };
+    bench.answers['/applications/meaning'] = () => ({ own, below: [] });
+    bench.answers[route] = () => ({ stat: nodeOf('mine', 4).stat, undo });
+    report({ guard: { ...OPEN, prefixes: ['/a'] } });
+    if (route === '/tree/delete') await openDelete(nodeOf('old'));
+    else await open('old', route === '/tree/acl' ? 'acl' : 'data');
+    if (route === '/tree/set') type('mine');
+    if (route !== '/tree/delete') await press(route === '/tree/acl' ? 'Edit ACL' : 'Review changes');
+    for (const [path, name, isDisabled] of [
+      ['/a', '', true],
+      ['/', 'a', true],
+      ['/a', 'a', false],
+    ] as const) {
+      fill('Type /a to confirm', path);
+      fill('Type a to confirm', name);
+      expect(button(action).disabled).toBe(isDisabled);
+    }
+    await press(action);
+    await expectUndo({ ...guard, confirm: '/a' });
+  });
+});
+
+describe('the dialog that deletes one znode', () => {
+  it('warns of an ephemeral znode, and of an ACL that an undo cannot restore', async () => {
+    await openDelete({ ...nodeOf('', 3, { ephemeralOwner: '0x17' }), aclFault: 'NOAUTH' });
+    expect(document.body.textContent).toMatch(/This node is ephemeral.*This cannot be undone/);
+  });
+
+  it('previews the subtree if the znode has gained a child', async () => {
+    bench.answers['/tree/delete'] = () => refusal('NOTEMPTY');
+    await openDelete(nodeOf('old'));
+    expect(document.body.textContent).not.toMatch(/ephemeral|cannot be undone/);
+    await press('Delete');
+    expect(bench.posts.at(-1)).toEqual(['/bulk/delete-plan', { path: '/a' }]);
+  });
+});
+
+it.each([
+  ['done', 1],
+  ['cancelled', 0],
+] as const)(
+  'closes the delete of a subtree and offers its undo only if it is complete: %s',
+  async (state, times) => {
+    const { plan: _held, ...rest } = heldJob;
+    const job = { ...rest, path: '/a', total: 2, digest: 'abc', state: 'done', endedAtMs: 1, fault: null };
+    bench.answers['/bulk/delete-plan'] = () => ({ job: { ...job, kind: 'deletePlan' } });
+    bench.answers['/bulk/delete'] = () => ({
+      job: { ...job, id: 'j2', kind: 'delete', state, undo: { ...undo, writes: 2 } },
+    });
+    const onGone = await openDelete(nodeOf('', 3, { numChildren: 1 }));
+    await settle();
+    await press('Delete 2 znodes');
+    expect([onGone.mock.calls.length, toast.get()?.action?.text]).toEqual([
+      times,
+      times ? 'Undo' : undefined,
+    ]);
+  },
+);
+
+it('sends no ACL with an empty id, and shows the ACL that was set', async () => {
+  await open('old', 'acl');
+  await press('Edit ACL');
+  fill('Scheme', 'ip');
+  expect(button('Save').disabled).toBe(true);
+  fill('Id', '::1');
+  bench.answers['/tree/acl'] = () => ({ undo });
+  bench.answers['/tree/node'] = () => ({ ...nodeOf('old'), acl: [{ scheme: 'ip', id: '::1', perms: 3 }] });
+  await press('Save');
+  expect(document.querySelector('tbody tr')?.textContent).toBe('ip::1read, write--rw-');
+});
+
+it('does not review data over the size limit', async () => {
+  await open('old');
+  type('mine');
+  const draft = drafts.get('/a') as Draft;
+  await bench.go('tree?path=/b');
+  drafts.set('/a', { ...draft, text: '配'.repeat(350_000) });
+  await bench.go('tree?path=/a');
+  expect(button('Review changes').disabled).toBe(true);
+  screen.getByText(/^Over the limit of 1 MiB/);
+});
+
+it('creates no child of an ephemeral znode, and edits no ACL of a deleted one', async () => {
+  await open('old', 'acl');
+  const create = screen.getByText('Create child').closest('button');
+  expect(create?.disabled).toBe(false);
+  await receive(nodeOf('old', 3, { ephemeralOwner: '0x17' }));
+  expect(create?.disabled).toBe(true);
+  bench.answers['/tree/node'] = () => refusal('NONODE');
+  void invalidateNode(bench.queries, '/a');
+  await settle();
+  expect(button('Edit ACL').disabled).toBe(true);
+});
+
+it('names the member that a znode was read from only while that member is far behind', async () => {
+  await open('old');
+  await receive({ ...nodeOf('old'), server: { address: '127.0.0.1:2181', resolved: '127.0.0.1:2181' } });
+  expect(textOf('read-from')).toBeUndefined();
+  report({ ensemble: ensemble({ members: [member(1, { lagTxns: 500 })] }) });
+  expect(textOf('read-from')).toBe('read from zk-1');
 });

@@ -1,0 +1,130 @@
+// @vitest-environment happy-dom
+import { act, fireEvent, screen } from '@testing-library/react';
+import type { NodeView } from '@vivarium/contract';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { asked } from '../../../src/pages/tree/actions/asked.ts';
+import { useRowKeys } from '../../../src/pages/tree/actions/use-action-keys.ts';
+import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
+import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
+import { CellReview } from '../../../src/pages/tree/children/cell-review.tsx';
+import { drafts } from '../../../src/shared/stores/drafts.ts';
+import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
+import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
+import { say, toast } from '../../../src/shared/ui/toast.ts';
+import { button, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
+import { base64, nodeOf } from './node/nodes.ts';
+
+const ignore = (): void => {};
+
+afterEach(async () => {
+  act(() => {
+    asked.set(null);
+    drafts.delete('/a');
+  });
+  await act(() => vi.dynamicImportSettled());
+});
+
+function benchOf(node: NodeView): PageBench {
+  const bench = new PageBench();
+  bench.answers['/tree/node'] = () => node;
+  return bench;
+}
+
+describe('the keys of a row', () => {
+  function Row({ path }: { readonly path: string }) {
+    const onKey = useRowKeys();
+    return <input aria-label={path} onKeyDown={(event) => onKey(event, path)} />;
+  }
+  const show = () => new PageBench().show(['/', '/a'].map((path) => <Row key={path} path={path} />));
+  const key = (path: string, init: object) => fireEvent.keyDown(screen.getByLabelText(path), init);
+
+  it('ask to delete any znode but the root', async () => {
+    await show();
+    key('/', { key: 'Delete' });
+    expect(asked.get()).toBeNull();
+    key('/a', { key: 'Delete' });
+    expect(asked.get()).toEqual({ what: 'delete', scope: { path: '/a' } });
+  });
+
+  it('run an offered undo once, and never confirm its warning', async () => {
+    const run = vi.fn();
+    await show();
+    say('Not undone yet', { text: 'Undo anyway', run });
+    key('/a', { key: 'z', ctrlKey: true });
+    expect(run).not.toHaveBeenCalled();
+    say('Saved', { text: 'Undo', run });
+    key('/a', { key: 'z', ctrlKey: true });
+    key('/a', { key: 'z', ctrlKey: true });
+    expect(run).toHaveBeenCalledOnce();
+    expect(toast.get()?.text).toMatch(/^Nothing to undo here/);
+  });
+});
+
+describe('the menu of a znode', () => {
+  const show = (path: string, node: NodeView) =>
+    benchOf(node).show(
+      <TreeContext value={new TreeStore()}>
+        <ZnodeMenu at={{ x: 0, y: 0 }} path={path} isOfSelection={false} onClose={ignore} />
+      </TreeContext>,
+    );
+  const item = (text: string) => screen.queryByText(text)?.closest('[role=menuitem]');
+
+  it.each([
+    ['/', '0x0', ['Create child…']],
+    ['/a', '0x17', ['Rename…', 'Delete…']],
+  ])('of %s with the owner %s offers only %j', async (path, ephemeralOwner, offered) => {
+    await show(path, nodeOf('', 3, { ephemeralOwner }));
+    expect(['Create child…', 'Rename…', 'Delete…'].filter(item)).toEqual(offered);
+  });
+
+  it('opens no delete while writes are locked', async () => {
+    await show('/a', nodeOf(''));
+    report({ guard: { ...OPEN, mode: 'locked' } });
+    fireEvent.click(screen.getByText('Delete…'));
+    await settle();
+    expect(asked.get()).toBeNull();
+  });
+});
+
+it.each([
+  ['/a/b', [['/a', 'delete']]],
+  ['/a/bc', []],
+])('after a delete of /a/b while %s is open, opens %j', async (open, opened) => {
+  const onOpen = vi.fn();
+  const bench = benchOf({ ...nodeOf(''), path: '/a/b' });
+  bench.answers['/tree/delete'] = () => ({ undo: null });
+  bench.answers['/tree/access'] = () => refusal('NONODE');
+  asked.set({ what: 'delete', scope: { path: '/a/b' } });
+  await bench.show(
+    <TreeContext value={new TreeStore()}>
+      <ZnodeActions open={open} onOpen={onOpen} />
+    </TreeContext>,
+  );
+  await act(() => vi.dynamicImportSettled());
+  await settle();
+  await settle();
+  await press('Delete');
+  expect([onOpen.mock.calls, asked.get()]).toEqual([opened, null]);
+});
+
+describe('a value that was edited in the table of children', () => {
+  const review = (
+    <CellReview edit={{ path: '/a', shown: 'old', text: 'mine', isInReview: true }} onChange={ignore} />
+  );
+
+  it('is saved at the version that was read', async () => {
+    const bench = benchOf(nodeOf('old'));
+    await bench.show(review);
+    await settle();
+    await press('Save');
+    expect(bench.posts).toMatchObject([['/tree/set', { path: '/a', data: base64('mine'), version: 3 }]]);
+  });
+
+  it('is a conflict if the table showed an older value', async () => {
+    await benchOf(nodeOf('theirs', 4)).show(review);
+    expect([textOf('theirs'), button('Review changes').disabled]).toEqual([
+      expect.stringContaining('theirs'),
+      true,
+    ]);
+  });
+});
