@@ -1,13 +1,15 @@
 // @vitest-environment happy-dom
-import { renderHook, screen } from '@testing-library/react';
+import { act, renderHook, screen } from '@testing-library/react';
 import type { JobView, UndoOffer } from '@vivarium/contract';
 import { afterEach, describe, expect, it, type Mock, vi } from 'vitest';
 import { undoneWrites } from '../../../src/shared/api/undo.ts';
 import { useOfferUndo } from '../../../src/shared/guard/offer-undo.ts';
+import { JobActs } from '../../../src/shared/jobs/job-acts.tsx';
 import { UndoDialog } from '../../../src/shared/jobs/undo-dialog.tsx';
 import { useUndoState } from '../../../src/shared/jobs/use-job.ts';
-import { toast } from '../../../src/shared/ui/toast.ts';
-import { button, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
+import { say, toast } from '../../../src/shared/ui/toast.ts';
+import { ToastLine } from '../../../src/shared/ui/toast-line.tsx';
+import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from './held-job.ts';
 
 const OFFER = { id: 'u1' } as UndoOffer;
@@ -63,6 +65,30 @@ describe('the dialog of an undo', () => {
     expect(button('Undo').disabled).toBe(true);
   });
 
+  it('names what cannot be restored, and sends the path that was typed', async () => {
+    const counters = { due: 0, lost: 1, lostPaths: ['/queue'] };
+    const bench = benchOf({ writes: 9, lost: 3, missingParents: ['/gone'], counters });
+    report({ guard: { ...OPEN, prefixes: ['/app'] } });
+    await open(bench);
+    expect(document.body.textContent).toMatch(
+      /lacks at least 3 steps.*\/gone.*makes 9 writes.*first 1 are listed.*sequence counter.*\/queue/,
+    );
+    fill('Type /app to confirm', '/app');
+    await press('Undo');
+    expect(bench.posts).toEqual([['/undo', { id: 'u1', guard: { reviewed: true, confirm: '/app' } }]]);
+  });
+
+  it('shows the way back to the old ACL', async () => {
+    const bench = benchOf({});
+    const aclOf = (id: string) => [{ scheme: 'ip', id, perms: 1 }];
+    bench.answers['/undo/values'] = () => ({
+      data: null,
+      acl: { before: aclOf('old'), after: aclOf('new') },
+    });
+    await open(bench);
+    expect(textOf('change-diff')).toContain('− ip:new:r\n+ ip:old:r');
+  });
+
   it('stays open and points to the history if the znode has changed since', async () => {
     const onClose = await open(benchOf({}, refusal('BADVERSION')));
     await press('Undo');
@@ -108,6 +134,19 @@ describe('Undo in the message after a write', () => {
     expect(bench.posts).toEqual([['/undo', { id: 'u1', guard: { confirm: '/app', reviewed: true } }]]);
   });
 
+  it('is offered for ten seconds, also right after another message', async () => {
+    await benchOf({}).show(<ToastLine />);
+    const offerUndo = renderHook(useOfferUndo).result.current;
+    act(() => {
+      say('Path copied');
+      offerUndo('Saved', OFFER);
+      vi.advanceTimersByTime(9_999);
+    });
+    expect(textOf('toast')).toBe('SavedUndo');
+    act(() => void vi.advanceTimersByTime(1));
+    expect(textOf('toast')).toBe('');
+  });
+
   it('names a refusal', async () => {
     benchOf({}, refusal('BADVERSION'));
     await undo();
@@ -138,4 +177,17 @@ it.each([
   benchOf({});
   report({ jobs: [undo] });
   expect(renderHook(() => useUndoState({ ...heldJob, undo: OFFER })).result.current).toBe(state);
+});
+
+it('a job offers its undo, then the rest of it, and nothing while or after it is undone', async () => {
+  const Asked = ({ id }: { readonly id: string }) => <p data-testid="asked">{id}</p>;
+  const job: JobView = { ...DONE, id: 'j0', kind: 'delete', undo: { ...OFFER, writes: 2 } };
+  await benchOf({}).show(<JobActs job={job} UndoDialog={Asked} onFault={() => {}} />);
+  await press('Undo 2 writes');
+  expect(textOf('asked')).toBe('u1');
+  const offers = [PARTIAL, RUNNING, DONE].map((undo) => {
+    report({ jobs: [undo] });
+    return document.querySelector('button')?.textContent;
+  });
+  expect(offers).toEqual(['Undo the rest', undefined, undefined]);
 });
