@@ -1,12 +1,13 @@
 // @vitest-environment happy-dom
 import { screen } from '@testing-library/react';
 import { FAULT_TEXTS } from '@vivarium/contract';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { LinkBanner } from '../../src/frame/link-banner.tsx';
+import { formatTime } from '../../src/shared/i18n/format.ts';
 import { TreeContext } from '../../src/shared/stores/tree-context.ts';
 import type { TreeStore } from '../../src/shared/stores/tree-store.ts';
 import { FaultNote } from '../../src/shared/ui/fault-note.tsx';
-import { PageBench, report } from '../page-bench.tsx';
+import { PageBench, press, report } from '../page-bench.tsx';
 
 it.each(['NO_SESSION', 'SESSION_ENDED'] as const)('%s is one alert, also if a pane has it', async (code) => {
   const fault = { code, ...FAULT_TEXTS[code] };
@@ -20,4 +21,20 @@ it.each(['NO_SESSION', 'SESSION_ENDED'] as const)('%s is one alert, also if a pa
   report({ link: { state: 'refused', fault } });
   expect(screen.getAllByRole('alert')).toHaveLength(1);
   expect(screen.getByRole('status').textContent).toBe('Not available until you sign in again.');
+});
+
+it('says since when the page is outdated while the server is unreachable, and retries on request', async () => {
+  const retryNow = vi.fn();
+  await new PageBench().show(
+    <TreeContext value={{ session: { retryNow } } as unknown as TreeStore}>
+      <LinkBanner />
+    </TreeContext>,
+  );
+  expect(screen.queryByRole('alert')).toBeNull();
+  report({ link: { state: 'lost', retryAtMs: 0 }, heardAtMs: 5_000 });
+  expect(screen.getByRole('alert').textContent).toContain(
+    `unreachable, retrying nowEverything below is as of ${formatTime(5_000)}`,
+  );
+  await press('Retry now');
+  expect(retryNow).toHaveBeenCalledOnce();
 });

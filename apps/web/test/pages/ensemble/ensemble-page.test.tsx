@@ -10,7 +10,7 @@ import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { isLeaderless, isQuorumLost, live } from '../../../src/shared/stores/live.ts';
 import { titleNews } from '../../../src/shared/ui/page-title.ts';
 import { english } from '../../english.ts';
-import { button, PageBench, press, report, textOf } from '../../page-bench.tsx';
+import { button, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { ensemble, lost, member } from './members.ts';
 
 const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)];
@@ -96,6 +96,49 @@ describe('the page Ensemble', () => {
     expect(textOf('client-ports')).toContain('No member of this ensemble serves at 2184.');
   });
 
+  it('calls no member safe to stop while the page is not current', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    report({ link: { state: 'stale' } });
+    expect(stops()).toEqual(['unknown', 'unknown', 'unknown', 'unknown']);
+  });
+
+  it('shows no mode for a replaced leader, and does not call a syncing member in sync', async () => {
+    await new PageBench().show(<EnsemblePage />, 'ensemble');
+    report({ ensemble: withFirst({ mode: 'leader', isStale: true }) });
+    expect(texts('[data-testid=mode]')[0]).toBe('Mode: unknown');
+    report({ ensemble: withFirst({ phase: 'synchronization' }) });
+    expect(texts('[data-figure=lag]')).toHaveLength(3);
+  });
+
+  it('shows the figures of the selected member only while it answers', async () => {
+    const figures = { nodeCount: 5, connections: 37, polledAtMs: Date.now() };
+    await new PageBench().show(<EnsemblePage />, 'ensemble?member=1');
+    report({ ensemble: withFirst(figures) });
+    expect(textOf('member-details')).toContain('5 znodes · 37 connections');
+    expect(texts('[data-testid=member-card-zk-1] td')).toContain('37');
+    report({ ensemble: withFirst({ ...figures, state: 'down', thread: null }) });
+    expect(textOf('member-details')).not.toContain('znodes');
+    expect(texts('[data-testid=member-card-zk-1] td')).not.toContain('37');
+  });
+
+  it('resumes and rejoins a member and heals a link at once, but asks before it cuts one', async () => {
+    const bench = new PageBench();
+    bench.answers['/ensemble/control'] = () => ({});
+    const standing = { ...ensemble().standing, cuts: [{ a: 1, b: 3 }] };
+    report({ ensemble: { ...withFirst({ thread: 'paused' }), standing } });
+    await bench.show(<EnsemblePage />, 'ensemble?member=1');
+    for (const name of ['Resume', 'Rejoin']) await press(name);
+    for (const title of ['Heal link zk-1 – zk-3', 'Cut link zk-1 – zk-2'])
+      fireEvent.click(screen.getByTitle(title));
+    await settle();
+    expect(bench.posts.filter(([route]) => route === '/ensemble/control').map(([, body]) => body)).toEqual([
+      { action: 'resume', member: 1 },
+      { action: 'rejoin', member: 1 },
+      { action: 'heal', a: 1, b: 3 },
+    ]);
+    expect(askedControls.get()).toEqual([{ action: 'cut', a: 1, b: 2 }]);
+  });
+
   it('asks before it kills the selected member', async () => {
     const bench = new PageBench();
     await bench.show(<EnsemblePage />, 'ensemble?member=3');
@@ -159,4 +202,22 @@ it('announces a new leader in the title of the tab, but not the first one', () =
   rerender(ledBy(3));
   expect(titleNews.get()).toBe('New leader zk-3');
   unmount();
+});
+
+it.each<[string, VerdictView]>([
+  ['The leader zk-2 does not answer.', { ...ledBy(2), doubt: 'leaderSilent' } as VerdictView],
+  [
+    'zk-2 reports as leader, but only 2 of 5 voters confirmed in sync.',
+    { ...ledBy(2), inStep: 2 } as VerdictView,
+  ],
+  [
+    'zk-2 reports as leader, but only 4 of 5 voters confirmed in sync.',
+    { ...ledBy(2), doubt: 'followersSilent' } as VerdictView,
+  ],
+  [
+    'The leader is not observed. It is not known yet whether writes work.',
+    { kind: 'leaderUnseen', inStep: 1, unobserved: 4, isUncertain: true, ...FIVE },
+  ],
+])('does not claim a quorum that is in doubt: %s', (sentence, verdict) => {
+  expect(verdictSentence(verdict, english)).toBe(sentence);
 });
