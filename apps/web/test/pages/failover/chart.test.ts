@@ -134,6 +134,13 @@ describe('the sentences about an election', () => {
     ]);
   });
 
+  it('count the sessions that expired in a long outage, and admit an outage that was not measured', () => {
+    const marks: FailoverMark[] = [{ n: 0, tMs: 5, member: 2, kind: 'sessionExpired', session: '0x1' }];
+    expect(told({ ...changed({ gapMs: 8_000 }), marks }).at(-1)).toMatch(/ 1 session expired\.$/);
+    expect(told({ ...whole, marks }).at(-1)).toBe('Writes worked again after 412 ms.');
+    expect(told(changed({ gapMs: null })).at(-1)).toBe('No write outage was measured.');
+  });
+
   it('do not blame the member that outlives a quorum', () => {
     const cause: FailoverSummary['cause'] = { kind: 'quorumLost', member: null, members: [1, 3], text: '' };
     expect(told(changed({ cause, state: 'running', toLeader: null, gapMs: null }), true)).toEqual([

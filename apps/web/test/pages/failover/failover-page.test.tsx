@@ -1,9 +1,10 @@
 // @vitest-environment happy-dom
 
 import { act, fireEvent, screen } from '@testing-library/react';
-import type { EnsembleView, FailoverSummary, VerdictView } from '@vivarium/contract';
+import type { EnsembleView, FailoverSummary, MemberView, VerdictView } from '@vivarium/contract';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
+import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { EnsemblePane } from '../../../src/pages/overview/ensemble-pane.tsx';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
@@ -276,3 +277,77 @@ describe('the page Failover', () => {
     expect(rowsOf('What happened').at(-1)).toContain('+333 ms');
   });
 });
+
+describe('the diagram of the page Failover', () => {
+  const ring = () => textOf('ring');
+  const looks = (look: string) => document.querySelectorAll(`[data-testid=ring] [data-look=${look}]`).length;
+
+  it('shows the old epoch until the new leader is established, with the links of each leader', async () => {
+    const bench = await openPage(ensemble({ failovers: [summary] }), 'failover/3?t=-5');
+    expect([ring(), looks('plain')]).toEqual([expect.stringMatching(/epoch6/i), 2]);
+    await bench.go('failover/3?t=100');
+    expect([ring(), textOf('writes')]).toEqual([
+      expect.stringMatching(/epoch6/i),
+      expect.stringMatching(/^WritesStopped.*Stopped for 412 ms/),
+    ]);
+    await bench.go('failover/3?t=400');
+    expect([ring(), looks('plain'), looks('silent')]).toEqual([expect.stringMatching(/epoch7/i), 1, 1]);
+  });
+
+  it('follows a change of mode, vote and epoch while it is live', async () => {
+    await openPage(ensemble());
+    const { members, standing } = ensemble();
+    const vote = { leader: 3, zxid: '0x1', epoch: 7 } as MemberView['vote'];
+    report({
+      ensemble: ensemble({
+        members: members.with(0, member(1, { mode: 'looking', phase: 'election', vote })),
+        standing: { ...standing, epoch: 8 },
+      }),
+    });
+    expect([ring(), looks('vote'), laneStates()[0]]).toEqual([
+      expect.stringMatching(/epoch8/i),
+      1,
+      'looking',
+    ]);
+  });
+
+  it('offers to resume, kill or rejoin each member, by its state', async () => {
+    const members = [
+      member(1, { thread: 'paused' }),
+      member(2, { mode: 'leader' }),
+      member(3, { isolated: true }),
+    ];
+    const bench = await openPage(ensemble({ members }));
+    screen.getByLabelText('Kill zk-2');
+    for (const label of ['Resume zk-1', 'Rejoin zk-3']) fireEvent.click(screen.getByLabelText(label));
+    await settle();
+    expect(bench.posts.filter(([route]) => route === '/ensemble/control').map(([, body]) => body)).toEqual([
+      { action: 'resume', member: 1 },
+      { action: 'rejoin', member: 3 },
+    ]);
+  });
+
+  it('offers no controls for members that Vivarium does not run', async () => {
+    await openPage(ensemble({ embedded: false, capabilities: [] }));
+    expect(screen.queryByText(/^Kill/)).toBeNull();
+  });
+});
+
+it('does not head the page Failover with an election of an hour ago', async () => {
+  await openPage(ensemble({ failovers: [{ ...summary, endedAtMs: Date.now() - 3_600_000 }] }));
+  expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
+});
+
+it.each([
+  ['complete', [], true],
+  ['watching', [], false],
+  ['complete', [{ n: 9, tMs: 5, member: 2, kind: 'sessionExpired', session: '0x1' }], false],
+] as const)(
+  'with a %s check and the events %j, calls an election free of cost: %s',
+  async (state, marks, isFree) => {
+    const bench = new PageBench();
+    bench.answers['/activity'] = () => ({ entries: [], more: false, election: { state, applications: 2 } });
+    await bench.show(<ElectionCost view={{ ...view, marks: [...marks] }} />);
+    expect(document.body.textContent.includes('None: 2 applications lost no process')).toBe(isFree);
+  },
+);
