@@ -216,9 +216,7 @@ it('vivarium up continues when nobody reads its output', { tags: ['needs-posix']
   rmSync(folder, { recursive: true });
 });
 
-it('vivarium up runs the demo below /demo unless it is switched off', {
-  tags: ['needs-posix', 'release'],
-}, async () => {
+it('vivarium up runs the demo below /demo unless it is switched off', { tags: ['needs-posix'] }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'up-demo-'));
   const args = [launcher, 'up', '--members', '1', '--port', '0', '--data', join(folder, 'data')];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });

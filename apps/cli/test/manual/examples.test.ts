@@ -1,4 +1,4 @@
-// @module-tag release
+// @module-tag ci
 // @module-tag needs-linux
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 // @module-tag fuzz
-// @module-tag release
+// @module-tag ci
 import type { TxnEntry } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';

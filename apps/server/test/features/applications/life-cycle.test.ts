@@ -1,4 +1,4 @@
-// @module-tag release
+// @module-tag ci
 import { readdirSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// @module-tag release
+// @module-tag ci
 import { LeaderElection, Lock, Membership, ReadWriteLock, WorkQueue, ZooKeeper } from '@vivarium/client';
 import type { Change, Fault, FoundRecipes, RecipeKind, RecipeView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';

@@ -59,9 +59,7 @@ function heapUsed(): number {
 }
 
 describe('Recorder', () => {
-  it('keeps 24 hours and 90 days in a file of limited size, and reads them back', {
-    tags: ['release'],
-  }, async () => {
+  it('keeps 24 hours and 90 days in a file of limited size, and reads them back', async () => {
     await record(START_MS + 90 * DAY_MS, 15 * MINUTE_MS);
     const heapBefore = heapUsed();
     await record(START_MS + 91 * DAY_MS, 10_000);

@@ -61,9 +61,7 @@ it('a copy interrupted by kill -9 can be undone completely, and nothing else is 
   await running.kill();
 });
 
-it('a copy that SIGHUP interrupts reports exactly the writes that it made', {
-  tags: ['release'],
-}, async () => {
+it('a copy that SIGHUP interrupts reports exactly the writes that it made', async () => {
   const first = await begin();
   const { id } = await first.start('/api/bulk/copy', { kind: 'copy', path: '/many', target: '/hung-up' });
   await first.until(id, (job) => countOf(job, 'copied') > 0);
@@ -74,9 +72,7 @@ it('a copy that SIGHUP interrupts reports exactly the writes that it made', {
   await running.kill();
 });
 
-it('the undo of a job that was killed before its first write was sent changes nothing, and succeeds', {
-  tags: ['release'],
-}, async () => {
+it('the undo of a job that was killed before its first write was sent changes nothing, and succeeds', async () => {
   const first = await begin();
   const { id } = await first.run('/api/bulk/copy', { kind: 'copy', path: '/single/n0', target: '/unsent' });
   await running.kill();

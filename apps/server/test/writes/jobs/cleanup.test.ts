@@ -138,9 +138,7 @@ describe('clean-up by rule', () => {
 });
 
 describe('the table of children', () => {
-  it('reads many children without the tap only on request, and filters all of them', {
-    tags: ['release'],
-  }, async () => {
+  it('reads many children without the tap only on request, and filters all of them', async () => {
     await grow('/wide', '/wide/last');
     for (let at = 0; at < LISTING_UNASKED_MAX; at += 1_000) {
       const writes = other.multi();

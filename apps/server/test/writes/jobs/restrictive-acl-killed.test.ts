@@ -1,4 +1,4 @@
-// @module-tag release
+// @module-tag ci
 import { ZooKeeper } from '@vivarium/client';
 import type { JobResult, UndoResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';

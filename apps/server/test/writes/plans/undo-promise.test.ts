@@ -108,7 +108,7 @@ describe('a plan', () => {
     expect(job).toMatchObject({ fault: null, undo: null });
   });
 
-  it('of an undo says that it is too large to be undone in turn', { tags: ['release'] }, async () => {
+  it('of an undo says that it is too large to be undone in turn', async () => {
     await plant(zk, treeOf('/original', MEGABYTE, FORTY));
     const job = await asker.run('/api/bulk/copy', { kind: 'copy', path: '/original', target: '/twin' });
     expect((await asker.get(`/api/undo?id=${job.id}`)).json()).toMatchObject({ isFinal: true });

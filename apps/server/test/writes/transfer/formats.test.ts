@@ -383,7 +383,7 @@ describe('plain tree', () => {
   });
 });
 
-it('a file that fills the heap ends only the process that reads it', { tags: ['release'] }, async () => {
+it('a file that fills the heap ends only the process that reads it', async () => {
   vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=40');
   onTestFinished(() => void vi.unstubAllEnvs());
   await makeDir();
