@@ -86,6 +86,15 @@ describe('stored inverses of a job', () => {
     expect(await paths(store, 'job')).toEqual(['/c', '/b', '/a']);
   });
 
+  it('tell a resumed job which znodes it has created and deleted', async () => {
+    const store = await open();
+    const deleted: Inverse = { op: 'create', path: '/c', data: '', acl: [], kind: 'persistent', ttlMs: null };
+    await store.keep('job', [taken('/a'), unheard('/b'), deleted]);
+    const ledger = await store.begin('job');
+    expect(['/a', '/b', '/c'].map((path) => ledger.createdEarlier(path))).toEqual([true, false, false]);
+    expect(ledger.mayHaveDeleted).toBe(true);
+  });
+
   it('are read without a line that a crash cut off in an interrupted job', async () => {
     const store = await open();
     await store.keep('job', [taken('/a')]);
@@ -193,6 +202,21 @@ describe('the history in the undo records', () => {
     await store.keep('w1', [taken(`${path}/below`)]);
     await store.keep('w2', [taken(path)]);
     expect((await ownHistory(store, path, undefined)).changes).toMatchObject([{ id: 'w2' }]);
+  });
+
+  it.each([
+    [
+      { czxid: '0x10', version: 2, aversion: 1 },
+      { znode: null, data: 2, acl: 1 },
+    ],
+    [
+      { czxid: '0x11', version: 0, aversion: 0 },
+      { znode: 'recreated', data: 0, acl: 0 },
+    ],
+  ])('reports what other clients have done to a znode that is now %j', async (now, othersSince) => {
+    const store = await open();
+    await store.keep('w1', [taken('/a')]);
+    expect(await ownHistory(store, '/a', now)).toMatchObject({ othersSince });
   });
 
   it('blames no other client if an unconfirmed create never happened', async () => {

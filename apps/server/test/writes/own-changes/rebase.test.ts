@@ -36,6 +36,12 @@ it.each([
   },
 );
 
+it('does not follow an undo whose write is unconfirmed', async () => {
+  await store.keep('w2', [wrote(2)]);
+  await store.keep('w3', [wrote(3, { undoes: 'w2', isUnconfirmed: true })]);
+  expect(await rebased(store, 'w1', [wrote(1)])).toMatchObject([{ version: 1 }]);
+});
+
 it('does not read single writes that are much older than the one to undo', async () => {
   const find = vi.spyOn(store, 'find');
   await rebased(store, 'w5', [wrote(1, { atMs: WEEK_MS })]);
