@@ -1,4 +1,6 @@
 // One quick example of each promise of undo. The random runs are in ../faults/ and ../plans/.
+import { stat, truncate } from 'node:fs/promises';
+import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { AuditPage, JobView, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
@@ -43,14 +45,12 @@ afterAll(async () => {
   await dashboard.close();
 });
 
+function preview(kind: string): ReturnType<Preview> {
+  return (PREVIEWS[kind] as Preview)({ asker, here, there, ensembleDir: '', wanted: {} });
+}
+
 async function run(kind: string): Promise<JobView> {
-  const [, route, body] = await (PREVIEWS[kind] as Preview)({
-    asker,
-    here,
-    there,
-    ensembleDir: '',
-    wanted: {},
-  });
+  const [, route, body] = await preview(kind);
   return asker.run(route, body);
 }
 
@@ -120,6 +120,15 @@ describe('the undo of a job', () => {
     expect(await readTree(zk, root)).toEqual(before);
   });
 
+  it('keeps all copies of a move if its record has lost a step', async () => {
+    const job = await run('move');
+    const moved = await readTree(zk, there);
+    const file = join(dashboard.dataDir, 'ensembles', 'test', 'undo', `${job.id}.jsonl`);
+    await truncate(file, (await stat(file)).size - 9);
+    expect(countOf(await undo(job), 'undoLost')).toBe(1);
+    expect(await readTree(zk, there)).toEqual(moved);
+  });
+
   it('covers the writes from before a cancel and after the resume', async () => {
     onRequest = beforeNth(OpCode.create2, 1, async () => {
       const { jobs } = (await asker.get('/api/jobs')).json<{ jobs: JobView[] }>();
@@ -129,6 +138,22 @@ describe('the undo of a job', () => {
     expect(state).toBe('cancelled');
     await undo(await asker.run('/api/jobs/resume', { id }));
     expect(await readTree(zk, root)).toEqual(before);
+  });
+});
+
+describe('a move', () => {
+  it('writes nothing if its source has changed since the preview', async () => {
+    const [, route, body] = await preview('move');
+    await zk.setData(`${here}/b`, 'theirs');
+    await asker.run(route, body);
+    expect(await readTree(zk, root)).toEqual({ ...before, [`${here}/b`]: { data: 'theirs', acl: OPEN } });
+  });
+
+  it('keeps its source if another client creates its target first', async () => {
+    const source = await readTree(zk, here);
+    onRequest = beforeNth(OpCode.create2, 1, () => zk.create(there, 'theirs'));
+    await run('move');
+    expect(await readTree(zk, here)).toEqual(source);
   });
 });
 

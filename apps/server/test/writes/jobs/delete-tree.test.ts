@@ -110,6 +110,8 @@ describe('recursive delete', () => {
       'WRONG_NAME',
       'typed',
     ]);
+    const mistyped = await asker.post('/api/bulk/delete', { ...body, typedName: 'type' });
+    expect(mistyped.json<Fault>().code).toBe('WRONG_NAME');
     const named = await asker.post('/api/bulk/delete', { ...body, typedName: 'typed' });
     expect(named.json<Fault>().code).toBe('EPHEMERALS_INSIDE');
     const deleted = await asker.run('/api/bulk/delete', { ...body, typedName: 'typed', ephemeralsToo: true });

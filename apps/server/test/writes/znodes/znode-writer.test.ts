@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { ZooKeeper } from '@vivarium/client';
-import type { AuditPage, Fault, NodeView, SetResult } from '@vivarium/contract';
-import { OpCode } from '@vivarium/jute';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { AuditPage, Fault, NodeView, SetResult, UndoResult, UndoView } from '@vivarium/contract';
+import { digestIdOf, OpCode } from '@vivarium/jute';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ZnodeReader } from '../../../src/tree/znode-reader.ts';
 import { Asker } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import type { Sent } from '../../send.ts';
@@ -19,6 +20,8 @@ let tests = 0;
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 const aclOf = (perms: number) => [{ scheme: 'world', id: 'anyone', perms }];
+/** The client sends `create2` only if it knows that the server supports it. */
+const CREATES: number[] = [OpCode.create, OpCode.create2];
 const [OLD_ACL, MY_ACL, THEIR_ACL] = [aclOf(23), aclOf(27), aclOf(19)];
 const read = async () => (await asker.get(`/api/tree/node?path=${path}`)).json<NodeView>();
 const undo = (write: Sent) => asker.post('/api/undo', { id: write.json<SetResult>().undo?.id });
@@ -61,6 +64,7 @@ beforeEach(async () => {
   path = `/node-${tests}`;
   await createOld();
 });
+afterEach(() => void vi.restoreAllMocks());
 afterAll(async () => {
   await other.close();
   await page.close();
@@ -169,6 +173,45 @@ describe('a save from the page', () => {
   });
 });
 
+describe('the undo of a delete from the page', () => {
+  it('creates a TTL node again as one, and without data if it had none', async () => {
+    await other.setData(path, null);
+    const seen = await read();
+    // Only a replica knows a znode's kind, and a standalone server feeds none.
+    const made = { kind: 'ttl', ttlMs: 60_000, isKnown: true, owner: 0n } as const;
+    const { read: readNode } = ZnodeReader.prototype;
+    vi.spyOn(ZnodeReader.prototype, 'read').mockImplementation(async function (this: ZnodeReader, at) {
+      return { ...(await readNode.call(this, at)), made };
+    });
+    const sent = vi.spyOn(ZooKeeper.prototype, 'create');
+    await undo(await remove(seen));
+    expect(sent).toHaveBeenCalledWith(path, null, { mode: 'persistentWithTTL', ttlMs: 60_000, acl: OLD_ACL });
+  });
+
+  it('does not let the znode give out a sequence number twice', async () => {
+    await other.setACL(path, aclOf(31));
+    const next = async () => (await other.create(`${path}/n-`, '', 'persistentSequential')).path;
+    await other.delete(await next());
+    const undone = await undo(await remove(await read()));
+    await asker.until(undone.json<UndoResult>().job ?? '');
+    expect(await next()).toBe(`${path}/n-0000000001`);
+  });
+
+  it('names a parent that is missing by now', async () => {
+    const parent = path;
+    await other.setACL(parent, aclOf(31));
+    path = (await other.create(`${parent}/child`)).path;
+    const { undo: offer } = (await remove(await read())).json<SetResult>();
+    await other.delete(parent);
+    expect((await asker.get(`/api/undo?id=${offer?.id}`)).json<UndoView>().missingParents).toEqual([parent]);
+  });
+
+  it('is not offered if the server hides a hash in the ACL', async () => {
+    await other.setACL(path, [...aclOf(15), { scheme: 'digest', id: digestIdOf('ada:pw'), perms: 31 }]);
+    expect((await remove(await read())).json()).toEqual({ path });
+  });
+});
+
 describe('a create from the page', () => {
   it('makes missing parents only if asked, with its ACL and without its data', async () => {
     const body = { path: `${path}/a/b/c`, data: base64('mine'), acl: OLD_ACL };
@@ -180,13 +223,52 @@ describe('a create from the page', () => {
     }
   });
 
+  it('creates a container as one', async () => {
+    const sent = vi.spyOn(ZooKeeper.prototype, 'create');
+    await create({ path: `${path}/a`, kind: 'container' });
+    expect(sent).toHaveBeenCalledWith(`${path}/a`, expect.anything(), { mode: 'container' });
+  });
+
+  it('makes more parents than fit into one batch', async () => {
+    expect((await create({ path: path + '/a'.repeat(66), parents: true })).status).toBe(200);
+  });
+
+  it('goes on if another client creates a missing parent first', async () => {
+    onRequest = async (request) => {
+      if (!CREATES.includes(request.readInt32BE(4))) return;
+      onRequest = undefined;
+      await other.create(`${path}/a`);
+    };
+    expect((await create({ path: `${path}/a/b`, parents: true })).status).toBe(200);
+  });
+
+  it.each([
+    ['a path of 513 levels', { path: '/a'.repeat(513) }, 'TOO_LARGE'],
+    ['a path of more than 8 KiB', { path: `/${'配'.repeat(2_731)}` }, 'TOO_LARGE'],
+    ['data that the server would not accept', { data: base64('x'.repeat(1_048_550)) }, 'TOO_LARGE'],
+    ['a TTL for a persistent znode', { ttlMs: 1_000 }, 'BAD_REQUEST'],
+  ])('is refused with %s', async (_, body, code) => {
+    expect((await create({ path: `${path}/a`, ...body })).json<Fault>().code).toBe(code);
+  });
+
+  it('is not undone after a lost reply if the znode is another client’s', async () => {
+    path += '/a';
+    onRequest = async (request) => {
+      if (CREATES.includes(request.readInt32BE(4))) throw new Error('cut the connection');
+    };
+    expect((await create({ path, data: base64('mine') })).json<Fault>().code).toBe('UNKNOWN_OUTCOME');
+    await other.create(path, 'theirs');
+    await expect.poll(read).toMatchObject({ data: base64('theirs') });
+    const [record] = (await asker.get(`/api/audit?path=${path}`)).json<AuditPage>().records;
+    expect((await asker.post('/api/undo', { id: record?.undo })).json<Fault>().code).toBe('NOT_UNDOABLE');
+    expect((await stored())?.data).toBe('theirs');
+  });
+
   it('is undone by deleting its own sequential znode, also if another client took the next number', async () => {
     await other.setACL(path, aclOf(31));
     const prefix = `${path}/n-`;
-    // The client sends `create2` only if it knows that the server supports it.
-    const creates: number[] = [OpCode.create, OpCode.create2];
     onRequest = async (request) => {
-      if (creates.includes(request.readInt32BE(4)))
+      if (CREATES.includes(request.readInt32BE(4)))
         await other.create(prefix, '', { mode: 'persistentSequential' });
     };
     const made = await create({ path: prefix, kind: 'persistent-sequential' });
