@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { changesOf, drawnState, marginOf, recordedLanes, serviceStateOf, stateAt } from '../src/index.ts';
+import {
+  because,
+  changesOf,
+  drawnState,
+  type EventBody,
+  marginOf,
+  recordedLanes,
+  serviceStateOf,
+  stateAt,
+} from '../src/index.ts';
 import { STATUS } from './events.ts';
-import { THREE, Watched, zxidIn } from './watched.ts';
+import { FIVE, THREE, Watched, zxidIn } from './watched.ts';
 
 const led = (): Watched =>
   new Watched(THREE, [1, 2, 3]).says(3, 'leader').says(1, 'follower').says(2, 'follower');
@@ -39,12 +48,71 @@ describe('the state of a member', () => {
     expect(drawn).toEqual(['notServing', 'read-only', 'notServing']);
   });
 
+  const proxyFailed = because({ code: 'proxyFailed', at: 'proxy:1080', fault: 'down' });
+  it.each<[string, EventBody]>([
+    [
+      'the proxy fails',
+      { type: 'meansChanged', means: 'status-poll', state: { name: 'failed', ...proxyFailed } },
+    ],
+    ['this process was suspended', { type: 'suspended', forMs: 60_000, hasSlept: true }],
+  ])('is unknown for all members, without a failover, after %s', (_, event) => {
+    const { members, verdict, failovers } = led().fold(0, event).view;
+    expect(members.map(({ condition }) => condition.state)).toEqual(['unknown', 'unknown', 'unknown']);
+    expect([verdict.kind, failovers]).toEqual(['unknown', []]);
+  });
+
+  it('is down if its port refuses, although the leader still counts a follower too many', () => {
+    const figures = { atMs: 30_000, followersInSync: 2 };
+    const watched = led().fails(1, 'refused').wait(30_000).says(3, 'leader', zxidIn(1), { figures });
+    expect(states(watched)[0]).toBe('down refused');
+  });
+
   it('keeps its history when its id is replaced by its server id', () => {
     const watched = new Watched(null, [1, 2]).fails(1, 'refused').fails(2, 'not-serving');
     const [first, second] = [1, 2].map((id) => changesOf(watched.view, id));
     watched.fold(1, { type: 'memberListed', name: 'zk2', address: 'zk2:2181' });
     watched.fold(2, { type: 'memberListed', name: 'zk1', address: 'zk1:2181' });
     expect([2, 1].map((id) => changesOf(watched.view, id))).toEqual([first, second]);
+  });
+});
+
+describe('the quorum', () => {
+  it('does not count a follower at an address that is not in the configuration', () => {
+    const members = [1, 2, 3].map((id) => ({ id, server: id, role: 'voter' as const }));
+    const watched = new Watched(null, [1, 2, 3, 4]).fold(0, {
+      type: 'membersConfigured',
+      members,
+      strays: [4],
+    });
+    watched.says(3, 'leader').says(1, 'follower').says(2, 'follower').says(4, 'follower');
+    expect(watched.view.verdict).toMatchObject({ kind: 'led', voters: 3, needed: 2, inStep: 3 });
+  });
+
+  it('counts all five given addresses, also one that has never answered', () => {
+    const watched = new Watched(null, [1, 2, 3, 4, 5]).fails(5, 'unreachable').says(1, 'leader');
+    for (const id of [2, 3, 4]) watched.says(id, 'follower');
+    expect(watched.view.verdict).toMatchObject({ kind: 'led', voters: 5, inStep: 4 });
+  });
+
+  it('has no known leader once a follower shows a later epoch than the leader', () => {
+    expect(led().says(1, 'follower', zxidIn(2)).view.verdict.kind).toBe('leaderUnseen');
+  });
+
+  it('is not called lost while it is unknown whether the others serve', () => {
+    const { verdict } = new Watched(THREE, [1, 2, 3]).fails(1, 'not-serving').view;
+    expect(verdict).toMatchObject({ kind: 'electing', isUncertain: true });
+  });
+});
+
+describe('the cause of a failover', () => {
+  it('does not name a follower that stops after the outage', () => {
+    const watched = new Watched(FIVE, [1, 2, 3, 4, 5]).says(5, 'leader');
+    for (const id of [1, 2, 3, 4]) watched.says(id, 'follower');
+    watched.wait(9_000).fails(5, 'refused');
+    for (const id of [1, 2, 3, 4]) watched.fails(id, 'not-serving');
+    watched.says(4, 'leader', zxidIn(2)).says(3, 'follower', zxidIn(2)).says(2, 'follower', zxidIn(2));
+    const { failovers } = watched.wait(1_000).says(4, 'leader', zxidIn(2)).fails(1, 'refused').view;
+    expect(failovers).toMatchObject([{ cause: { kind: 'leaderLost', absent: [{ member: 5 }] } }]);
   });
 });
 

@@ -51,6 +51,36 @@ describe('the verdict on an ensemble with an event feed', () => {
     expect(timeline.view.gap).toBeNull();
   });
 
+  it.each<[string, EventBody]>([
+    ['electing', { type: 'electionStarted', round: 2, ...because({ code: 'quoted', text: '' }) }],
+    ['syncing', { type: 'elected', round: 2, vote: { leader: 3, zxid: EPOCH, peerEpoch: 1 }, by: 'joined' }],
+  ])('does not count a follower that is %s as in sync', (reason, event) => {
+    const { members, verdict } = Timeline.serving().at(200, 1, event).view;
+    expect([members[0]?.condition, verdict]).toMatchObject([{ state: 'notServing', reason }, { inStep: 2 }]);
+  });
+
+  it('does not count a follower as in sync while its leader sends it a snapshot', () => {
+    const timeline = Timeline.serving().look(200, 1, 2).mode(210, 1, 'follower');
+    const { members, verdict } = timeline.at(220, 3, {
+      type: 'learnerSyncing',
+      learner: 1,
+      how: 'snap',
+      txns: 0,
+    }).view;
+    expect([members[0]?.condition.reason, verdict]).toMatchObject(['syncing', { inStep: 2 }]);
+  });
+
+  it('keeps a member killed whatever a poll reports, and then shows it as starting', () => {
+    const timeline = Timeline.serving().thread(200, 1, 'killed');
+    timeline.at(210, 1, {
+      type: 'statusUnavailable',
+      kind: 'timeout',
+      ...because({ code: 'quoted', text: '' }),
+    });
+    expect(timeline.view.members[0]).toMatchObject({ connections: 0, failure: { kind: 'killed' } });
+    expect(timeline.thread(300, 1, 'starting').view.members[0]?.condition.reason).toBe('starting');
+  });
+
   it('prefers a member’s own event to the result of an earlier poll', () => {
     const timeline = Timeline.serving();
     const late = { ...timeline.view.members[2], mode: 'leader' } as never;
@@ -210,6 +240,24 @@ describe('a recorded failover', () => {
     ]);
   });
 
+  it('has the highest round and the first establishment of the epoch, whatever a late member reports', () => {
+    const timeline = Timeline.serving().thread(200, 3, 'killed').look(207, 2, 3).look(208, 1, 2);
+    timeline.establish(290, 2, 2, [1]).at(400, 4, { type: 'epochEstablished', epoch: 2 });
+    expect([timeline.last?.round, timeline.last && electionMsOf(timeline.last)]).toEqual([3, 83]);
+  });
+
+  it('names the leader that was lost, not the follower that noticed it', () => {
+    const { last } = Timeline.serving().look(200, 1, 2).look(201, 2, 2);
+    expect(last?.cause).toMatchObject({ kind: 'leaderLost', member: 3 });
+  });
+
+  it('does not say that somebody killed a leader whose thread has failed', () => {
+    const reason = { code: 'quoted', text: 'out of memory' } as const;
+    const failed = { state: 'killed', untilMs: null, cause: 'failed', detail: reason.text, reason } as const;
+    const { last } = Timeline.serving().at(200, 3, { type: 'threadChanged', ...failed });
+    expect(last?.cause).toMatchObject({ kind: 'leaderLost', member: 3, text: reason.text });
+  });
+
   it('is not created when only a follower stops', () => {
     const timeline = Timeline.serving();
     const before = timeline.view.failovers.length;
@@ -277,6 +325,13 @@ describe('members that are only polled', () => {
     kind: 'refused',
     ...because({ code: 'quoted', text: 'nothing listens' }),
   };
+
+  it('have failovers that begin at the estimated time of the failure, by both clocks', () => {
+    const timeline = new Timeline();
+    timeline.at(0, 1, polled('follower')).at(0, 2, polled('follower')).at(0, 3, polled('leader'));
+    timeline.at(1_000, 3, gone, { sinceAtMs: 900, resolutionMs: 100 });
+    expect(timeline.last).toMatchObject({ startedMs: 1_000_900, startedAtMs: 900 });
+  });
 
   it('have failovers with the resolution of the poll', () => {
     const timeline = new Timeline();

@@ -9,6 +9,7 @@ import {
   verdictOf,
 } from '../src/index.ts';
 import { anyTrace, STATUS, source } from './events.ts';
+import { zxidIn } from './watched.ts';
 
 function fold(...bodies: [member: number, body: EventBody][]): EnsembleView {
   const stamp = source();
@@ -63,10 +64,40 @@ describe('foldEvent', () => {
     expect(view.members[1]).toMatchObject({ phase: 'broadcast', sync: { done: true } });
   });
 
+  it('replaces the figures with each status, also by a lower zxid', () => {
+    const later = { zxid: 3, sessions: 1, uptimeMs: 500, answerMs: 8, connections: 6 };
+    const view = fold(
+      [1, { type: 'statusPolled', status: { ...STATUS, sessions: 4, uptimeMs: 9_000 } }],
+      [1, { type: 'statusPolled', status: { ...STATUS, ...later } }],
+    );
+    expect(view.members[0]).toMatchObject({ ...later, epoch: null });
+  });
+
+  it('has no figures for an address at which several servers answer', () => {
+    const view = fold([1, { type: 'addressShared', isShared: true }], polled(1, 'follower'));
+    expect(view.members[0]).toMatchObject({ connections: null, latencyMs: null });
+  });
+
+  it('does not lower a zxid because of a late read', () => {
+    expect(fold(polled(1, 'leader'), [1, { type: 'zxidSeen', zxid: 6 }]).members[0]?.zxid).toBe(7);
+  });
+
+  it('takes the lower epoch of another tree that answers at the same addresses', () => {
+    const view = fold(
+      [1, { type: 'statusPolled', status: { ...STATUS, mode: 'leader', zxid: zxidIn(5) } }],
+      [0, { type: 'treeDoubted', zxids: { expected: zxidIn(5), found: zxidIn(2) } }],
+    );
+    expect(view.epoch).toBe(2);
+  });
+
   it('does not derive an epoch from a zxid without one', () => {
     const status = { ...STATUS, mode: 'leader', hasPlainZxid: true } as const;
     const view = fold(listed(1), listed(2), [1, { type: 'statusPolled', status }]);
     expect([view.epoch, view.members[0]?.epoch]).toEqual([null, null]);
+  });
+
+  it('records no failover for a standalone server that stops', () => {
+    expect(fold(listed(1), polled(1, 'standalone'), silent(1)).failovers).toEqual([]);
   });
 
   it('removes the failure of a member that answers again', () => {
@@ -155,6 +186,16 @@ describe('the verdict', () => {
       'servers that do not belong together',
       [listed(1), listed(2), polled(1, 'standalone'), polled(2, 'standalone')],
       { kind: 'split', standalone: [1, 2] },
+    ],
+    [
+      'an observer that no configuration names',
+      [polled(1, 'leader'), polled(2, 'follower'), polled(3, 'follower'), polled(4, 'observer')],
+      { kind: 'led', inStep: 3, voters: 3, needed: 2 },
+    ],
+    [
+      'a standalone server beside one that is down',
+      [listed(1), listed(2), polled(1, 'standalone'), silent(2)],
+      { kind: 'split', standalone: [1] },
     ],
     [
       'a disk that failed',

@@ -166,3 +166,16 @@ it('tells no length as 0, outside its bounds, or with a digit that they do not b
   });
   fc.assert(property, { seed: 1, numRuns: 300 });
 });
+
+it.each<[string, Parameters<typeof estimateOutage>[0], ReturnType<typeof estimateOutage>]>([
+  ['that its members reported', { gapMs: 125 }, { kind: 'exact', ms: 125 }],
+  ['that was too short to measure', { gapMs: 0 }, { kind: 'atMost', ms: 500 }],
+  ['that was missed', { gapMs: null, gapBoundsMs: { min: 0, max: 6_000 } }, { kind: 'atMost', ms: 6_000 }],
+  [
+    'that began before the start',
+    { cause: { kind: 'beforeStart' }, gapMs: 900 },
+    { kind: 'atLeast', ms: 900 },
+  ],
+])('states the length of an outage %s only as exactly as it is known', (_, outage, told) => {
+  expect(estimateOutage(outage)).toEqual(told);
+});
