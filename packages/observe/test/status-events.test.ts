@@ -4,6 +4,7 @@ import { systemClock } from '../src/clock.ts';
 import { between } from '../src/since.ts';
 import { StatusEvents } from '../src/status-events.ts';
 import { watch } from '../src/watched-member.ts';
+import { SRVR_LEADER } from './answers.ts';
 
 it.each([
   ['refused', 'not-serving', 'refused'],
@@ -43,3 +44,11 @@ it.each([
     expect(told).toMatchObject([between(Math.max(readMs, pollMs), nowMs)]);
   },
 );
+
+it('does not report a leader at an address that several servers share', () => {
+  const told: TimelineEvent[] = [];
+  const events = new StatusEvents({ clock: systemClock, onEvent: (event) => told.push(event) });
+  const member = { ...watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 }), isShared: true };
+  events.tell(member, { outcome: 'text', text: SRVR_LEADER }, 1, between(0, 0));
+  expect(told).toMatchObject([{ mode: 'follower' }, { status: { mode: 'follower' } }]);
+});

@@ -9,6 +9,8 @@ const REFUSED_WORD: Answer = {
   outcome: 'not-whitelisted',
   ...because({ code: 'quoted', text: 'not in 4lw.commands.whitelist' }),
 };
+const CLOSED: Answer = { outcome: 'refused', ...because({ code: 'nothingListens', at: 'h1:2181' }) };
+const TIMEOUT: Answer = { outcome: 'timeout', ...because({ code: 'quoted', text: 'no answer' }) };
 const member = (id: number): PolledMember => ({ id, name: `zk-${id}`, host: `h${id}`, port: 2181 });
 
 /** Test fixture around a status poller. The test answers the poller's requests itself. */
@@ -194,6 +196,60 @@ describe('StatusPoller', () => {
     expect(rig.said()).toEqual(['1 statusUnavailable not-zookeeper', '0 meansChanged failed']);
   });
 
+  it('dates a change between the last answered request and the first that shows it', async () => {
+    const rig = new Rig(1);
+    rig.poller.start();
+    rig.clock.pass(40);
+    await rig.answer('h1', 'srvr', text(SRVR_LEADER));
+    await rig.answer('h1', 'mntr', REFUSED_WORD);
+    expect(rig.events.at(-1)).toMatchObject({ status: { answerMs: 40 } });
+    rig.clock.pass(1_460);
+    await rig.answer('h1', 'srvr', TIMEOUT);
+    expect(rig.events.at(-1)).toMatchObject({ sinceAtMs: 500, resolutionMs: 500 });
+    while (rig.asked.length === 0) rig.clock.pass(500);
+    await rig.answer('h1', 'srvr', CLOSED);
+    expect(rig.events.at(-1)).toMatchObject({ kind: 'refused', sinceAtMs: rig.clock.nowMs() / 2 });
+  });
+
+  it.each<[string, Partial<PolledMember>, Answer, string]>([
+    ['a tunnel’s port is closed', { isForwarded: true }, CLOSED, '1 statusUnavailable unreachable'],
+    [
+      'a proxy cannot connect',
+      {},
+      { outcome: 'refused', ...because({ code: 'notForwarded', at: 'h1:2181' }) },
+      '1 statusUnavailable unreachable',
+    ],
+    [
+      'the proxy is down',
+      {},
+      { outcome: 'unreachable', ...because({ code: 'proxyFailed', at: 'proxy:1080', fault: 'down' }) },
+      '0 meansChanged failed',
+    ],
+  ])('does not report that a member refuses if %s', async (_, facts, answer, said) => {
+    const rig = new Rig(0);
+    rig.poller.relist([{ ...member(1), ...facts }]);
+    rig.said();
+    await rig.answer('h1', 'srvr', answer);
+    expect(rig.said()).toEqual([said]);
+  });
+
+  it('does not report a timeout while the member answers reads', async () => {
+    const rig = new Rig(1);
+    rig.poller.start();
+    rig.said();
+    rig.poller.heard(1);
+    await rig.answer('h1', 'srvr', TIMEOUT);
+    expect(rig.said()).toEqual([]);
+  });
+
+  it('ignores the answer from a member’s former address, and lists an IPv6 address in brackets', async () => {
+    const rig = new Rig(1);
+    rig.poller.start();
+    rig.poller.relist([{ ...member(1), host: '::1' }]);
+    await rig.answer('h1', 'srvr', CLOSED);
+    expect(rig.events.at(-1)).toMatchObject({ type: 'memberListed', address: '[::1]:2181' });
+  });
+
   it('ignores answers that arrive after it was stopped', async () => {
     const rig = new Rig(1);
     rig.poller.start();
@@ -296,6 +352,21 @@ describe('a poller with limited load', () => {
     poller.silent(1, since);
     await pass(50);
     expect(events.find(({ type }) => type === 'statusUnavailable')).toMatchObject({ member: 1, ...since });
+  });
+
+  it('reports the return of one member before the stop of the next, as in a rolling restart', async () => {
+    const { poller, events, pass, down } = sparing(() => REFUSED_WORD);
+    down.add('h2');
+    poller.start();
+    await pass(1_000);
+    down.delete('h2');
+    down.add('h1');
+    events.length = 0;
+    poller.hurry();
+    await pass(200);
+    const polls = events.filter(({ type, member }) => type.startsWith('status') && member !== 3);
+    expect(polls[0]).toMatchObject({ type: 'statusPolled', member: 2 });
+    expect(polls).toContainEqual(expect.objectContaining({ type: 'statusUnavailable', member: 1 }));
   });
 
   it('polls less and less often while an outage lasts', async () => {
