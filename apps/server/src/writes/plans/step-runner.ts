@@ -260,8 +260,9 @@ export class StepRunner {
   }
 
   /**
-   * Whether children may be created below a znode that another client has created instead of the job. A copy never
-   * mixes with such a subtree. An import or a restore needs the planned ACL, with which it compared the children's.
+   * Whether children may be created below a znode that another client has created instead of the job. A copy stays
+   * out of it, except for the children that were sent in one batch with their parent. An import or a restore needs the
+   * planned ACL, with which it compared the children's.
    */
   #mayEnter(step: CreateStep, now: Live): boolean {
     const { kind } = this.#job.spec;
