@@ -1,12 +1,16 @@
 // @vitest-environment happy-dom
-import { fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, screen } from '@testing-library/react';
 import type { GuardView } from '@vivarium/contract';
-import { expect, it, vi } from 'vitest';
+import { Plus } from 'lucide-react';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { GuardButton } from '../../../src/shared/guard/guard-button.tsx';
 import { GuardDialog } from '../../../src/shared/guard/guard-dialog.tsx';
 import { GuardFields, useGuardDraft } from '../../../src/shared/guard/guard-fields.tsx';
 import { UnlockDialog } from '../../../src/shared/guard/unlock-dialog.tsx';
+import { unlockStep } from '../../../src/shared/guard/unlock-step.ts';
+import { WriteButton } from '../../../src/shared/guard/write-button.tsx';
 import { live } from '../../../src/shared/stores/live.ts';
-import { button, fill, OPEN, PageBench, press, report, settle } from '../../page-bench.tsx';
+import { button, fill, OPEN, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 
 const LOCKED: GuardView = { ...OPEN, mode: 'locked' };
 const ignore = (): void => {};
@@ -75,4 +79,61 @@ it('changes the safe mode, and adds or removes one protected path without losing
     { action: 'protect', prefixes: ['/a', '/b', '/c'] },
     { action: 'protect', prefixes: ['/b'] },
   ]);
+});
+
+describe('the lock in the frame', () => {
+  const unlock = { reason: 'a rollback', ticket: 'T-1' };
+  beforeEach(() => {
+    const now = vi.spyOn(Date, 'now').mockReturnValue(1_000_000);
+    return () => {
+      now.mockRestore();
+      unlockStep.set(null);
+    };
+  });
+
+  it('counts down by the server’s clock, and can be extended in its last two minutes', async () => {
+    const bench = new PageBench();
+    const guard = { ...LOCKED, unlockedUntilMs: 1_125_000 };
+    bench.answers['/guard'] = () => ({ ...guard, unlock, unlockedUntilMs: 1_906_000 });
+    report({ guard, skewMs: 0 });
+    await bench.show(<GuardButton />);
+    expect(textOf('guard')).toBe('2:05');
+    report({ guard: { ...guard, unlock } });
+    expect(textOf('own-lock')).toBe('Unlocked for you2:05Lock now');
+    report({ skewMs: 6_000 });
+    expect(textOf('own-lock')).toBe('Unlocked for you1:59Extend 15 min');
+    await press('Extend 15 min');
+    expect(textOf('guard')).toBe('Unlocked for you15:00');
+    await press('Lock now');
+    expect(bench.posts.map(([, body]) => body)).toEqual([
+      { action: 'unlock', name: 'local', ...unlock },
+      { action: 'lock' },
+    ]);
+  });
+
+  it('starts a held write only after the user has unlocked', async () => {
+    const [bench, onWrite] = [new PageBench(), vi.fn()];
+    bench.answers['/guard'] = () => ({ ...LOCKED, unlock, unlockedUntilMs: 1_900_000 });
+    report({ guard: LOCKED });
+    await bench.show(
+      <>
+        <GuardButton />
+        <WriteButton icon={Plus} path="/a" onWrite={onWrite}>
+          Write
+        </WriteButton>
+      </>,
+    );
+    await press('Write');
+    expect([textOf('guard'), unlockStep.get()]).toEqual(['Writes: locked', null]);
+    report({ guard: { ...LOCKED, unlock } });
+    expect(textOf('own-lock')).toBe('Writes lockedUnlock…');
+    await press('Write');
+    await act(() => vi.dynamicImportSettled());
+    await settle();
+    expect(onWrite).not.toHaveBeenCalled();
+    fill('Reason, kept in the audit log; at least 10 characters', 'a rollback');
+    fill('Type local to confirm', 'local');
+    await press('Unlock for 15 minutes');
+    expect([onWrite.mock.calls.length, unlockStep.get()]).toEqual([1, null]);
+  });
 });
