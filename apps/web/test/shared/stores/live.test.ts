@@ -1,4 +1,5 @@
 import {
+  type Change,
   type EnsembleView,
   EVENTS_KEPT,
   type EventView,
@@ -6,7 +7,10 @@ import {
   type ServerMessage,
 } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { foldMessage, type Live } from '../../../src/shared/stores/live.ts';
+import { foldMessage, type Live, treeAsOfMs } from '../../../src/shared/stores/live.ts';
+import * as samples from '../../pages/ensemble/members.ts';
+import { summary } from '../../pages/failover/failovers.ts';
+import { heldJob } from '../jobs/held-job.ts';
 
 const member = { id: 1, name: 'zk-1', mode: 'standalone', connections: 1 } as MemberView;
 const ensemble = { label: 'local', members: [member], client: { state: 'connecting' } } as EnsembleView;
@@ -140,5 +144,49 @@ describe('state of the page', () => {
     const fault = { code: 'NO_SESSION', meaning: 'm', next: 'n' };
     const now = foldMessage(foldMessage(before, reset, 0), { type: 'refused', fault }, 1);
     expect([now.link.state, now.ensemble?.label, now.heardAtMs]).toEqual(['refused', 'local', 0]);
+  });
+});
+
+describe('a change from the stream', () => {
+  const other = { ...heldJob, id: 'j2' };
+  const first = foldMessage(
+    before,
+    { ...reset, ensemble: samples.ensemble({ failovers: [summary] }), jobs: [heldJob, other] },
+    10_000,
+  );
+  const after = (...changes: Change[]): Live =>
+    foldMessage(first, { type: 'batch', seq: 4, nowMs: 10_500, changes }, 10_000);
+
+  it('replaces only the member or the job that it names', () => {
+    const ended = { ...heldJob, state: 'done' } as const;
+    const now = after(
+      { kind: 'member', member: samples.member(3, { mode: 'looking' }) },
+      { kind: 'job', job: ended },
+    );
+    expect(now.ensemble?.members.map(({ mode }) => mode)).toEqual([
+      'follower',
+      'leader',
+      'looking',
+      'observer',
+    ]);
+    expect(now.jobs).toEqual([ended, other]);
+  });
+
+  it('replaces the safe mode and the state of the session', () => {
+    const guard = { ...reset.guard, mode: 'locked' } as const;
+    const client = { ...samples.ensemble().client, behindSinceMs: 7 };
+    const now = after({ kind: 'guard', guard }, { kind: 'client', client });
+    expect([first.guard, now.guard, now.ensemble?.client]).toEqual([reset.guard, guard, client]);
+    expect([first, now, { ...first, link: { state: 'stale' } as const }].map(treeAsOfMs)).toEqual([
+      null,
+      7,
+      10_500,
+    ]);
+  });
+
+  it('removes a failover that was withdrawn', () => {
+    expect(
+      after({ kind: 'failover', failover: { ...summary, isWithdrawn: true } }).ensemble?.failovers,
+    ).toEqual([]);
   });
 });
