@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { cleanup, render, screen } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { TreeAct } from '../../../src/pages/tree/tree-keys.ts';
@@ -62,6 +62,20 @@ describe('tree rows', () => {
   it('are rendered only for the visible part of 100,000 children', () => {
     show(Array.from({ length: 100_000 }, (_, index) => `n${String(index).padStart(6, '0')}`));
     expect(screen.getAllByRole('treeitem').length).toBeLessThan(100);
+  });
+
+  it('show their size, and tick or open a menu for their own path', () => {
+    const acts = show(['a']);
+    const row = screen.getByText('a').closest('[role=treeitem]') as HTMLElement;
+    expect([row.textContent, row.getAttribute('aria-expanded')]).toEqual(['a3 B', null]);
+    fireEvent.click(row, { ctrlKey: true });
+    fireEvent.click(row, { shiftKey: true });
+    fireEvent.click(row.querySelector('[data-box]') as Element);
+    fireEvent.contextMenu(row);
+    expect(acts).toMatchObject([
+      ...['ctrl', 'range', 'box'].map((by) => ({ act: 'tick', by, path: '/a' })),
+      { act: 'actions', path: '/a' },
+    ]);
   });
 
   it('react to keys and clicks', async () => {

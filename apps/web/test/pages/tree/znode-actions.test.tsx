@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { act, fireEvent, screen } from '@testing-library/react';
+import { act, fireEvent, renderHook, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { asked } from '../../../src/pages/tree/actions/asked.ts';
@@ -7,7 +7,11 @@ import { useRowKeys } from '../../../src/pages/tree/actions/use-action-keys.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';
 import { CellReview } from '../../../src/pages/tree/children/cell-review.tsx';
+import { leaveSelection, selected } from '../../../src/pages/tree/selection/selected.ts';
+import { NOTHING } from '../../../src/pages/tree/selection/selection.ts';
+import { useTicks } from '../../../src/pages/tree/selection/use-ticks.ts';
 import { drafts } from '../../../src/shared/stores/drafts.ts';
+import type { NodeRow } from '../../../src/shared/stores/known.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import { say, toast } from '../../../src/shared/ui/toast.ts';
@@ -19,6 +23,7 @@ const ignore = (): void => {};
 afterEach(async () => {
   act(() => {
     asked.set(null);
+    selected.set(NOTHING);
     drafts.delete('/a');
   });
   await act(() => vi.dynamicImportSettled());
@@ -44,6 +49,22 @@ describe('the keys of a row', () => {
     expect(asked.get()).toBeNull();
     key('/a', { key: 'Delete' });
     expect(asked.get()).toEqual({ what: 'delete', scope: { path: '/a' } });
+  });
+
+  it('ask to delete the range that was ticked in the tree, until the user turns to another znode', async () => {
+    await show();
+    const rows = ['/b', '/c', '/d', '/d/e', '/d/f'].map(
+      (path) =>
+        ({ kind: 'node', path, depth: 1, stat: null, mark: path === '/c' ? 'deleted' : null }) as NodeRow,
+    );
+    const tick = renderHook(() => useTicks(rows, '/a')).result.current;
+    tick({ act: 'tick', by: 'box', path: '/b' });
+    tick({ act: 'tick', by: 'range', path: '/d/e' });
+    key('/a', { key: 'Delete' });
+    expect(asked.get()?.scope).toEqual({ path: '/', paths: ['/b', '/d/e'] });
+    leaveSelection();
+    key('/a', { key: 'Delete' });
+    expect(asked.get()?.scope).toEqual({ path: '/a' });
   });
 
   it('run an offered undo once, and never confirm its warning', async () => {
