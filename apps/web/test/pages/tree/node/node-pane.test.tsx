@@ -4,13 +4,14 @@ import { EditorView } from '@codemirror/view';
 import { QueryObserver } from '@tanstack/react-query';
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
-import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { AclPart } from '../../../../src/pages/tree/node/acl-part.tsx';
 import { CodeArea } from '../../../../src/pages/tree/node/code/lazy-code-area.ts';
 import { CreateDialog } from '../../../../src/pages/tree/node/create-dialog.tsx';
 import { DeleteDialog } from '../../../../src/pages/tree/node/delete-dialog.tsx';
 import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
 import { templateOf } from '../../../../src/pages/tree/node/template.ts';
+import { rememberView } from '../../../../src/pages/tree/node/value/chosen-views.ts';
 import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api/tree.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
@@ -567,4 +568,66 @@ it('names the member that a znode was read from only while that member is far be
   expect(textOf('read-from')).toBeUndefined();
   report({ ensemble: ensemble({ members: [member(1, { lagTxns: 500 })] }) });
   expect(textOf('read-from')).toBe('read from zk-1');
+});
+
+describe('a value that is not plain UTF-8', () => {
+  async function openBytes(bytes: string, search = ''): Promise<void> {
+    bench.answers['/tree/node'] = () => ({ ...nodeOf(''), data: btoa(bytes) });
+    await bench.show(<NodePane onCreate={ignore} />, `tree?path=/a${search}`);
+  }
+
+  it.each([
+    ['&as=base64', btoa('old'), 'old', 'new', btoa('new')],
+    ['&show=hex', 'A', '41', '00 ff', '\x00\xff'],
+  ])('is shown and saved in the view %s', async (search, stored, text, typed, sent) => {
+    await openBytes(stored, search);
+    expect(shown().trim()).toBe(text);
+    type(typed);
+    await save();
+    expect(bench.posts).toMatchObject([['/tree/set', { data: btoa(sent) }]]);
+  });
+
+  it('is edited only after its character set was chosen, and only with characters of that set', async () => {
+    onTestFinished(() => rememberView('/a', undefined));
+    await openBytes('name=caf\xe9 noir');
+    expect(screen.queryByLabelText('Data of the node, editable')).toBeNull();
+    fireEvent.click(screen.getByText(/: café$/));
+    await settle();
+    type('name=配置');
+    expect(button('Review changes').disabled).toBe(true);
+    type('name=thé');
+    await save();
+    expect(bench.posts).toMatchObject([['/tree/set', { data: btoa('name=th\xe9') }]]);
+  });
+
+  it.each(['/tree/set', '/tree/create'])('is sent to %s exactly as it is in a file', async (route) => {
+    if (route === '/tree/set') await open('old');
+    else
+      await bench.show(
+        <CreateDialog parent="/a" name="" onClose={ignore} onMade={ignore} onAdded={ignore} />,
+      );
+    const file = { name: 'key', size: 3, arrayBuffer: async () => Uint8Array.of(0, 255, 13).buffer };
+    fireEvent.change(document.querySelector('[type=file]') as Element, { target: { files: [file] } });
+    await settle();
+    await press(route === '/tree/set' ? 'Save' : 'Create');
+    const path = route === '/tree/set' ? '/a' : '/a/key';
+    expect(bench.posts).toMatchObject([[route, { path, data: btoa('\x00\xff\r') }]]);
+  });
+});
+
+it('creates a znode again with its data and its ACL, and never with an empty ACL', async () => {
+  const like = { data: 'old', acl: [{ scheme: 'ip', id: '::1', perms: 3 }] };
+  bench.answers['/tree/create'] = () => refusal('NODEEXISTS');
+  await bench.show(
+    <CreateDialog parent="/a" name="q/" like={like} onClose={ignore} onMade={ignore} onAdded={ignore} />,
+  );
+  fill('Node type', 'ephemeral-sequential');
+  screen.getByText('create -s -e /a/q/ ip:::1:rw');
+  await press('Create');
+  expect(bench.posts).toMatchObject([
+    ['/tree/create', { path: '/a/q/', data: base64('old'), acl: like.acl }],
+  ]);
+  expect(screen.getByRole('alert').textContent).toContain('NODEEXISTS');
+  fireEvent.click(screen.getByLabelText('Remove this entry'));
+  expect(button('Create').disabled).toBe(true);
 });
