@@ -139,6 +139,39 @@ describe('the page Ensemble', () => {
     expect(askedControls.get()).toEqual([{ action: 'cut', a: 1, b: 2 }]);
   });
 
+  it('names each member’s server id and role, and offers only the actions that fit its state', async () => {
+    const bench = new PageBench();
+    const actions = (name: string) => texts(`[data-testid=actions-${name}] button`);
+    const members = [
+      member(1, { server: 11, state: 'down', thread: 'killed' }),
+      member(2, { server: 12, mode: 'leader', version: '3.9.5-vivarium-1.0.0' }),
+      member(3, { server: 13, version: '3.9.5-vivarium-1.0.0' }),
+      member(4, { server: 14, mode: 'observer', role: 'observer' }),
+    ];
+    report({ ensemble: ensemble({ members }) });
+    await bench.show(<EnsemblePage />, 'ensemble?member=1');
+    expect(texts('tr[data-kind] th')).toEqual([
+      'zk-1server.11',
+      'zk-2server.12',
+      'zk-3server.13',
+      'zk-4server.14 · observer',
+    ]);
+    expect(all('tr[data-kind]').map((row) => row.dataset.kind)).toEqual([
+      'down',
+      'leader',
+      'follower',
+      'observer',
+    ]);
+    expect([actions('zk-1'), texts('[data-old=true]')]).toEqual([['Start'], ['0x700000001']]);
+    report({ ensemble: ensemble({ members, capabilities: [] }) });
+    await bench.go('ensemble?member=3');
+    expect(actions('zk-3')).toEqual([]);
+    await bench.go('ensemble?member=2');
+    expect(actions('zk-2')).toEqual([expect.stringMatching(/^Hand over/)]);
+    report({ ensemble: ensemble({ members: members.toSpliced(2, 1), capabilities: [] }) });
+    expect(actions('zk-2')).toEqual([]);
+  });
+
   it('asks before it kills the selected member', async () => {
     const bench = new PageBench();
     await bench.show(<EnsemblePage />, 'ensemble?member=3');

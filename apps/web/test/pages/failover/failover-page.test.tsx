@@ -294,6 +294,20 @@ describe('the diagram of the page Failover', () => {
     expect([ring(), looks('plain'), looks('silent')]).toEqual([expect.stringMatching(/epoch7/i), 1, 1]);
   });
 
+  it('draws each state of a lane up to the next one, and dims the sentences that a replay has not reached', async () => {
+    await openPage(ensemble({ failovers: [summary] }), 'failover/3?t=100');
+    const bands = [...screen.getByTestId('lane-zk-2').querySelectorAll('li')];
+    expect(bands.map(({ dataset, textContent }) => [dataset.state, textContent?.toLowerCase()])).toEqual([
+      ['follower', 'follower'],
+      ['looking', 'electing'],
+      ['syncing', 'syncing'],
+      ['leader', 'leader'],
+    ]);
+    const ends = bands.map(({ style }) => expect.closeTo(100 - Number.parseFloat(style.right), 1));
+    expect([...bands.slice(1).map(({ style }) => Number.parseFloat(style.left)), 100]).toEqual(ends);
+    expect(statesIn('[data-testid=failover-numbers] li', 'data-ahead')).toEqual(['false', 'false', 'true']);
+  });
+
   it('follows a change of mode, vote and epoch while it is live', async () => {
     await openPage(ensemble());
     const { members, standing } = ensemble();
