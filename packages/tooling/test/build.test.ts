@@ -7,7 +7,6 @@ import { longFolder } from '../../platform/test/fake.ts';
 import { root } from './sources.ts';
 
 const SCRIPTS = 'packages/tooling/scripts';
-const EVERYTHING = ['tsc', 'pack', 'types', 'vite'];
 
 let clone: string;
 
@@ -32,6 +31,12 @@ function run(script: string, env: NodeJS.ProcessEnv = {}) {
   const file = join(clone, SCRIPTS, `${script}.mjs`);
   const { stdout, status } = spawnSync(process.execPath, [file], { env, encoding: 'utf8' });
   return { stdout, status, ran: [...stdout.matchAll(/^ran (\w+)$/gm)].map(([, name]) => name) };
+}
+
+/** The page is built beside the other steps, which keep their order. */
+function expectEverything(ran: readonly (string | undefined)[]): void {
+  expect(ran).toContain('vite');
+  expect(ran.toSpliced(ran.indexOf('vite'), 1)).toEqual(['tsc', 'pack', 'types']);
 }
 
 beforeEach(() => {
@@ -67,14 +72,14 @@ it('npm run build completes what npm start has built', () => {
 });
 
 it('a changed source rebuilds the parts that use it, also if npm start came first', () => {
-  expect(run('prepare').ran).toEqual(EVERYTHING);
+  expectEverything(run('prepare').ran);
   put('apps/web/src/main.tsx', 'changed');
   expect(run('build').ran).toEqual(['vite']);
   put('apps/server/src/main.ts', 'changed');
   expect(run('start').ran).toEqual(['pack', 'vivarium']);
   expect(run('build').ran).toEqual(['tsc', 'pack', 'types']);
   put('packages/jute/src/index.ts');
-  expect(run('build').ran).toEqual(EVERYTHING);
+  expectEverything(run('build').ran);
 });
 
 it('builds the bundle again after a check of types, because the launcher would pass it over', () => {
@@ -85,8 +90,9 @@ it('builds the bundle again after a check of types, because the launcher would p
 });
 
 it('a step runs again after it has failed, or if its output was removed', () => {
+  run('start');
   expect(run('build', { FAILING: 'tsc' })).toMatchObject({ ran: ['tsc'], status: 2 });
-  expect(run('build').ran).toEqual(EVERYTHING);
+  expect(run('build').ran).toEqual(['tsc', 'pack', 'types']);
   rmSync(join(clone, 'apps/cli/dist/packed'), { recursive: true });
   expect(run('start').ran).toEqual(['pack', 'vivarium']);
   expect(run('build').ran).toEqual(['tsc', 'pack', 'types']);
