@@ -20,6 +20,24 @@ const FULL_DISK = [
 const ofApplication = (rule: string, application: string) =>
   staged(rule, undefined, { subject: { kind: 'znode', name: `/${application}`, application } });
 
+describe('a follower that the leader misses, but does not name', () => {
+  const missed = staged('member-silent', undefined, {
+    someOf: { names: ['10.0.0.2:2181', '10.0.0.3:2181'], n: 1 },
+  });
+  const symptomsBeside = (other: Staged) =>
+    viewOf([missed, other]).findings.flatMap(({ rule, symptomOf }) => (symptomOf === undefined ? [] : rule));
+
+  it('is explained only by a fault that stops one of the possible members', () => {
+    expect(symptomsBeside(staged('cannot-load', 2))).toEqual(['member-silent']);
+    expect(symptomsBeside(staged('cannot-load', 1))).toEqual([]);
+    expect(symptomsBeside(staged('member-fault', 2))).toEqual([]);
+  });
+
+  it('does not explain the lag of another member', () => {
+    expect(symptomsBeside(staged('lag', 1))).toEqual([]);
+  });
+});
+
 describe('a cause', () => {
   it('is counted once, and holds back the fixes of its symptoms', () => {
     const { verdict, findings } = viewOf(FULL_DISK);

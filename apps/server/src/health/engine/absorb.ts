@@ -112,12 +112,12 @@ function reaches(
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
   // An application that was broken before ZooKeeper failed, or went out of sight, will still be broken afterwards.
   if (symptom.finding.subject.application !== undefined && symptom.sinceMs < cause.sinceMs) return false;
-  if (scope !== 'subject') return true;
-  const names = namesOf(subject);
+  if (scope === 'ensemble' || scope === 'quorum') return true;
   if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
+  const names = cause.found.someOf?.names ?? namesOf(subject);
+  if (scope === 'subject') return namesOf(symptom.finding.subject).every((name) => names.includes(name));
   const { someOf } = symptom.found;
-  if (someOf !== undefined) return someOf.names.filter((name) => names.includes(name)).length >= someOf.n;
-  return namesOf(symptom.finding.subject).every((name) => names.includes(name));
+  return someOf !== undefined && someOf.names.filter((name) => names.includes(name)).length >= someOf.n;
 }
 
 function namesOf({ kind, name }: FindingSubject): string[] {

@@ -3,11 +3,12 @@ import type { Finding } from '@vivarium/contract';
 /**
  * Which findings a cause reaches.
  * - `subject`: those about the same member, client or znode.
+ * - `count`: those that only count members, if the cause names as many of the possible ones.
  * - `application`: those about the same application.
  * - `ensemble`: all of them.
  * - `quorum`: all of them, unless a member is silent for a reason that no finding names.
  */
-export type Scope = 'subject' | 'application' | 'ensemble' | 'quorum';
+export type Scope = 'subject' | 'count' | 'application' | 'ensemble' | 'quorum';
 
 /** A rule is named by its id, or as `id:key` to match only the findings with that key. */
 export interface Explanation {
@@ -56,6 +57,8 @@ export const EXPLANATIONS: readonly Explanation[] = [
 
   // A member that does not serve.
   { causes: MEMBER_FAULTS, symptoms: [...OUT, 'lag', 'peer-unreachable', 'join-loop'], scope: 'subject' },
+  // A member can still follow after the other faults, so the leader may miss a different one.
+  { causes: ['cannot-load', 'epoch-files', 'last-error'], symptoms: ['member-silent'], scope: 'count' },
   { causes: [OWN_HOST], symptoms: ['member-silent'], scope: 'subject' },
   { causes: ['certificate'], only: hasExpired, symptoms: OUT, scope: 'subject' },
   {

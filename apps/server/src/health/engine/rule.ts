@@ -24,7 +24,7 @@ export interface FindingDraft {
   readonly isCrowd?: boolean;
   /** The `key` of a summary of the same rule. The finding is listed below it, because they are one event. */
   readonly partOf?: string;
-  /** Set if it is about `n` of these subjects, but cannot tell which. A cause that is about as many explains it. */
+  /** Set if it is about `n` of these subjects, but cannot tell which. */
   readonly someOf?: { readonly names: readonly string[]; readonly n: number };
   /** Marks a cause that is only probable. It then absorbs no symptoms. */
   readonly isGuess?: boolean;
