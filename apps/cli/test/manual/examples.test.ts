@@ -40,7 +40,7 @@ const scripts = PAGES.filter((page) => !FOR_DEVELOPERS.test(page))
   // A translation usually has the commands of its English page.
   .filter(({ blocks }, index, all) => all.findIndex((each) => `${each.blocks}` === `${blocks}`) === index);
 
-it.each(scripts)('runs the sh blocks of $page', { timeout: 60_000 }, async ({ blocks }) => {
+it.each(scripts)('runs the sh blocks of $page', async ({ blocks }) => {
   const obstacles = blocks.flatMap((block) => obstacleIn(block) ?? []);
   expect(obstacles, 'mark a block that cannot run here as console').toEqual([]);
   const folder = mkdtempSync(join(tmpdir(), 'vivarium-manual-'));

@@ -63,7 +63,7 @@ it.each<[keyof typeof UNDOS, string, string, LiveNode | null]>([
   ['ACL change', 'has the old ACL again', 'same', node({ aversion: 3 }, RESTORED)],
   ['unconfirmed ACL change', 'got that write', 'due', node()],
   ['unconfirmed ACL change', 'got another client’s ACL', 'BADVERSION', node({}, { acl: THEIR_ACL })],
-  ['delete', 'is back as it was', 'same', node(ANEW, RESTORED)],
+  ['delete', 'was created again with its old data and ACL', 'same', node(ANEW, RESTORED)],
   ['delete', 'is back with another ACL', 'NODEEXISTS', node(ANEW, { data: OLD })],
   ['delete', 'is back as an ephemeral node', 'NODEEXISTS', node(ANEW, { ...RESTORED, made: nodeKind(1n) })],
   ['unconfirmed delete', 'was never deleted', 'same', node()],

@@ -26,7 +26,7 @@ export function useUndoState({ undo }: JobView): 'undoing' | 'undone' | 'partlyU
 }
 
 /**
- * Runs a mutation that starts or changes a job, and adds the returned job to the live store at once, before the
+ * Runs a mutation that starts or changes a job. A new or resumed job is in the live store at once, before the
  * WebSocket reports it. `job` follows the job of the last request.
  */
 export function useJobSubmit<Variables>(
