@@ -44,6 +44,8 @@ const OWN_FIELDS = /^(system_properties|sysp)/;
 const SUBSET = /^(monitor|mntr)/;
 /** The link to the command that our server lacks; see DIVERGENCE.md. */
 const MISSING_LINK = /^.*>shed_connections<.*\n<br\/>\n/m;
+/** The fields for which our server has the names of 3.9; see DIVERGENCE.md. */
+const RENAMED = /"jvm\.memory\./g;
 /** Number of restores that are interrupted by a kill. */
 const KILL_ROUNDS = 12;
 const LOGIN = { authorization: 'digest admin:secret' };
@@ -126,7 +128,10 @@ function compareAnswers(command: string, theirs: Answer, ours: Answer): void {
     return;
   }
   if (theirs.type !== ours.type) throw new Error(`type ${ours.type} instead of ${theirs.type}`);
-  const values = { theirs: JSON.parse(theirs.text), ours: JSON.parse(ours.text) };
+  const values = {
+    theirs: JSON.parse(theirs.text.replace(RENAMED, '"os.memory.')),
+    ours: JSON.parse(ours.text),
+  };
   if (OWN_FIELDS.test(command)) return;
   const isEqual = EQUAL_VALUES.test(command);
   const [expected, found] = [shapeOf(values.theirs, isEqual), shapeOf(values.ours, isEqual)];
