@@ -75,6 +75,16 @@ describe.each([2, 3])('the last of %i failovers', (id) => {
     expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
   });
 
+  it.each([
+    [{ state: 'down', thread: 'killed', mode: null }, false],
+    [{ mode: 'looking', phase: 'synchronization' }, false],
+    [{ isolated: true }, false],
+    [{ state: 'unknown', thread: null, mode: null, isPolled: false }, true],
+  ] as const)('is the heading beside a member with %j: %s', async (facts, isHeading) => {
+    await openPage({ ...shown, members: shown.members.with(0, member(1, facts)) });
+    expect(document.querySelector('h1')?.textContent?.includes(sentenceOf(id))).toBe(isHeading);
+  });
+
   it('is described and linked on the Overview', async () => {
     await new PageBench().show(<EnsemblePane ensemble={shown} />);
     expect(document.body.textContent).toMatch(
