@@ -91,12 +91,12 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
     await page.goto(`${vivarium.origin}/c/local/applications?app=solr:/demo/solr`);
     await page.getByRole('button', { name: 'Stop solr-1' }).click();
     await page.locator('[data-testid=application-verdict][data-state=now]').waitFor();
+    await page.goto(`${vivarium.origin}/c/local/health`);
+    await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
+    await capture(page, 'health', /^\d+ problem/);
     await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
     await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
-    // By now, the findings with a hold time are listed too.
-    await page.setViewportSize(LAPTOP);
-    await show('health', 'health', /^\d+ problem/);
   } finally {
     stop.abort();
     await reading;
