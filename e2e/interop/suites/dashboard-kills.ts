@@ -14,12 +14,13 @@ import type {
 import { Random } from '../../../packages/engine/test/fuzz/random.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import { freshDirectory, startServer } from '../../harness/index.ts';
+import { runs } from '../../harness/runs.ts';
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { isRelease } from '../form.ts';
 import type { Suite } from '../report.ts';
 import { subject } from '../subject.ts';
 
-const KILLS = isRelease ? 200 : 8;
+const KILLS = isRelease ? runs(40) : 8;
 /** Maximum random delay before the dashboard is killed. It is short, so that writes are still in progress. */
 const LIFE_MAX_MS = 400;
 const NODES = 1_200;

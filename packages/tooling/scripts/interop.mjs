@@ -16,7 +16,11 @@ const { values, positionals: names } = parseArgs({
 await ensureInstalled();
 await ensureBuilt();
 
-const env = { VIVARIUM_RELEASE: values.release ? '1' : '', VIVARIUM_SUBJECT: values.subject };
+const env = {
+  VIVARIUM_RELEASE: values.release ? '1' : '',
+  VIVARIUM_SUBJECT: values.subject,
+  VIVARIUM_TEST_SCALE: process.env.VIVARIUM_TEST_SCALE ?? '1',
+};
 const specOf = (name) => `${name.replaceAll(' ', '-')}.spec.ts`;
 const isSpec = (name) => existsSync(join(root, 'e2e/interop/browser', specOf(name)));
 const others = names.filter((name) => !isSpec(name));

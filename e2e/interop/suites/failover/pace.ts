@@ -20,3 +20,6 @@ export const LASTING_MS = isRelease ? 40_000 : 0;
 
 /** Chooses the victims, the order of the events and their timing. */
 export const SEED = Number(process.env.VIVARIUM_KILL_SEED ?? 1);
+
+/** Whether `VIVARIUM_SET_UP`, a regular expression, chooses the cell or the set-up of this name. */
+export const isChosen = (name: string): boolean => new RegExp(process.env.VIVARIUM_SET_UP ?? '').test(name);

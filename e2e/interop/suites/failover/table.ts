@@ -4,6 +4,7 @@ import type { SuiteReport } from '../../report.ts';
 import { type Cell, gradeCell, logOf } from './cell.ts';
 import { Cluster } from './cluster.ts';
 import { EVENTS, type Step } from './events.ts';
+import { isChosen } from './pace.ts';
 import type { SetUp } from './set-ups.ts';
 import { Watcher } from './watcher.ts';
 import { WAYS } from './ways.ts';
@@ -60,10 +61,8 @@ export async function runRows(
 
 /** Returns the part of a set-up whose cells match the pattern in `VIVARIUM_SET_UP`. */
 function chosenPart(setUp: SetUp): SetUp[] {
-  const pattern = new RegExp(process.env.VIVARIUM_SET_UP ?? '');
-  const isChosen = (way: string, event: string): boolean => pattern.test(nameOf(setUp, way, event));
-  const ways = setUp.ways.filter((way) => setUp.events.some((event) => isChosen(way, event)));
-  const events = setUp.events.filter((event) => ways.some((way) => isChosen(way, event)));
+  const ways = setUp.ways.filter((way) => setUp.events.some((event) => isChosen(nameOf(setUp, way, event))));
+  const events = setUp.events.filter((event) => ways.some((way) => isChosen(nameOf(setUp, way, event))));
   return ways.length === 0 ? [] : [{ ...setUp, ways, events }];
 }
 

@@ -4,9 +4,11 @@ const drills = (...args) => ({ arguments: () => [...FROM_SOURCE, 'e2e/drills/run
 /** Stages already run side by side. With more drills at once, the servers stall, and Health reports that. */
 const check = (...args) => drills('check', '--at-once', '1', ...args);
 
+const PARTS = Array.from({ length: 12 }, (_, at) => `${at + 1}/12`);
+
 /** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
 function allDrills(name, form, ...args) {
-  return ['1/4', '2/4', '3/4', '4/4'].map((part) => ({
+  return PARTS.map((part) => ({
     name: `${name}: ${part}`,
     [form]: check('--part', part, ...args),
   }));

@@ -2,11 +2,16 @@ const shortForm = (suite) => ({ arguments: () => ['packages/tooling/scripts/inte
 const longForm = (suite) => ({ arguments: () => [...shortForm(suite).arguments(), '--release'] });
 const bothForms = (suite) => ({ gate: shortForm(suite), long: longForm(suite) });
 
-/** Runs the long form of a suite with the gate's fixed seed, and with a fresh one in the long check. */
-function seeded(suite, variable) {
-  const form = { ...longForm(suite), environment: (seed) => ({ [variable]: `${seed}` }) };
-  return { gate: form, long: form };
+/** Runs the long form of a suite with the gate's fixed seed; the long check takes a fresh one, and more rounds. */
+function seeded(suite, variable, more = {}) {
+  const form = (scale) => ({
+    ...longForm(suite),
+    environment: (seed) => ({ [variable]: `${seed}`, VIVARIUM_TEST_SCALE: scale, ...more }),
+  });
+  return { gate: form('1'), long: form('5') };
 }
+
+const kills = (setUps) => seeded('failover: kills', 'VIVARIUM_KILL_SEED', { VIVARIUM_SET_UP: setUps });
 
 function forApplications(name, suite, kinds) {
   return kinds.map((kind) => ({
@@ -40,11 +45,8 @@ export const DASHBOARD_SUITES = [
     'solr',
     'clickhouse',
   ]),
-  {
-    name: 'failovers as the dashboard records them',
-    runsAlone: true,
-    ...seeded('failover: kills', 'VIVARIUM_KILL_SEED'),
-  },
+  { name: 'failovers as the dashboard records them', ...kills('^(?!many kills)') },
+  { name: 'outages as the dashboard measures them', runsAlone: true, ...kills('^many kills') },
   {
     name: 'sentences about failovers',
     runsAlone: true,

@@ -10,7 +10,7 @@ import {
 import { LeaderMeter } from '../../../../harness/leader-meter.ts';
 import { isRelease } from '../../../form.ts';
 import type { SuiteReport } from '../../../report.ts';
-import { SEED } from '../pace.ts';
+import { isChosen, SEED } from '../pace.ts';
 import { watchJourney } from './journey.ts';
 import { SET_UPS, type SetUp, SHORT_FORM } from './set-ups.ts';
 import { type Truth, truthOf } from './truth.ts';
@@ -19,11 +19,13 @@ import type { Kill, Moment, Stage, Watcher } from './watcher.ts';
 const PAUSE_MAX_MS = 2_500;
 /** Longest time between resuming a paused member and the kill. */
 const AFTER_PAUSE_MAX_MS = 300;
-const HAS_JOURNEY = (process.env.VIVARIUM_SET_UP ?? (isRelease ? 'journey' : '')) === 'journey';
+const IS_SHORT = !isRelease && process.env.VIVARIUM_SET_UP === undefined;
+const CHOSEN = IS_SHORT ? SHORT_FORM : SET_UPS.filter(({ name }) => isChosen(name));
+const HAS_JOURNEY = !IS_SHORT && isChosen('journey');
 
 /** Kills the leaders of real ensembles, and compares what each way of observing them says with what the members do. */
 export async function runKills(report: SuiteReport, browser: Browser): Promise<void> {
-  for (const setUp of chosenSetUps())
+  for (const setUp of CHOSEN)
     await report.check(`${setUp.name}: passes through all stages`, () => runSetUp(report, browser, setUp));
   if (HAS_JOURNEY)
     await report.check('the page Failover shows a kill and a return in one window', () =>
@@ -32,13 +34,7 @@ export async function runKills(report: SuiteReport, browser: Browser): Promise<v
 }
 
 export function hasChosenKills(): boolean {
-  return HAS_JOURNEY || chosenSetUps().length > 0;
-}
-
-function chosenSetUps(): readonly SetUp[] {
-  const wanted = process.env.VIVARIUM_SET_UP;
-  if (wanted !== undefined) return SET_UPS.filter(({ name }) => name.startsWith(wanted));
-  return isRelease ? SET_UPS : SHORT_FORM;
+  return HAS_JOURNEY || CHOSEN.length > 0;
 }
 
 async function runSetUp(report: SuiteReport, browser: Browser, setUp: SetUp): Promise<void> {

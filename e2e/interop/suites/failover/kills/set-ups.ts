@@ -1,6 +1,6 @@
 import { APACHE_VERSIONS, NEWEST_KIND } from '../../../../harness/apache-versions.ts';
 import type { EnsembleOptions, ServerKind } from '../../../../harness/index.ts';
-import { isRelease } from '../../../form.ts';
+import { runs } from '../../../../harness/runs.ts';
 import { subject } from '../../../subject.ts';
 import { behindBalancer } from './balancer.ts';
 import { pageOf } from './page.ts';
@@ -91,7 +91,7 @@ export const SET_UPS: readonly SetUp[] = [
     name: ['many kills', ...flags].join(' '),
     kind: 'apache' as const,
     options: flags.length === 0 ? ONLY_SRVR : WITH_IDS,
-    measuredKills: isRelease ? 20 : 3,
+    measuredKills: runs(4),
     watchers: [recordsWith(...flags)],
   })),
   {

@@ -8,7 +8,7 @@ import { freshDirectory } from '../../../../harness/work-directory.ts';
 import type { Cell } from '../cell.ts';
 import { Cluster } from '../cluster.ts';
 import { upOver } from '../dashboard.ts';
-import { SEED } from '../pace.ts';
+import { isChosen, SEED } from '../pace.ts';
 import { LOGS, type Row } from '../table.ts';
 import { acceptsWrites, describeTruth, leads, type Truth } from '../truth.ts';
 import type { Witnessed } from '../witnessed.ts';
@@ -20,18 +20,16 @@ import { says, Visitor } from './visitor.ts';
 const REST_MS = 4_000;
 
 const cellName = (scene: Scene, incident: string): string => `sentences, ${scene.name}: ${incident}`;
-const isChosen = (scene: Scene, incident: string): boolean =>
-  new RegExp(process.env.VIVARIUM_SET_UP ?? '').test(cellName(scene, incident));
 
 export function hasChosenSentences(): boolean {
-  return SCENES.some((scene) => scene.incidents.some((each) => isChosen(scene, each)));
+  return SCENES.some((scene) => scene.incidents.some((each) => isChosen(cellName(scene, each))));
 }
 
 /** Returns the rows whose cells are graded by the sentences in a browser, as far as `VIVARIUM_SET_UP` chooses them. */
 export function sentenceRows(browser: Browser): Row[] {
   return SCENES.flatMap((scene, at) => {
     const random = new Random(SEED * SCENES.length + at);
-    const incidents = shuffled(scene.incidents, random).filter((each) => isChosen(scene, each));
+    const incidents = shuffled(scene.incidents, random).filter((each) => isChosen(cellName(scene, each)));
     return incidents.length === 0
       ? []
       : { name: scene.name, run: () => cellsOf({ ...scene, incidents }, browser, random) };
