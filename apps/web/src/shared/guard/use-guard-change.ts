@@ -6,7 +6,14 @@ import { live } from '../stores/live.ts';
 /** Changes the write protection, and shows the new state at once, before the WebSocket reports it. */
 export function useGuardChange(): Submission<GuardView, GuardBody> {
   return useSubmit(
-    { ...changeGuardMutation, onSuccess: (guard) => live.set({ ...live.get(), guard }) },
+    {
+      ...changeGuardMutation,
+      onMutate: () => live.get().guard,
+      onSuccess(guard, _, before) {
+        // What the WebSocket has reported since the request can be newer than this answer.
+        if (live.get().guard === before) live.set({ ...live.get(), guard });
+      },
+    },
     { isConcurrent: true },
   );
 }

@@ -66,6 +66,19 @@ it('unlocks writes only with a reason and the name of the connection', async () 
   expect([onUnlocked.mock.calls.length, live.get().guard?.unlockedUntilMs]).toEqual([1, 9]);
 });
 
+it('keeps a lock that the stream reports before the answer to the unlock arrives', async () => {
+  const bench = new PageBench();
+  bench.answers['/guard'] = () => {
+    report({ guard: { ...LOCKED } });
+    return { ...LOCKED, unlockedUntilMs: 9 };
+  };
+  await bench.show(<UnlockDialog guard={LOCKED} onUnlocked={ignore} onClose={ignore} />);
+  fill('Reason, kept in the audit log; at least 10 characters', 'a rollback');
+  fill('Type local to confirm', 'local');
+  await press('Unlock for 15 minutes');
+  expect([bench.posts.length, live.get().guard]).toEqual([1, LOCKED]);
+});
+
 it('changes the safe mode, and adds or removes one protected path without losing the others', async () => {
   const bench = new PageBench();
   await bench.show(<GuardDialog guard={{ ...OPEN, prefixes: ['/a', '/b'] }} onClose={ignore} />);
