@@ -1,7 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { chromiumOptions } from './e2e/harness/chromium.ts';
-import { TRACE_CONTENT } from './e2e/harness/traces.ts';
 import { system } from './packages/tooling/scripts/steps/run.mjs';
 
 const cores = availableParallelism();
@@ -23,7 +22,8 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     headless: true,
-    trace: { mode: 'retain-on-failure', ...TRACE_CONTENT },
+    // Recording the page's DOM takes a quarter of a test's CPU time. `--trace on` adds it.
+    trace: { mode: 'retain-on-failure', snapshots: false, screenshots: false, sources: false },
     screenshot: 'only-on-failure',
     actionTimeout: 60_000,
     locale: 'en-US',

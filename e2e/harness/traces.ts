@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 
 /** A trace has the page's DOM at each step, except in CI, because that takes a quarter of a test's CPU time. */
-export const TRACE_CONTENT = {
+const TRACE_CONTENT = {
   snapshots: process.env.CI === undefined,
   screenshots: false,
   sources: false,
