@@ -45,6 +45,7 @@ export async function runVitest(tally, args, env) {
   const report = newReport();
   const code = await node(
     [
+      ...nodeFlags,
       bin('vitest/vitest.mjs'),
       'run',
       '--reporter=default',
