@@ -1,6 +1,6 @@
 import { ZooKeeper } from '@vivarium/client';
 import { TestingCluster } from '@vivarium/testing';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
 describe('a testing cluster', () => {
   let cluster: TestingCluster;
@@ -32,11 +32,6 @@ describe('a testing cluster', () => {
     expect(new TextDecoder().decode(data!)).toBe('yes');
   });
 
-  it('refuses options in place of the timeout of settled, which would never pass', async () => {
-    cluster = await TestingCluster.start({ members: 1 });
-    await expect(cluster.settled({ timeoutMs: 5 } as never)).rejects.toThrow('settled(timeoutMs)');
-  });
-
   it('elects another leader in the larger part of a partition', async () => {
     cluster = await TestingCluster.start({ members: 3, observers: 1 });
     const first = cluster.leader!;
@@ -64,11 +59,24 @@ describe('a testing cluster', () => {
     await cluster.pause(cluster.leader!);
     await expect(cluster.settled(50)).rejects.toThrow(/not settled after 50 ms: .*is not running/);
   });
+});
 
-  it('can be one standalone server with other settings', async () => {
+describe('a testing cluster of one member', () => {
+  let cluster: TestingCluster;
+  beforeAll(async () => {
     cluster = await TestingCluster.start({ members: 1, settings: { tickTime: '3000' } });
+  });
+  afterAll(() => cluster.stop());
+
+  it('is a standalone server, and can have other settings', async () => {
     expect(cluster.members).toEqual([{ id: 1, address: cluster.connectString, mode: 'standalone' }]);
-    const zk = await client();
+    const zk = new ZooKeeper(cluster.connectString);
+    onTestFinished(() => zk.close());
+    await zk.connect();
     expect(await zk.getChildren('/')).toMatchObject({ children: ['zookeeper'] });
+  });
+
+  it('refuses options in place of the timeout of settled, which would never pass', async () => {
+    await expect(cluster.settled({ timeoutMs: 5 } as never)).rejects.toThrow('settled(timeoutMs)');
   });
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { zooConfigFrom } from '../../src/config/read-zoo-config.ts';
 import { lineLogger } from '../../src/server/logger.ts';
+import { startServer } from '../../src/server/start-server.ts';
 import type { MemberThread } from '../../src/thread/member-thread.ts';
 import { startMemberThread } from '../../src/thread/start-member-thread.ts';
 import { RawClient } from '../server/raw-client.ts';
@@ -20,9 +21,11 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
+const config = () => zooConfigFrom({ dataDir: folder, clientPort: '0', clientPortAddress: '127.0.0.1' });
+const logger = lineLogger(() => {});
+
 async function start(): Promise<MemberThread> {
-  const config = zooConfigFrom({ dataDir: folder, clientPort: '0', clientPortAddress: '127.0.0.1' });
-  const thread = await startMemberThread(config, { logger: lineLogger(() => {}) });
+  const thread = await startMemberThread(config(), { logger });
   threads.push(thread);
   return thread;
 }
@@ -75,10 +78,14 @@ it('a member whose thread was killed recovers all acknowledged writes', async ()
 
 it('a member in a thread stops cleanly and unlocks its directory', async () => {
   await (await start()).stop();
-  await (await start()).stop();
+  await (await startServer(config(), { logger })).stop();
 });
 
 it('a member in a thread reports why it cannot start', async () => {
-  await start();
-  await expect(start()).rejects.toThrow(/is in use by another running server/);
+  const other = await startServer(config(), { logger });
+  try {
+    await expect(start()).rejects.toThrow(/is in use by another running server/);
+  } finally {
+    await other.stop();
+  }
 });
