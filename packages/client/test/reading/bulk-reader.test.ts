@@ -5,6 +5,8 @@ import { LINK } from '../../src/reading/link.ts';
 import { Rig } from '../recipes/rig.ts';
 
 const MIB = 2 ** 20;
+/** The server refuses a batch of this many values of 1 MB: its reply exceeds 32 MiB before the last one. */
+const LARGE_VALUES = 34;
 const numbered = (parent: string, length: number) => Array.from({ length }, (_, at) => `${parent}/${at}`);
 
 let rig: Rig;
@@ -16,7 +18,9 @@ beforeAll(async () => {
   for (const path of ['/app', '/app/small', '/app/large', '/app/lists']) await owner.create(path);
   await owner.create('/app/denied', 'x', { acl: [{ perms: Perms.write, scheme: 'world', id: 'anyone' }] });
   await Promise.all(numbered('/app/small', 100).map((path) => owner.create(path, path)));
-  await Promise.all(numbered('/app/large', 40).map((path) => owner.create(path, new Uint8Array(MIB - 200))));
+  await Promise.all(
+    numbered('/app/large', LARGE_VALUES).map((path) => owner.create(path, new Uint8Array(MIB - 200))),
+  );
 });
 
 afterAll(() => rig.end());
@@ -55,18 +59,18 @@ it('returns refusals of single reads as results, and rejects only the read of an
   ]);
 });
 
-it.each([undefined, 4 * MIB])(
-  'asks for no reply that is too long, with values of 1 MB and the limit %s',
-  async (limit) => {
-    const { client, failures } = await watched(limit === undefined ? {} : { maxReplyBytes: limit });
-    const reader = new BulkReader(() => client);
-    const reads = await Promise.all(numbered('/large', 40).map((path) => reader.data(path)));
-    expect(reads.map((read) => typeof read === 'object' && read.data?.length)).toEqual(
-      Array(40).fill(MIB - 200),
-    );
-    expect(failures()).toBe(0);
-  },
-);
+it.each([
+  [undefined, LARGE_VALUES],
+  [4 * MIB, 8],
+])('asks for no reply that is too long, with values of 1 MB and the limit %s', async (limit, count) => {
+  const { client, failures } = await watched(limit === undefined ? {} : { maxReplyBytes: limit });
+  const reader = new BulkReader(() => client);
+  const reads = await Promise.all(numbered('/large', count).map((path) => reader.data(path)));
+  expect(reads.map((read) => typeof read === 'object' && read.data?.length)).toEqual(
+    Array(count).fill(MIB - 200),
+  );
+  expect(failures()).toBe(0);
+});
 
 it('sends no request that is longer than the limit', async () => {
   const { client, failures } = await watched({ maxRequestBytes: 2_000 });

@@ -40,11 +40,11 @@ describe('text difference', () => {
     ]);
   });
 
-  // An unbounded search would run for hours on these 1 MB, which have few kinds of lines.
+  // An unbounded search is quadratic on so few kinds of lines. The part has more lines than a call can have arguments.
   it('shows a part that differs too much as replaced, between the equal ends', () => {
-    const half = (line: string): string => `${line}\n`.repeat(250_000);
+    const half = (line: string): string => `${line}\n`.repeat(75_000);
     const lines = diffLines(`top\n${half('a')}${half('b')}end`, `top\n${half('b')}${half('a')}end`);
     const starts = lines.flatMap(({ kind }, at) => (kind === lines[at - 1]?.kind ? [] : [`${kind} ${at}`]));
-    expect(starts).toEqual(['same 0', 'removed 1', 'added 500001', 'same 1000001']);
+    expect(starts).toEqual(['same 0', 'removed 1', 'added 150001', 'same 300001']);
   });
 });

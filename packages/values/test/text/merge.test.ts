@@ -46,9 +46,9 @@ describe('three-way merge', () => {
     expect(text === mine.with(2_000, 'theirs').join('\n')).toBe(true);
   });
 
-  // An unbounded search would run for hours on these 1 MB, which have few kinds of lines.
+  // An unbounded search is quadratic on so few kinds of lines. Each half has more lines than a call can have arguments.
   it('keeps both versions of a text that one side rewrote completely', () => {
-    const half = (line: string): string => `${line}\n`.repeat(250_000);
+    const half = (line: string): string => `${line}\n`.repeat(130_000);
     const [base, mine] = [`${half('a')}${half('b')}`, `${half('b')}${half('a')}`];
     const theirs = `${half('a')}c\n${half('b')}`;
     const { text, overlaps } = merge(base, mine, theirs);
