@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type ByteWriter,
   ErrorCode,
@@ -84,7 +85,7 @@ describe('a client request', () => {
     const { client } = await pair(({ xid, connection }) =>
       connection.reply(xid, (out) => getChildren2Response.write(out, { children, stat: ZERO_STAT })),
     );
-    expect((await client.getChildren('/')).children).toEqual(children);
+    expect(isDeepStrictEqual((await client.getChildren('/')).children, children)).toBe(true);
   });
 
   it('returns only the ephemeral nodes below the chroot', async () => {

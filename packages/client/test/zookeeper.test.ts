@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   type ByteWriter,
   ErrorCode,
@@ -150,7 +151,7 @@ describe('ZooKeeper', () => {
     );
     const client = clientOf(server.address);
     await client.connect();
-    expect((await client.getChildren('/')).children).toEqual(children);
+    expect(isDeepStrictEqual((await client.getChildren('/')).children, children)).toBe(true);
     const narrow = clientOf(server.address, { maxReplyBytes: 100_000 });
     await narrow.connect();
     expect((await rejection(narrow.getChildren('/'))).codeName).toBe('CONNECTIONLOSS');

@@ -75,12 +75,19 @@ describe('bytes recorded from Apache ZooKeeper 3.8.0', () => {
   });
 
   it('cause a JuteError when a message is cut at any byte', () => {
+    const missed: string[] = [];
     for (const golden of all) {
       const bytes = fromHex(golden.hex);
       for (let end = 0; end < bytes.length; end++) {
-        expect(() => decode(golden, bytes.subarray(0, end)), `${golden.comment}, ${end}`).toThrow(JuteError);
+        try {
+          decode(golden, bytes.subarray(0, end));
+          missed.push(`${golden.comment}, ${end}: no error`);
+        } catch (error) {
+          if (!(error instanceof JuteError)) missed.push(`${golden.comment}, ${end}: ${error}`);
+        }
       }
     }
+    expect(missed).toEqual([]);
   });
 
   it('contain the expected values: some lines checked by hand', () => {

@@ -44,9 +44,10 @@ describe('Fifo', () => {
 
   it('keeps working after it has grown beyond its retained capacity', () => {
     const fifo = new Fifo<number>();
+    const items = Array.from({ length: 10_000 }, (_, i) => i);
     for (let round = 0; round < 3; round++) {
-      for (let i = 0; i < 10_000; i++) fifo.push(i);
-      for (let i = 0; i < 10_000; i++) expect(fifo.shift()).toBe(i);
+      for (const item of items) fifo.push(item);
+      expect(items.map(() => fifo.shift())).toEqual(items);
       expect(fifo.shift()).toBeUndefined();
     }
   });

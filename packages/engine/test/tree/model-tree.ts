@@ -145,7 +145,7 @@ export class ModelTree {
         stat: this.stat(path),
         owner: node.owner,
         acl: node.acl,
-        data: node.data === null ? null : [...node.data],
+        data: node.data === null ? null : new Uint8Array(node.data),
         children: [...node.children].sort(),
       };
     });
@@ -173,7 +173,7 @@ export function contentsOf(tree: DataTree): unknown {
     stat: tree.stat(node),
     owner: tree.ephemeralOwner(node),
     acl: tree.acl(node),
-    data: tree.data(node) === null ? null : [...(tree.data(node) as Uint8Array)],
+    data: tree.data(node) === null ? null : new Uint8Array(tree.data(node) as Uint8Array),
     children: tree.children(node).sort(),
   }));
   return nodes.sort((a, b) => (a.path < b.path ? -1 : 1));

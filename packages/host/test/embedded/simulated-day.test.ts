@@ -54,8 +54,12 @@ it(`keeps the folder of an embedded member small for ${HOURS} simulated hours of
   let mostBytes = 0;
   for (let purge = 0; purge < 24; purge++) {
     for (let written = 0; written < WRITES_BETWEEN_PURGES; written += WINDOW) {
+      client.socket.cork();
       for (let n = 0; n < WINDOW; n++) client.frame(frames[n % frames.length] as Buffer);
-      for (let n = 0; n < WINDOW; n++) expect((await client.next())?.readInt32BE(12)).toBe(0);
+      client.socket.uncork();
+      const codes = new Set<number | undefined>();
+      for (let n = 0; n < WINDOW; n++) codes.add((await client.next())?.readInt32BE(12));
+      expect([...codes]).toEqual([0]);
     }
     await purgeDirectory(folders, KEPT);
     const sizes = readdirSync(folders.logDirectory).map(
