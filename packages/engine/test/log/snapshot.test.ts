@@ -35,8 +35,11 @@ function concat(chunks: readonly Uint8Array[]): Uint8Array {
   return all;
 }
 
-function load(bytes: Uint8Array, chunkBytes: number): { tree: DataTree; content: SnapshotContent } {
-  const tree = new DataTree(99);
+function load(
+  bytes: Uint8Array,
+  chunkBytes: number,
+  tree = new DataTree(99),
+): { tree: DataTree; content: SnapshotContent } {
   const reader = new SnapshotReader(tree);
   for (let at = 0; at < bytes.length; at += chunkBytes) reader.push(bytes.slice(at, at + chunkBytes));
   return { tree, content: reader.finish() };
@@ -184,10 +187,11 @@ describe('a snapshot', () => {
 
   it('SN6 a snapshot with any changed bit or missing end is refused, with an offset', () => {
     const bytes = drain(new SnapshotWriter(filled(1), SESSIONS, 1 as Zxid, { digest: true }), 10_000);
+    const tree = new DataTree(99);
     for (let at = 0; at < bytes.length; at++) {
       const flipped = bytes.slice();
       flipped[at] = (flipped[at] as number) ^ 0x10;
-      const error = failure(() => load(flipped, 100));
+      const error = failure(() => load(flipped, 100, tree));
       expect(error.offset).toBeGreaterThanOrEqual(0);
       expect(error.offset).toBeLessThanOrEqual(bytes.length);
     }
@@ -195,7 +199,7 @@ describe('a snapshot', () => {
     for (let length = 0; length < bytes.length; length++) {
       // A file that is cut just before the digest section is a valid snapshot without a digest.
       if (length === firstPart) expect(load(bytes.slice(0, length), 50).content.digest).toBe(null);
-      else expect(failure(() => load(bytes.slice(0, length), 50)).code).toMatch(/truncated|seal/);
+      else expect(failure(() => load(bytes.slice(0, length), 50, tree)).code).toMatch(/truncated|seal/);
     }
   });
 

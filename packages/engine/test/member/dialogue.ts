@@ -166,10 +166,21 @@ export class Dialogue {
     outbox.replies.clear();
     this.clientOrders.push(...outbox.clientOrders.splice(0));
     for (const order of outbox.diskOrders.splice(0)) {
-      this.diskOrders.push(order.type === 'snapshotChunk' ? { ...order, bytes: order.bytes.slice() } : order);
-      if (order.type === 'append') this.unflushed = order.lastZxid;
+      this.diskOrders.push(copyOf(order));
+      if (order.type !== 'append') continue;
+      this.unflushed = order.lastZxid;
+      outbox.recycleRecords(order.records);
     }
   }
+}
+
+/** Copies the bytes of a command, because the member reuses its buffers. */
+function copyOf(order: DiskOrder): DiskOrder {
+  if (order.type === 'snapshotChunk') return { ...order, bytes: order.bytes.slice() };
+  if (order.type !== 'append') return order;
+  const records = new ByteWriter(order.records.length);
+  records.raw(order.records.view());
+  return { ...order, records };
 }
 
 export function frame(payload: Uint8Array): Uint8Array {

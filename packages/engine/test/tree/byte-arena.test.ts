@@ -13,7 +13,9 @@ function hex(bytes: Uint8Array): string {
 }
 
 function bytes(length: number, seed: number): Uint8Array {
-  return Uint8Array.from({ length }, (_, i) => (i * 7 + seed) & 0xff);
+  const content = new Uint8Array(length);
+  for (let i = 0; i < length; i++) content[i] = i * 7 + seed;
+  return content;
 }
 
 describe('ByteArena', () => {
@@ -49,7 +51,8 @@ describe('ByteArena', () => {
   it('TR15 reuses the pages of released values for other sizes', () => {
     const arena = new ByteArena();
     const fill = (length: number) => {
-      const refs = Array.from({ length: 1000 }, () => arena.store(bytes(length, 0), 0, length));
+      const content = bytes(length, 0);
+      const refs = Array.from({ length: 1000 }, () => arena.store(content, 0, length));
       for (const ref of refs) arena.release(ref, length);
     };
     fill(200);

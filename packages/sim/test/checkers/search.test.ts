@@ -122,12 +122,12 @@ const KINDS: readonly Omit<Sketch, 'from' | 'length'>[] = [
 /** Yields every history of `count` operations: all combinations of `KINDS`, with all orders of starts and ends. */
 function* allHistories(count: number): Generator<RegisterOperation[]> {
   for (const spans of allSpans(count)) {
-    for (let choice = 0; choice < KINDS.length ** count; choice++) {
-      yield spans.map(([from, to], id) => {
-        const kind = KINDS[Math.floor(choice / KINDS.length ** id) % KINDS.length] as (typeof KINDS)[number];
-        return operation(id, { ...kind, from, length: to - from });
-      });
+    let histories: RegisterOperation[][] = [[]];
+    for (const [id, [from, to]] of spans.entries()) {
+      const choices = KINDS.map((kind) => operation(id, { ...kind, from, length: to - from }));
+      histories = histories.flatMap((history) => choices.map((choice) => [...history, choice]));
     }
+    yield* histories;
   }
 }
 
