@@ -1,5 +1,6 @@
 import { adler32 } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { judgeTail, SECTOR_BYTES } from '../../src/log/log-tail.ts';
 import { END_OF_RECORD } from '../../src/log/txn-record.ts';
 
@@ -13,13 +14,10 @@ function recordOf(entry: Buffer): Buffer {
 const withFlipped = (bytes: Uint8Array, bit: number): Uint8Array =>
   bytes.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte));
 
-/** Returns two records whose checksums begin with `checksumZeros` bytes of zero, or with none. */
-function records(checksumZeros: number): Uint8Array {
-  const entry = Buffer.alloc(40, 1);
-  const zerosOf = (): number => Math.clz32(adler32(entry, 0, entry.length)) >> 3;
-  for (let turn = 0; turn < 1_000_000 && zerosOf() !== checksumZeros; turn++)
-    entry.writeUInt32BE(Math.imul(turn, 0x9e3779b1) >>> 0, 4 * (turn % 10));
-  expect(zerosOf()).toBe(checksumZeros);
+/** Returns two records whose checksums begin with one byte of zero, or with none. */
+function records(checksumZeros: 0 | 1): Uint8Array {
+  const entry = Buffer.alloc(40, checksumZeros === 0 ? 1 : 80);
+  expect(Math.clz32(adler32(entry, 0, entry.length)) >> 3).toBe(checksumZeros);
   return new Uint8Array(Buffer.concat([recordOf(entry), recordOf(entry)]));
 }
 
@@ -27,11 +25,16 @@ const verdictOf = (bytes: Uint8Array, inFirstSector: number): string =>
   judgeTail({ bytes, offset: SECTOR_BYTES - inFirstSector, length: bytes.length }).type;
 
 describe.each([5, 6, 7])('a record that starts %i bytes before the end of a sector', (inFirstSector) => {
-  it.each([0, 1])('is corrupt after a flipped bit, if its checksum begins with %i zeros', (zeros) => {
-    const whole = records(zeros);
-    for (let bit = 8 * inFirstSector; bit < (8 * whole.length) / 2; bit++)
-      expect(verdictOf(withFlipped(whole, bit), inFirstSector), `bit ${bit}`).toBe('corrupt');
-  });
+  it.each([0, 1] as const)(
+    'is corrupt after a flipped bit, if its checksum begins with %i zeros',
+    (zeros) => {
+      const whole = records(zeros);
+      const missed: number[] = [];
+      for (let bit = 8 * inFirstSector; bit < (8 * whole.length) / 2; bit++)
+        if (verdictOf(withFlipped(whole, bit), inFirstSector) !== 'corrupt') missed.push(bit);
+      expect(missed).toEqual([]);
+    },
+  );
 
   it('is a lost write if that sector was not written, wherever the write stopped', () => {
     const torn = records(0).fill(0, 0, inFirstSector);
@@ -44,6 +47,8 @@ describe('records with a value of zeros', () => {
   const plain = recordOf(Buffer.alloc(40, 1));
   const zeros = recordOf(Buffer.alloc(3 * SECTOR_BYTES).fill(1, 0, 40));
   const starts = Array.from({ length: SECTOR_BYTES }, (_, at) => at + 1);
+  // Beyond 140, the sectors of all these logs end inside the zeros, so `npm test` tries only a few of those starts.
+  const tried = starts.filter((start) => start <= Math.max(140, runs(SECTOR_BYTES)) || start % 64 === 0);
 
   it.each([
     ['before such a record', [plain, zeros, plain]],
@@ -56,7 +61,7 @@ describe('records with a value of zeros', () => {
     for (let bit = 8 * 8; bit < 8 * 12; bit++) {
       const flipped = withFlipped(whole, bit);
       expect(
-        starts.filter((start) => verdictOf(flipped, start) !== 'corrupt'),
+        tried.filter((start) => verdictOf(flipped, start) !== 'corrupt'),
         `bit ${bit}`,
       ).toEqual([]);
     }

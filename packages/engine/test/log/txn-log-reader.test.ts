@@ -10,9 +10,9 @@ function numbered(count: number, bytes = 20): Uint8Array[] {
 }
 
 /** Returns the error that reading throws; fails if it does not throw. */
-function refusal(bytes: Uint8Array): LogError {
+function refusal(bytes: Uint8Array, chunks?: readonly number[]): LogError {
   try {
-    readLog(bytes);
+    readLog(bytes, chunks);
   } catch (error) {
     if (error instanceof LogError) return error;
     throw error;
@@ -129,7 +129,8 @@ describe('reading a log after an interrupted write', () => {
     const offset = log.offsets[1] as number;
     const sector = Math.ceil(offset / SECTOR_BYTES) * SECTOR_BYTES;
     const bytes = log.bytes.slice().fill(0, sector, sector + SECTOR_BYTES);
-    expect(refusal(bytes)).toMatchObject({ code: 'corrupt', offset });
+    // The reader copies the whole tail for each chunk, so use chunks of 1 MiB, as the server does.
+    expect(refusal(bytes, [2 ** 20])).toMatchObject({ code: 'corrupt', offset });
     const late = log.offsets.at(-3) as number;
     const lateSector = Math.ceil(late / SECTOR_BYTES) * SECTOR_BYTES;
     const cut = log.bytes.slice().fill(0, lateSector, lateSector + SECTOR_BYTES);
