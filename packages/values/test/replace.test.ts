@@ -1,6 +1,7 @@
 import { deflateSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { gbk } from '../src/charsets.ts';
 import { replaceText } from '../src/replace.ts';
 
@@ -54,7 +55,7 @@ describe('replaceText', () => {
         expect(replaced(valueWith('db-old'), 'db-old', replacement)).toEqual(valueWith(replacement));
       },
     );
-    fc.assert(property, { seed: 80, numRuns: 200 });
+    fc.assert(property, { seed: 80, numRuns: runs(200) });
   });
 
   it('writes the new text in the character set of the value', () => {

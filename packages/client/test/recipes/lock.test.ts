@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { type Lease, Lock, ReadWriteLock, type ZooKeeper } from '../../src/index.ts';
 import { untilState } from '../until-state.ts';
 import { Rig, untilTree } from './rig.ts';
@@ -43,11 +44,12 @@ describe('a lock', () => {
 
   it('never has two holders, however many clients compete', async () => {
     const clients = await Promise.all([rig.client(), rig.client(), rig.client()]);
+    const rounds = runs(20);
     let holders = 0;
     const tokens: number[] = [];
     const work = async (client: ZooKeeper): Promise<void> => {
       const lock = new Lock(client, '/locks/many');
-      for (let round = 0; round < 20; round += 1) {
+      for (let round = 0; round < rounds; round += 1) {
         const lease = await lock.acquire();
         holders += 1;
         expect(holders).toBe(1);
@@ -58,7 +60,7 @@ describe('a lock', () => {
       }
     };
     await Promise.all(clients.map(work));
-    expect(tokens).toHaveLength(60);
+    expect(tokens).toHaveLength(3 * rounds);
     expect([...tokens].sort((x, y) => x - y)).toEqual(tokens);
   });
 
