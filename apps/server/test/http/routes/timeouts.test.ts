@@ -46,9 +46,10 @@ beforeAll(async () => {
     await openShared({ dataDir, port: () => PORT, log: () => undefined }, stack),
     stack,
   );
-  app = Fastify();
+  // This app compiles the schemas of all routes at its start. HEAD routes would repeat those of GET.
+  app = Fastify({ exposeHeadRoutes: false, ajv: { customOptions: { code: { optimize: false } } } });
   app.addHook('onRoute', ({ method, url, handlerTimeout }) => {
-    if (method !== 'HEAD') timeouts.set(`${method} ${url}`, handlerTimeout);
+    timeouts.set(`${method} ${url}`, handlerTimeout);
   });
   await app.register(dashboard(services, SHORT_MS));
   await app.listen({ host: '127.0.0.1', port: 0 });
