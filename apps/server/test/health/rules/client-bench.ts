@@ -4,6 +4,7 @@ import { Checks } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
+import type { Rule } from '../../../src/health/engine/rule.ts';
 import { CLIENT_RULES } from '../../../src/health/rules/clients/list.ts';
 import { parseCons } from '../../../src/source/four-letter/parse-cons.ts';
 import { parseDump } from '../../../src/source/four-letter/parse-dump.ts';
@@ -33,7 +34,9 @@ interface Moment {
   readonly metrics?: Readonly<Record<string, number>>;
 }
 
-interface Setting {
+export interface Setting {
+  /** Default: all client rules. */
+  readonly rules?: readonly Rule[];
   readonly counters?: object;
   /** Whether `cons` is blocked. */
   readonly blocked?: boolean;
@@ -89,7 +92,7 @@ function answersAt(second: number, { clients = [], metrics = {} }: Moment, count
   };
 }
 
-/** Watches with all client rules. Returns every finding that appeared, and the last unchecked rules. */
+/** Watches a server. Returns every finding that appeared, and the last unchecked rules. */
 export async function watch(
   at: (second: number) => Moment,
   { counters = COUNTERS, blocked = false, step = 3, lost = 0, nodes = {}, ...setting }: Setting = {},
@@ -142,17 +145,20 @@ export async function watch(
     audit: { listen: () => () => undefined },
     index: { readsInBackground: true },
     applications: {
-      list: async () => ({ applications: [] }),
-      listed: { roles: { solrNode: { en: 'Solr node', zh: 'Solr 节点' } } },
+      update: async () => undefined,
+      states: [],
+      searchAge: null,
+      listed: { applications: [], roles: { solrNode: { en: 'Solr node', zh: 'Solr 节点' } } },
       clientOf(alias: string) {
         const name = nodes[Number(alias.slice(2))];
         return name === undefined ? null : { role: 'solrNode', name };
       },
     },
   };
-  const collectors = CLIENT_RULES.flatMap(({ needs, uses }) => Object.values({ ...needs, ...uses }));
+  const { rules = CLIENT_RULES } = setting;
+  const collectors = rules.flatMap(({ needs, uses }) => Object.values({ ...needs, ...uses }));
   const facts = new FactStore(collectors, deps as unknown as CollectorDeps, () => nowMs);
-  const checks = new Checks(CLIENT_RULES.map((rule) => settingOf(rule)));
+  const checks = new Checks(rules.map((rule) => settingOf(rule)));
   const seen = new Map<string, Finding>();
   const silent = new Set<string>();
   let unchecked: string[] = [];

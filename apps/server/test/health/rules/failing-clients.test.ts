@@ -113,9 +113,9 @@ describe('the counters of members', () => {
 
   it.each([20, 45, 60])('show clients that are cut every %i s', async (everySeconds) => {
     for (const step of [3, 24])
-      expect((await watch(cut(everySeconds), { step, seconds: 150 })).ids).toContainEqual(
-        expect.stringMatching(/^(soon|now) reconnect-loop$/),
-      );
+      expect(
+        (await watch(cut(everySeconds), { rules: [reconnectLoop], step, seconds: 150 })).ids,
+      ).toContainEqual(expect.stringMatching(/^(soon|now) reconnect-loop$/));
   });
 
   it('do not blame clients that arrive from restarted members', async () => {

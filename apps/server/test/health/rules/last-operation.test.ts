@@ -4,7 +4,7 @@ import { failedWrites } from '../../../src/health/rules/clients/failed-writes.ts
 import { failingClient } from '../../../src/health/rules/clients/failing-client.ts';
 import { seeded } from '../../seeded.ts';
 import { answersOf, judge, member, metricsOf, statusOf } from '../rule-bench.ts';
-import { watch } from './client-bench.ts';
+import { type Setting, watch } from './client-bench.ts';
 
 // `cons` shows the request after which a client rests, and says nothing about the others. So a rule may blame a client
 // only for requests that the members' counters leave room for.
@@ -19,7 +19,12 @@ interface Mix {
 }
 
 /** Returns the findings about such a client. `hasCounters` is false before ZooKeeper 3.6. */
-async function findingsOf(mix: Mix, opAt: (second: number) => string, hasCounters: boolean, step = 3) {
+async function findingsOf(
+  mix: Mix,
+  opAt: (second: number) => string,
+  hasCounters: boolean,
+  setting: Setting = {},
+) {
   const { reads, succeeded, failed } = mix;
   const counted = (s: number) => ({
     cnt_readlatency: reads * s,
@@ -31,7 +36,7 @@ async function findingsOf(mix: Mix, opAt: (second: number) => string, hasCounter
       clients: [{ id: 66, received: (reads + succeeded + failed) * s, op: opAt(s) }],
       metrics: hasCounters ? counted(s) : {},
     }),
-    { step, writesPerSecond: succeeded + failed, ...(!hasCounters && { counters: {} }) },
+    { ...setting, writesPerSecond: succeeded + failed, ...(!hasCounters && { counters: {} }) },
   );
   return ids;
 }
@@ -45,25 +50,30 @@ describe.each(SEEDS)('a healthy client, seed %i,', (seed) => {
   const step = seed % 3 === 0 ? 15 : 3;
 
   it('is not blamed if each burst ends with its only failed write', async () => {
-    expect(await findingsOf(mix, () => 'NA', true, step)).toEqual([]);
-    expect(await findingsOf({ reads: others, succeeded: 0, failed }, () => 'NA', false, step)).toEqual([]);
+    expect(await findingsOf(mix, () => 'NA', true, { step })).toEqual([]);
+    expect(await findingsOf({ reads: others, succeeded: 0, failed }, () => 'NA', false, { step })).toEqual(
+      [],
+    );
   });
 
   it('is not blamed without counters if one of its writes was seen to succeed', async () => {
     // A success is remembered for 15 answers, and the bench has up to 16.
     const at = step * (1 + draw(2));
-    expect(await findingsOf(mix, (s) => (s === at ? 'DELE' : 'NA'), false, step)).toEqual([]);
+    expect(await findingsOf(mix, (s) => (s === at ? 'DELE' : 'NA'), false, { step })).toEqual([]);
   });
 
   it('sends no storm of reads if its bursts of writes end with a read', async () => {
-    expect(await findingsOf({ ...mix, succeeded: 200 + draw(800) }, () => 'GETD', true, step)).toEqual([]);
+    expect(await findingsOf({ ...mix, succeeded: 200 + draw(800) }, () => 'GETD', true, { step })).toEqual(
+      [],
+    );
   });
 });
 
 describe.each([true, false])('a client whose writes all fail, with counters: %s,', (hasCounters) => {
   it.each([2, 5, 8, 12, 20, 60, 200, 2_000])('is named at %i a second', async (failed) => {
+    const setting = { rules: [failedWrites, failingClient], seconds: 27 };
     for (const reads of [0, failed]) {
-      const ids = await findingsOf({ reads, succeeded: 0, failed }, () => 'NA', hasCounters);
+      const ids = await findingsOf({ reads, succeeded: 0, failed }, () => 'NA', hasCounters, setting);
       expect(ids).toContain(`soon ${failed < 10 ? 'failing-client' : 'failed-writes'} 127.0.0.66`);
     }
   });
