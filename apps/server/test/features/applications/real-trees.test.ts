@@ -14,9 +14,9 @@ const EXPORTED_MS = 1_798_352_000_000;
 const NAMES = [...HEALTHY, ...Object.keys(BROKEN)];
 const NONSENSE = /undefined|\bnull\b|NaN|\[object|Infinity/;
 
-async function examined(tree: RecordedTree): Promise<ApplicationBench> {
+async function examined(tree: RecordedTree, stepS = 10): Promise<ApplicationBench> {
   const bench = new ApplicationBench(tree, { doctorS: 60, startMs: EXPORTED_MS });
-  await bench.run(60, 10);
+  await bench.run(60, stepS);
   return bench;
 }
 
@@ -61,8 +61,10 @@ describe.each(['', '/prod/eu'])('the trees of real applications below "%s/"', (a
 });
 
 describe.each(NAMES)('the tree %s', (name) => {
+  const exported = RecordedTree.exported(name);
+
   it('has whole texts for its page and for each of its znodes', async () => {
-    const tree = RecordedTree.exported(name);
+    const tree = exported.copy();
     const bench = await examined(tree);
     const owners = new ApplicationOwners(readerOf(tree), 1_000, []);
     const meanings = await Promise.all(
@@ -80,7 +82,7 @@ describe.each(NAMES)('the tree %s', (name) => {
   it.each(['', '{}', '[]', 'null', '{"id":{},"shards":7}', '\u0000\u00ff\u0001'])(
     'survives the value %j in every znode',
     async (text) => {
-      const tree = RecordedTree.exported(name);
+      const tree = exported.copy();
       for (const path of tree.paths) {
         const node = await tree.node(path);
         tree.add(path, {
@@ -88,7 +90,8 @@ describe.each(NAMES)('the tree %s', (name) => {
           ...(typeof node === 'string' || node.session === null ? {} : { session: String(node.session) }),
         });
       }
-      const bench = await examined(tree);
+      // A finding waits 30 s at most, so the second step shows it.
+      const bench = await examined(tree, 30);
       expect(
         bench.unchecked.map(({ reason }) => reason.en).filter((reason) => /failed|Error/.test(reason)),
       ).toEqual([]);

@@ -10,15 +10,15 @@ const treeOf = (name: string) => RecordedTree.read(`cases/${name}`);
 const json = (value: object) => ({ text: JSON.stringify(value) });
 const numbered = (prefix: string, n: number) => `${prefix}${String(n).padStart(10, '0')}`;
 
-async function watched(tree: RecordedTree, seconds: number): Promise<ApplicationBench> {
+async function watched(tree: RecordedTree, seconds: number, stepS = 10): Promise<ApplicationBench> {
   const bench = new ApplicationBench(tree, { startMs: STUCK_MS, readsFromMemory: true });
-  await bench.run(seconds, 10);
+  await bench.run(seconds, stepS);
   return bench;
 }
 
 /** Returns the findings after this time, one on each line. */
-async function verdict(tree: RecordedTree, seconds: number): Promise<string> {
-  const { findings } = await watched(tree, seconds);
+async function verdict(tree: RecordedTree, seconds: number, stepS?: number): Promise<string> {
+  const { findings } = await watched(tree, seconds, stepS);
   return findings
     .map(({ level, text, evidence, fix }) => `${level} ${text.en}. ${evidence.en} ${fix.en}`)
     .join('\n');
@@ -77,7 +77,7 @@ it.each([
 ])("says whether Patroni's only replica can take over with the tags %j", async (tags, isFound) => {
   const replica = { ...json({ state: 'running', tags }), session: '2' };
   const tree = treeOf('patroni-names').add('/service/ports/members/db2:5432', replica);
-  expect(await verdict(tree, 400)).toMatch(isFound ? /^soon .*no replica can take over/ : /^$/);
+  expect(await verdict(tree, 400, 40)).toMatch(isFound ? /^soon .*no replica can take over/ : /^$/);
 });
 
 it('reports a ClickHouse replica with a short queue once ClickHouse calls it stale', async () => {
@@ -94,7 +94,7 @@ it.each(['main/tables/s1/events', 'events', 'shop/events/01'])(
   'finds a ClickHouse table at %s',
   async (path) => {
     const tree = treeOf('clickhouse-stuck').move('/clickhouse/main/tables/s1/events', `/clickhouse/${path}`);
-    expect(await verdict(tree, 660)).toMatch(/no working replica.*shop\.events/);
+    expect(await verdict(tree, 660, 30)).toMatch(/no working replica.*shop\.events/);
     expect(await verdict(tree.delete('/clickhouse/tables'), 60)).toMatch(/no server is running/);
   },
 );
@@ -118,7 +118,7 @@ it("does not apply Kafka's default minimum to a topic whose settings are hidden"
   const tree = treeOf('kafka-below-min-isr')
     .add('/kafka/config/brokers/<default>', json({ config: { 'min.insync.replicas': '2' } }))
     .hide('/kafka/config/topics/pay');
-  expect(await verdict(tree, 400)).toMatch(/^now .*out of sync/);
+  expect(await verdict(tree, 400, 40)).toMatch(/^now .*out of sync/);
 });
 
 it("leaves ClickHouse's queues unchecked if its ON CLUSTER statements are masked", async () => {
