@@ -12,6 +12,9 @@ import { pauseAfter } from '../../src/source/sessions/dump-pause.ts';
 import { SessionSources } from '../../src/source/sessions/session-sources.ts';
 import { member } from './rule-bench.ts';
 
+/** A dump is large from 1 MiB on. */
+const LARGE = Buffer.alloc(1_100_000, 'x');
+
 async function listening(server: Server): Promise<number> {
   onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -20,10 +23,11 @@ async function listening(server: Server): Promise<number> {
 
 it.each([
   { kB: 1, times: 20 },
-  { kB: 4_000, times: 1 },
+  { kB: 3_100, times: 1 },
   { kB: 17_000, times: 1 },
 ])('lets doctor fetch a dump of $kB kB $times times in a minute', async ({ kB, times }) => {
-  const answer = `Sessions with Ephemerals (1):\n0x1:\n${`${'\t/'.padEnd(999, 'x')}\n`.repeat(kB)}`;
+  const paths = Buffer.alloc(1_000 * kB, `${'\t/'.padEnd(999, 'x')}\n`);
+  const answer = Buffer.concat([Buffer.from('Sessions with Ephemerals (1):\n0x1:\n'), paths]);
   let asked = 0;
   const server = createServer((socket) => {
     asked += 1;
@@ -44,7 +48,7 @@ it.each([
 
 it.each([1, 2, 3, 4, 5])('fetches a large dump only from leader %i and one follower', async (leader) => {
   const ids = [1, 2, 3, 4, 5];
-  let answer = 'x'.repeat(2_000_000);
+  let answer: Buffer | string = LARGE;
   const asked: number[] = [];
   const members = await Promise.all(
     ids.map(async (id) => {
@@ -80,7 +84,7 @@ it.each([
     ids.map(async (id) => {
       const answer = refusing.includes(id)
         ? 'dump is not executed because it is not in the whitelist.\n'
-        : 'x'.repeat(2_000_000);
+        : LARGE;
       const server = createServer((socket) => socket.once('data', () => socket.end(answer)));
       return { id, name: `zk-${id}`, host: '127.0.0.1', port: await listening(server) };
     }),
@@ -101,7 +105,9 @@ it.each([
       socket.once('data', () => socket.end('dump is not executed because it is not in the whitelist.\n')),
     );
     const http = createHttpServer((_, response) =>
-      response.writeHead(status, { 'content-length': length, connection: 'close' }).end(' '.repeat(sent)),
+      response
+        .writeHead(status, { 'content-length': length, connection: 'close' })
+        .end(Buffer.alloc(sent, ' ')),
     );
     const members = [{ id: 1, name: 'one', host: '127.0.0.1', port: await listening(refusing) }];
     const admin = new AdminServers(

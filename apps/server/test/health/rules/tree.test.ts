@@ -1,5 +1,5 @@
 import { OPEN_ACL } from '@vivarium/client';
-import { parentOf, type Stat } from '@vivarium/jute';
+import { nameOf, parentOf, type Stat } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import type { Rule } from '../../../src/health/engine/rule.ts';
 import { treeTrends } from '../../../src/health/facts/tree-trends.ts';
@@ -28,12 +28,15 @@ const family = (parent: string, size: number, child: Nodes[string] = {}): Nodes 
 /** Runs a rule on a tree with these znodes and their ancestors. Later changes of a znode's fields are seen. */
 async function benchOf(rule: Rule, nodes: Nodes, actors: readonly { state: string }[] = []) {
   const children = new Map<string, Set<string>>();
-  for (let path of Object.keys(nodes))
-    for (; path !== '/'; path = parentOf(path))
-      children.set(
-        parentOf(path),
-        (children.get(parentOf(path)) ?? new Set<string>()).add(path.split('/').at(-1)!),
-      );
+  const link = (path: string): void => {
+    const parent = parentOf(path);
+    if (!children.has(parent)) {
+      children.set(parent, new Set());
+      if (parent !== '/') link(parent);
+    }
+    children.get(parent)?.add(nameOf(path));
+  };
+  for (const path of Object.keys(nodes)) link(path);
   const stat = (path: string) => {
     const numChildren = children.get(path)?.size ?? 0;
     const usual = { version: 0, aversion: 0, dataLength: 0, ephemeralOwner: 0n, ...madeAt(9, NOW_MS) };
