@@ -9,6 +9,7 @@ import {
 } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { THREE, Watched, zxidIn } from '../../../../packages/timeline/test/watched.ts';
 import { modeCell, statusReportOf } from '../../src/health/report/status-report.ts';
 import { leaderChanges } from '../../src/health/rules/members/leader-changes.ts';
@@ -60,7 +61,7 @@ it('lanes, events, findings, status and the past view tell a silent member alike
       }
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 30 });
+  fc.assert(property, { seed: 1, numRuns: runs(50) });
 });
 
 it('lanes and the past view show a follower as behind from when its zxid stood still until it catches up', () => {
