@@ -44,7 +44,8 @@ async function open(names: readonly string[], maxBuffer?: number) {
     ...(maxBuffer && { maxBuffer }),
   });
   const report = filesReport(await check.result(), 'en');
-  expect([...Value.Errors(ROUTES.files['GET /api/files'].response, check.view)]).toEqual([]);
+  const { response } = ROUTES.files['GET /api/files'];
+  expect(Value.Check(response, check.view) ? [] : [...Value.Errors(response, check.view)]).toEqual([]);
   return { check, report, advice: check.view.verdict?.advice ?? expect.fail('no verdict') };
 }
 

@@ -42,6 +42,7 @@ const find = async (name: string) => (await asker.post('/api/tree/find', { name 
 
 it('matches each recorded name, and gives the tap’s search a clue that the stored name contains', () => {
   expect(recorded.length).toBeGreaterThan(200);
+  const wrong: object[] = [];
   for (const path of recorded)
     for (const text of textsFor(path))
       for (const { matches, clues } of [
@@ -49,8 +50,10 @@ it('matches each recorded name, and gives the tap’s search a clue that the sto
         nameMatcher(text, { as: 'text', matchCase: false }),
       ]) {
         const hasClue = clues.some((clue) => nameOf(path).toLowerCase().includes(clue.toLowerCase()));
-        expect([text, matches(nameOf(path)), hasClue, matches('无关')]).toEqual([text, true, true, false]);
+        const [isMatched, matchesOther] = [matches(nameOf(path)), matches('无关')];
+        if (!isMatched || !hasClue || matchesOther) wrong.push({ text, isMatched, hasClue, matchesOther });
       }
+  expect(wrong).toEqual([]);
 });
 
 it('finds each encoded name and a sample of the others in the palette, in Children and in Search', async () => {
