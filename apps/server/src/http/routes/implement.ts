@@ -40,7 +40,7 @@ export function implementSome<Resource extends keyof typeof ROUTES>(
   resource: Resource,
   handlers: NoInfer<SomeHandlers<Resource>>,
 ): Routes {
-  return async (app) => {
+  const routes: Routes = async (app) => {
     for (const [key, route] of Object.entries<Route>(ROUTES[resource])) {
       const [method = '', url = ''] = key.split(' ');
       const handler = handlers[key as keyof typeof handlers] as RouteHandlerMethod | undefined;
@@ -55,6 +55,8 @@ export function implementSome<Resource extends keyof typeof ROUTES>(
       else app.route(options);
     }
   };
+  // Fastify looks for the name of an unnamed plugin among all loaded modules.
+  return Object.assign(routes, { [Symbol.for('fastify.display-name')]: resource });
 }
 
 function optionsOf(route: Route): Partial<RouteOptions> {
