@@ -40,8 +40,7 @@ const SCOPES = ['openid', 'email', 'profile', 'groups'];
 
 /** Starts an OpenID provider on a free loopback port. Its sign-in page has one button, which redirects back. */
 export async function startMockProvider(): Promise<MockProvider> {
-  const published = generateKeyPairSync('rsa', { modulusLength: 2_048 });
-  const unpublished = generateKeyPairSync('rsa', { modulusLength: 2_048 });
+  const published = newKeys();
   const grants = new Map<string, Grant>();
   const server = createServer((request, response) => void answer(request, response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
@@ -134,7 +133,7 @@ export async function startMockProvider(): Promise<MockProvider> {
         expires_in: LIFETIME_S,
         id_token: jwt(
           claims,
-          isKnown ? published.privateKey : unpublished.privateKey,
+          (isKnown ? published : newKeys()).privateKey,
           isKnown ? 'one' : 'two',
         ),
       });
@@ -169,6 +168,10 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   let body = '';
   for await (const piece of request) body += String(piece);
   return body;
+}
+
+function newKeys() {
+  return generateKeyPairSync('rsa', { modulusLength: 2_048 });
 }
 
 function jwt(claims: object, key: KeyObject, kid: string): string {
