@@ -1,4 +1,4 @@
-import type { ZooKeeper } from '@vivarium/client';
+import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { aclOf, aclText } from '../../../src/writes/transfer/node-line.ts';
 
 export const OPEN = 'world:anyone:cdrwa';
@@ -24,12 +24,13 @@ export async function plant(zk: ZooKeeper, tree: Tree): Promise<void> {
 
 /** Returns a subtree, parents first; nothing if it does not exist. */
 export async function readTree(zk: ZooKeeper, top: string): Promise<Tree> {
-  if ((await zk.exists(top)) === null) return {};
-  const [{ data }, { acl }, { children }] = await Promise.all([
-    zk.getData(top),
-    zk.getACL(top),
-    zk.getChildren(top),
-  ]);
+  const read = await Promise.all([zk.getData(top), zk.getACL(top)]).catch((error: unknown) => {
+    if (error instanceof ZooKeeperError && error.codeName === 'NONODE') return null;
+    throw error;
+  });
+  if (read === null) return {};
+  const [{ data, stat }, { acl }] = read;
+  const children = stat.numChildren === 0 ? [] : (await zk.getChildren(top)).children;
   const below = await Promise.all(children.sort().map((name) => readTree(zk, `${top}/${name}`)));
   return Object.assign(
     { [top]: { data: Buffer.from(data ?? []).toString(), acl: acl.map(aclText).join() } },
