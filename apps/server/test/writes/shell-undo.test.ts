@@ -3,6 +3,7 @@ import type { Fault, ShellBody, ShellResult } from '@vivarium/contract';
 import { joinPath, OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { seeds } from '../../../../e2e/harness/runs.ts';
+import { WRITES_AT_ONCE } from '../../src/writes/jobs/job-writes.ts';
 import { Asker, countOf } from '../asker.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { SHELL_LINES } from '../http/routes/shell-lines.ts';
@@ -49,13 +50,14 @@ async function undo(id: string): Promise<void> {
 
 /** Describes every znode at and below a path. The usage of a quota is left out, because the server counts it. */
 async function treeAt(path: string): Promise<string[]> {
-  if (path.endsWith('/zookeeper_stats') || (await other.exists(path)) === null) return [];
-  const [{ data }, { acl }, { children }] = await Promise.all([
-    other.getData(path),
-    other.getACL(path),
-    other.getChildren(path),
-  ]);
-  const below = await Promise.all(children.sort().map((name) => treeAt(joinPath(path, name))));
+  return (await other.exists(path)) === null ? [] : existingTreeAt(path);
+}
+
+async function existingTreeAt(path: string): Promise<string[]> {
+  if (path.endsWith('/zookeeper_stats')) return [];
+  const [{ data, stat }, { acl }] = await Promise.all([other.getData(path), other.getACL(path)]);
+  const children = stat.numChildren === 0 ? [] : (await other.getChildren(path)).children;
+  const below = await Promise.all(children.sort().map((name) => existingTreeAt(joinPath(path, name))));
   return [`${path} ${JSON.stringify([data && Buffer.from(data).toString('latin1'), acl])}`, ...below.flat()];
 }
 
@@ -102,10 +104,11 @@ describe('generated sequences of shell commands', () => {
       const [command, make] = makers[draw(makers.length)]!;
       const line = make();
       const before = now;
-      // No undo brings back an ephemeral node.
-      const ephemerals = (await run('getEphemerals')).lines.flatMap(({ parts }) => parts);
-      const target = line.split(' ').at(-1) ?? '';
-      if (command.startsWith('delete') && JSON.stringify(ephemerals).includes(target)) continue;
+      if (command.startsWith('delete')) {
+        // No undo brings back an ephemeral node.
+        const ephemerals = (await run('getEphemerals')).lines.flatMap(({ parts }) => parts);
+        if (JSON.stringify(ephemerals).includes(line.split(' ').at(-1) ?? '')) continue;
+      }
       const result = await run(line);
       expect(result.exitCode, `${line}: ${result.code}`).toBeDefined();
       now = await state();
@@ -235,7 +238,7 @@ it('History has the value that a shell’s set replaced', async () => {
 // This test is the last, because it leaves the dashboard locked.
 it('a lock stops a running deleteall', async () => {
   await other.create('/many');
-  await Promise.all(Array.from({ length: 600 }, (_, at) => other.create(`/many/${at}`)));
+  await Promise.all(Array.from({ length: WRITES_AT_ONCE + 1 }, (_, at) => other.create(`/many/${at}`)));
   const lock = () => asker.post('/api/guard', { action: 'mode', mode: 'locked' });
   onRequest = beforeNth(OpCode.delete, 1, lock);
   expect((await openShell()('deleteall /many')).code).toBe('LOCKED');
