@@ -1,12 +1,13 @@
 // The shell's writes have an undo, and must still give scripts the results of zkCli.sh.
+import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeper } from '@vivarium/client';
 import type { AuditPage, ShellResult, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { seeds } from '../../../../e2e/harness/runs.ts';
+import { startDashboard } from '../../src/main/start-dashboard.ts';
 import { Asker } from '../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
-import { DashboardProcess } from '../dashboard-process.ts';
 import { seeded } from '../seeded.ts';
 import type { OnRequest } from '../slow-link.ts';
 import { Rival } from './plans/rival.ts';
@@ -80,7 +81,10 @@ describe('a script’s deleteall', () => {
   it('deletes a znode that is written before each of its deletes', async () => {
     const rival = new Rival(zk);
     onRequest = async (request) => {
-      if (request.readInt32BE(4) === OpCode.delete) await rival.write('set', `${top}/a/x`, true);
+      if (request.readInt32BE(4) !== OpCode.delete) return;
+      // The job retries for a second without a pause of its own, which would keep a core busy.
+      await delay(50);
+      await rival.write('set', `${top}/a/x`, true);
     };
     const result = await run(`deleteall ${top}`);
     expect([errorsOf(result), await zk.exists(top)]).toEqual([[], null]);
@@ -116,15 +120,20 @@ describe('a script’s deleteall', () => {
   );
 
   it('of / deletes the znode of a chroot, and can be undone', async ({ onTestFinished }) => {
-    const below = await DashboardProcess.begin(
-      { member: dashboard.member + top },
-      `${dashboard.dataDir}/below`,
-    );
-    onTestFinished(() => below.kill());
+    const serving = await startDashboard({
+      connect: dashboard.member + top,
+      dataDir: `${dashboard.dataDir}/below`,
+      port: 0,
+      adminPort: 0,
+      safeMode: 'open',
+      print: () => undefined,
+    });
+    onTestFinished(() => serving.close());
+    const below = await Asker.enter({ serving, base: `http://127.0.0.1:${serving.port}` });
     const asked = { session: null, line: 'deleteall /', guard: { reviewed: true, confirm: '/zookeeper' } };
-    const result = (await below.asker.post('/api/shell', asked)).json<ShellResult>();
+    const result = (await below.post('/api/shell', asked)).json<ShellResult>();
     expect([errorsOf(result), await zk.exists(top)]).toEqual([[], null]);
-    await undo(result, below.asker);
+    await undo(result, below);
     expect(await readTree(zk, top)).toEqual(before);
   });
 });
