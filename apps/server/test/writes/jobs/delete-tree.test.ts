@@ -2,6 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { Fault, UndoResult, UndoView } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { WRITES_AT_ONCE } from '../../../src/writes/jobs/job-writes.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';
@@ -133,12 +134,12 @@ describe('recursive delete', () => {
   });
 
   it('stops when it is cancelled, and can be undone as far as it went', async () => {
-    await grow('/half', 4, 150);
+    await grow('/half', 2, WRITES_AT_ONCE);
     const counted = await plan('/half');
     const body = { plan: counted.id, digest: counted.digest, typedName: 'half' };
     const started = asker.start('/api/bulk/delete', body);
     const cancel = async () => asker.post('/api/jobs/cancel', { id: (await started).id });
-    onRequest = beforeNth(OpCode.delete, 160, cancel);
+    onRequest = beforeNth(OpCode.delete, WRITES_AT_ONCE + 10, cancel);
     const job = await asker.until((await started).id);
     expect(job.state).toBe('cancelled');
     const deleted = countOf(job, 'deleted');

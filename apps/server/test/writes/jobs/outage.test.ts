@@ -5,6 +5,9 @@ import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth } from '../../slow-link.ts';
 
+/** More than the 1,024 deletes that are planned at once. */
+const CHILDREN = 1_030;
+
 let page: TestDashboard;
 let asker: Asker;
 let stopped: Promise<void>;
@@ -19,11 +22,9 @@ beforeAll(async () => {
   const other = new ZooKeeper(page.member);
   await other.connect();
   await other.create('/many');
-  for (let at = 0; at < 15; at += 1) {
-    await Promise.all(
-      Array.from({ length: 100 }, (_, leaf) => other.create(`/many/n${at}-${leaf}`, 'some data')),
-    );
-  }
+  const multi = other.multi();
+  for (let at = 0; at < CHILDREN; at += 1) multi.create(`/many/n${at}`, 'some data');
+  await multi.commit();
   await other.close();
 });
 afterAll(() => page.close());
@@ -39,5 +40,5 @@ it('a delete waits while its member is down, reports that, and continues afterwa
   await page.startMember();
   const job = await asker.until(id);
   expect([job.state, countOf(job, 'failed')]).toEqual(['done', 0]);
-  expect(countOf(job, 'deleted') + countOf(job, 'gone')).toBe(1_501);
+  expect(countOf(job, 'deleted') + countOf(job, 'gone')).toBe(CHILDREN + 1);
 });

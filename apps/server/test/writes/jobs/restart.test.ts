@@ -1,5 +1,5 @@
 import { ZooKeeper } from '@vivarium/client';
-import type { GuardView, JobList } from '@vivarium/contract';
+import { type GuardView, JOB_ITEMS_PAGE, type JobList } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../../../e2e/harness/until.ts';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
@@ -8,6 +8,9 @@ import { Job } from '../../../src/writes/jobs/job.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { type Serving, serve } from '../../serve.ts';
+
+/** The items of the plan fill more than one page. */
+const CHILDREN = JOB_ITEMS_PAGE + 10;
 
 let member: TestDashboard;
 let other: ZooKeeper;
@@ -23,7 +26,7 @@ async function begin(): Promise<Asker> {
       label: 'again',
       embedded: false,
       canary: false,
-      pollIntervalMs: 50,
+      pollIntervalMs: 1_000,
     },
     log: (text) => process.stderr.write(`${text}\n`),
   });
@@ -48,11 +51,9 @@ beforeAll(async () => {
   other = new ZooKeeper(member.member);
   await other.connect();
   await other.create('/many');
-  for (let at = 0; at < 15; at += 1) {
-    await Promise.all(
-      Array.from({ length: 100 }, (_, leaf) => other.create(`/many/n${at}-${leaf}`, 'some data')),
-    );
-  }
+  const multi = other.multi();
+  for (let at = 0; at < CHILDREN; at += 1) multi.create(`/many/n${at}`, 'some data');
+  await multi.commit();
 });
 afterAll(async () => {
   await other.close();
@@ -81,9 +82,9 @@ it('a job whose server was stopped is listed as interrupted, with its progress a
     [id, 'interrupted'],
   ]);
   const job = await second.job(id);
-  expect(countOf(job, 'deleted')).toBe(1_500 - left);
-  expect(job.undo?.writes).toBe(1_500 - left);
-  expect((await second.items(plan.id)).length).toBe(1_501);
+  expect(countOf(job, 'deleted')).toBe(CHILDREN - left);
+  expect(job.undo?.writes).toBe(CHILDREN - left);
+  expect((await second.items(plan.id)).length).toBe(CHILDREN + 1);
   // An interrupted delete cannot be resumed: it needs a new plan, just as an interrupted search must be run again.
   expect(job.canResume).toBe(false);
 });
