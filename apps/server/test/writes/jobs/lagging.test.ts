@@ -6,7 +6,6 @@ import type { JobView, UploadResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { stateOf } from '../../../src/storage/state/ensemble-state.ts';
 import { Asker, countOf } from '../../asker.ts';
-import { PageClient } from '../../page-client.ts';
 import { type Serving, serve } from '../../serve.ts';
 import { LaggingEnsemble } from './lagging-ensemble.ts';
 
@@ -15,7 +14,6 @@ const AHEAD = 2;
 let dataDir: string;
 let ensemble: LaggingEnsemble;
 let serving: Serving;
-let page: PageClient;
 let asker: Asker;
 let other: ZooKeeper;
 
@@ -32,18 +30,16 @@ beforeAll(async () => {
       label: 'test',
       embedded: false,
       canary: false,
-      pollIntervalMs: 50,
+      pollIntervalMs: 1_000,
     },
     log: (text) => process.stderr.write(`${text}\n`),
   });
-  page = await PageClient.enter(serving);
-  asker = Asker.of(page.base, page.headers);
+  asker = await Asker.enter({ serving, base: `http://127.0.0.1:${serving.port}` });
   other = new ZooKeeper(`127.0.0.1:${ahead}`);
   await other.connect();
 });
 afterAll(async () => {
   await other.close();
-  await page.close();
   await serving.close();
   await ensemble.close();
   await rm(dataDir, { recursive: true });
