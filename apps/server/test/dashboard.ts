@@ -73,7 +73,7 @@ export async function startTestDashboard({
       label: 'test',
       embedded: !isTheirs,
       canary: false,
-      pollIntervalMs: 50,
+      pollIntervalMs: 500,
       ...(adminPort === undefined ? {} : { adminPorts: { zookeeper: adminPort, keeper: adminPort } }),
     },
     ...(alerts === undefined ? {} : { alerts }),

@@ -42,7 +42,7 @@ export async function startTeamPage(
       label: name,
       embedded: true,
       canary: false,
-      pollIntervalMs: 50,
+      pollIntervalMs: 500,
     };
     await server.add({
       dataDir,
