@@ -8,10 +8,12 @@ import type {
   TicketResult,
 } from '@vivarium/contract';
 import { serverMessage } from '@vivarium/contract';
-import { Value } from 'typebox/value';
+import { Compile } from 'typebox/compile';
 import { WebSocket } from 'ws';
 import type { Dashboard } from '../src/index.ts';
 import { type Sent, send } from './send.ts';
+
+const MESSAGE = Compile(serverMessage);
 
 /** Acts as the page in a browser: signs in, holds the socket, and keeps the state that it receives. */
 export class PageClient {
@@ -104,8 +106,7 @@ export class PageClient {
   }
 
   private received(message: unknown): void {
-    if (!Value.Check(serverMessage, message))
-      throw new Error(`not of the contract: ${JSON.stringify(message)}`);
+    if (!MESSAGE.Check(message)) throw new Error(`not of the contract: ${JSON.stringify(message)}`);
     if (message.type === 'reset') this.fileProblems = message.fileProblems ?? [];
     for (const change of message.type === 'batch' ? message.changes : [])
       if (change.kind === 'fileProblems') this.fileProblems = change.fileProblems;
