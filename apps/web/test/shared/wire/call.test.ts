@@ -3,7 +3,6 @@ import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { getAddress, postAddress } from '../../../src/shared/wire/address.ts';
 import { get, post } from '../../../src/shared/wire/call.ts';
 
-vi.mock('../../../src/shared/wire/key.ts', () => ({ keyHeaders: () => ({}) }));
 afterEach(() => vi.unstubAllGlobals());
 
 const SET = { path: '/a', data: '', version: 0, czxid: '0x1' };
