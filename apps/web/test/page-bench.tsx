@@ -58,6 +58,8 @@ export class PageBench {
   constructor() {
     const initial = live.get();
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    // Clocks and replays do not tick. Otherwise a slower machine would render the page more often.
+    vi.stubGlobal('setInterval', () => 0);
     vi.stubGlobal('fetch', (url: string, { body }: RequestInit) => this.#answer(url, body));
     report({ link: { state: 'live' }, ensemble: ensemble(), guard: OPEN });
     onTestFinished(() => {

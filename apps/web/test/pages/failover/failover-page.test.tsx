@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { EnsembleView, FailoverSummary, MemberView, VerdictView } from '@vivarium/contract';
-import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { GapNote } from '../../../src/frame/standing-signs.tsx';
 import { ElectionCost } from '../../../src/pages/failover/election-cost.tsx';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
@@ -30,6 +30,10 @@ const FAILOVERS = [1, 2, 3].map(
   }),
 );
 const RUNNING: FailoverSummary = { ...summary, state: 'running', toLeader: null, gapMs: null, gapBy: null };
+const afterFailovers = (count: number, epoch: number): EnsembleView => ({
+  ...ensemble({ failovers: FAILOVERS.slice(0, count) }),
+  standing: { ...ensemble().standing, epoch },
+});
 const sentenceOf = (id: number): string => `zk-${id} was killed, zk-${id + 1} became leader`;
 const links = () =>
   [...document.querySelectorAll('a[href*="/failover/"]')].map((a) => a.getAttribute('href'));
@@ -59,30 +63,16 @@ beforeAll(() => {
 });
 
 describe.each([2, 3])('the last of %i failovers', (id) => {
-  const inEpoch = (epoch: number): EnsembleView => ({
-    ...ensemble({ failovers: FAILOVERS.slice(0, id) }),
-    standing: { ...ensemble().standing, epoch },
-  });
-  const shown = inEpoch(id + 1);
+  const shown = afterFailovers(id, id + 1);
 
   it('is not called the last one in a later epoch', async () => {
-    await new PageBench().show(<EnsemblePane ensemble={inEpoch(id + 2)} />);
+    await new PageBench().show(<EnsemblePane ensemble={afterFailovers(id, id + 2)} />);
     expect(textOf('latest-election')).toMatch(/^Last recorded failover.*A later election was not observed/);
   });
 
   it('is not the heading in a later epoch', async () => {
-    await openPage(inEpoch(id + 2));
+    await openPage(afterFailovers(id, id + 2));
     expect(document.querySelector('h1')?.textContent).toBe('4 members serve, zk-2 leads.');
-  });
-
-  it.each([
-    [{ state: 'down', thread: 'killed', mode: null }, false],
-    [{ mode: 'looking', phase: 'synchronization' }, false],
-    [{ isolated: true }, false],
-    [{ state: 'unknown', thread: null, mode: null, isPolled: false }, true],
-  ] as const)('is the heading beside a member with %j: %s', async (facts, isHeading) => {
-    await openPage({ ...shown, members: shown.members.with(0, member(1, facts)) });
-    expect(document.querySelector('h1')?.textContent?.includes(sentenceOf(id))).toBe(isHeading);
   });
 
   it('is described and linked on the Overview', async () => {
@@ -173,8 +163,6 @@ describe('the page Failover', () => {
     ['Live', 'killed', true],
     ['Live', 'leaderLost', false],
   ] as const)('shows %s right after the cause %s, with motion paused: %s', async (shows, kind, isPaused) => {
-    // Hold the replay at its first frame.
-    vi.stubGlobal('setInterval', () => 0);
     pauseMotion(isPaused);
     onTestFinished(() => pauseMotion(false));
     await openPage(
@@ -235,6 +223,17 @@ describe('the page Failover', () => {
     const members = ensemble().members.with(0, member(1, { condition: { state, reason, sinceMs: 0 } }));
     await openPage(ensemble({ members, failovers: FAILOVERS }));
     expect(document.querySelector('h1')?.textContent?.slice(0, sentence.length)).toBe(sentence);
+  });
+
+  it.each([
+    [{ state: 'down', thread: 'killed', mode: null }, false],
+    [{ mode: 'looking', phase: 'synchronization' }, false],
+    [{ isolated: true }, false],
+    [{ state: 'unknown', thread: null, mode: null, isPolled: false }, true],
+  ] as const)('is headed by the last election beside a member with %j: %s', async (facts, isHeading) => {
+    const shown = afterFailovers(3, 4);
+    await openPage({ ...shown, members: shown.members.with(0, member(1, facts)) });
+    expect(document.querySelector('h1')?.textContent?.includes(sentenceOf(3))).toBe(isHeading);
   });
 
   it('does not say that writes have stopped if unobserved voters may serve', async () => {
