@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import type { TreeAct } from '../../../src/pages/tree/tree-keys.ts';
 import { TreeRows } from '../../../src/pages/tree/tree-rows.tsx';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
@@ -59,8 +60,8 @@ describe('tree rows', () => {
     expect(document.querySelector('img')).toBeNull();
   });
 
-  it('are rendered only for the visible part of 100,000 children', () => {
-    show(Array.from({ length: 100_000 }, (_, index) => `n${String(index).padStart(6, '0')}`));
+  it('are rendered only for the visible part of a large folder', () => {
+    show(Array.from({ length: runs(100_000) }, (_, index) => `n${String(index).padStart(6, '0')}`));
     expect(screen.getAllByRole('treeitem').length).toBeLessThan(100);
   });
 
