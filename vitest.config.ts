@@ -63,6 +63,8 @@ export default defineConfig({
     // Share modules between test files, because reloading them for each file takes longer than its tests.
     isolate: false,
     setupFiles: ['packages/tooling/vitest.setup.ts'],
+    // Each worker would load more than a thousand files for the icons.
+    alias: { 'lucide-react': 'lucide-react/dist/cjs/lucide-react.js' },
     server: { deps: { external: [COMPILED] } },
     coverage: {
       exclude: ['**/{test,dist}/**', '**/*.css', 'e2e/**', 'packages/tooling/**'],
@@ -75,11 +77,7 @@ export default defineConfig({
         ...NEEDS_BUILD,
       }),
       // Tests with a DOM are kept apart, because a worker loses its modules whenever the environment changes.
-      project('page', ['apps/web/test/**/*.test.tsx'], {
-        ...QUICK,
-        // Each worker would load more than a thousand files for the icons.
-        alias: { 'lucide-react': 'lucide-react/dist/cjs/lucide-react.js' },
-      }),
+      project('page', ['apps/web/test/**/*.test.tsx'], QUICK),
       project('isolated', isolated, { isolate: true }),
       project('fuzz', fuzz, { ...NEEDS_BUILD, isolate: true }),
       project('servers', servers, NEEDS_BUILD),
