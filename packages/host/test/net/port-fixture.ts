@@ -52,7 +52,6 @@ export async function openFixture(
     tick: (atMs) => connections.tick(atMs),
     failed: fail,
   });
-  driver.start();
   const counters = newCounters();
   const limits = new AcceptLimits(options.maxClientCnxns ?? 0, options.maxCnxns ?? 0);
   const accepted = connections.accept.bind(connections);
@@ -61,6 +60,7 @@ export async function openFixture(
     options.tls === undefined || options.isUnified === true
       ? await openPlainPort(listen, options.tls)
       : await openTlsPort(listen, options.tls);
+  driver.start();
   const stop = async () => {
     port.close();
     await connections.closeAll();
