@@ -79,6 +79,20 @@ it('keeps a lock that the stream reports before the answer to the unlock arrives
   expect([bench.posts.length, live.get().guard]).toEqual([1, LOCKED]);
 });
 
+it('shows the later answer to two overlapping changes while the stream is silent', async () => {
+  const bench = new PageBench();
+  const replies: ((guard: GuardView) => void)[] = [];
+  bench.answers['/guard'] = () => new Promise((resolve) => replies.push(resolve));
+  await bench.show(<GuardDialog guard={{ ...OPEN, prefixes: ['/a'] }} onClose={ignore} />);
+  fireEvent.click(screen.getByLabelText('Stop protecting /a'));
+  await press('Locked');
+  for (const guard of [OPEN, LOCKED]) {
+    replies.shift()?.(guard);
+    await settle();
+  }
+  expect(live.get().guard).toEqual(LOCKED);
+});
+
 it('changes the safe mode, and adds or removes one protected path without losing the others', async () => {
   const bench = new PageBench();
   await bench.show(<GuardDialog guard={{ ...OPEN, prefixes: ['/a', '/b'] }} onClose={ignore} />);
