@@ -11,6 +11,8 @@ function seeded(suite, variable, more = {}) {
   return { gate: form('1'), long: form('5') };
 }
 
+/** These set-ups measure outages, or watch elections that last only milliseconds. */
+const TIMED_SET_UPS = 'many kills|replica of';
 const kills = (setUps) => seeded('failover: kills', 'VIVARIUM_KILL_SEED', { VIVARIUM_SET_UP: setUps });
 
 function forApplications(name, suite, kinds) {
@@ -45,8 +47,8 @@ export const DASHBOARD_SUITES = [
     'solr',
     'clickhouse',
   ]),
-  { name: 'failovers as the dashboard records them', ...kills('^(?!many kills)') },
-  { name: 'outages as the dashboard measures them', runsAlone: true, ...kills('^many kills') },
+  { name: 'failovers as the dashboard records them', ...kills(`^(?!${TIMED_SET_UPS})`) },
+  { name: 'outages as the dashboard measures them', runsAlone: true, ...kills(`^(${TIMED_SET_UPS})`) },
   {
     name: 'sentences about failovers',
     runsAlone: true,
