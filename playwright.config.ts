@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { chromiumOptions } from './e2e/harness/chromium.ts';
+import { TRACE_CONTENT } from './e2e/harness/traces.ts';
 import { system } from './packages/tooling/scripts/steps/run.mjs';
 
 const cores = availableParallelism();
@@ -22,8 +23,7 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     headless: true,
-    // Recording the page's DOM takes a quarter of a test's CPU time. `--trace on` adds it.
-    trace: { mode: 'retain-on-failure', snapshots: false, screenshots: false, sources: false },
+    trace: { mode: 'retain-on-failure', ...TRACE_CONTENT },
     screenshot: 'only-on-failure',
     actionTimeout: 60_000,
     locale: 'en-US',

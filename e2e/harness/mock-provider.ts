@@ -131,11 +131,7 @@ export async function startMockProvider(): Promise<MockProvider> {
         access_token: randomUUID(),
         token_type: 'Bearer',
         expires_in: LIFETIME_S,
-        id_token: jwt(
-          claims,
-          (isKnown ? published : newKeys()).privateKey,
-          isKnown ? 'one' : 'two',
-        ),
+        id_token: jwt(claims, (isKnown ? published : newKeys()).privateKey, isKnown ? 'one' : 'two'),
       });
     },
     '/end': ({ searchParams: asked }, _request, response) => {

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import type { Browser } from '@playwright/test';
 
-/** A trace has the page's DOM at each step, except in CI, because that takes a quarter of a test's CPU time. */
-const TRACE_CONTENT = {
-  snapshots: process.env.CI === undefined,
+/** A trace has the page's DOM at each step only on request, because that takes a quarter of a test's CPU time. */
+export const TRACE_CONTENT = {
+  snapshots: process.env.VIVARIUM_TRACE === '1',
   screenshots: false,
   sources: false,
 } as const;
