@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { AuditPage, JobView, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { JobRunner } from '../../../src/writes/jobs/job-runner.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';
@@ -64,6 +65,11 @@ function commitLate(op: OpCode, apply: () => Promise<unknown>): void {
   onRequest = async (request) => {
     for (const hook of hooks) await hook(request);
   };
+}
+
+async function cancelNewestJob(): Promise<void> {
+  const { jobs } = (await asker.get('/api/jobs')).json<{ jobs: JobView[] }>();
+  await asker.post('/api/jobs/cancel', { id: jobs.at(-1)?.id });
 }
 
 describe('the undo of a job', () => {
@@ -130,14 +136,50 @@ describe('the undo of a job', () => {
   });
 
   it('covers the writes from before a cancel and after the resume', async () => {
-    onRequest = beforeNth(OpCode.create2, 1, async () => {
-      const { jobs } = (await asker.get('/api/jobs')).json<{ jobs: JobView[] }>();
-      await asker.post('/api/jobs/cancel', { id: jobs.at(-1)?.id });
-    });
+    onRequest = beforeNth(OpCode.create2, 1, cancelNewestJob);
     const { id, state } = await run('move');
     expect(state).toBe('cancelled');
     await undo(await asker.run('/api/jobs/resume', { id }));
     expect(await readTree(zk, root)).toEqual(before);
+  });
+});
+
+describe('the undo of a job with one write', () => {
+  beforeEach(() => {
+    here = `${here}/b`;
+  });
+
+  it.each([
+    ['a single write', 'done'],
+    ['a single write', 'cancelled'],
+    ['a job', 'failed'],
+    ['a job', 'interrupted'],
+  ] as const)('is %s if that job is listed as %s', async (way, state) => {
+    const job = await run('delete');
+    // The step is not marked as unconfirmed, so only the state decides. That of another job must not count.
+    const list = vi.spyOn(JobRunner.prototype, 'list').mockReturnValue([
+      { ...job, id: 'another', state: 'failed' },
+      { ...job, state },
+    ]);
+    onTestFinished(() => list.mockRestore());
+    const result = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+    expect(result.job).toEqual(way === 'a job' ? expect.any(String) : null);
+    if (result.job !== null) await asker.until(result.job);
+    expect(await readTree(zk, root)).toEqual(before);
+  });
+
+  it('succeeds without a change if the write is unconfirmed and was never applied', async () => {
+    const stat = await zk.exists(here);
+    onRequest = beforeNth(OpCode.delete, 1, async () => {
+      await cancelNewestJob();
+      throw new Error('cut');
+    });
+    const job = await run('delete');
+    expect(job).toMatchObject({ state: 'cancelled', undo: { writes: 1 } });
+    const result = (await asker.post('/api/undo', { id: job.id })).json<UndoResult>();
+    expect(result).toEqual({ job: expect.any(String) });
+    expect(await asker.until(result.job ?? '')).toMatchObject({ state: 'done', fault: null });
+    expect(await zk.exists(here)).toEqual(stat);
   });
 });
 
@@ -184,7 +226,7 @@ describe('a write whose reply was lost', () => {
     expect(record).toMatchObject({ path, outcome: 'UNKNOWN_OUTCOME' });
     const czxid = (await zk.exists(path))?.czxid;
     onRequest = beforeNth(OpCode.sync, 1, () => zk.delete(path));
-    expect((await asker.post('/api/undo', { id: record?.undo })).status).toBe(200);
+    expect((await asker.post('/api/undo', { id: record?.undo })).json()).toMatchObject({ job: null });
     expect((await zk.exists(path))?.czxid).not.toBe(czxid);
     expect(await readTree(zk, root)).toEqual(before);
   });
