@@ -2,15 +2,16 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import type { AuditPage, Fault, JobResult, JobView, PlanRows } from '@vivarium/contract';
+import type { AuditPage, Fault, JobResult, JobView, PlanRows, UndoResult } from '@vivarium/contract';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { until } from '../../../../../e2e/harness/until.ts';
 import type { Asker } from '../../asker.ts';
 import { declared, line, signedIn, TestSettings } from '../../auth/access/team.ts';
 import { startTeamPage, type TeamPage } from '../../auth/access/team-page.ts';
 
 const settings = new TestSettings(
-  [declared('here', { mask: ['/app/db'] }), declared('there', { mask: ['/keys/pin'] })],
+  [declared('here', { mask: ['/app/db', '/vault'] }), declared('there', { mask: ['/keys/pin'] })],
   [
     line('admin', ['local:ada'], ['*']),
     line('editor', ['local:eve', 'local:vic', 'local:nob'], ['here']),
@@ -48,7 +49,7 @@ afterAll(async () => {
 
 async function ended(asker: Asker, id: string): Promise<JobView> {
   const view = async () => (await asker.get(`/api/c/here/jobs/one?id=${id}`)).json<JobResult>().job;
-  await expect.poll(async () => (await view()).endedAtMs).not.toBeNull();
+  await until(`job ${id} has ended`, async () => (await view()).endedAtMs !== null);
   return view();
 }
 
@@ -144,4 +145,61 @@ it('copies a whole tree to the root, lists 2 before 10, and overwrites nothing',
   await run(as('ada'), 'copy', { ...copyOf('/'), plan: plan.id, guard });
   const texts = await Promise.all(['/', '/top10', '/taken'].map((path) => textAt(here, path)));
   expect(texts).toEqual(['', 'theirs', 'ours']);
+});
+
+describe('an undo after a move below a mask', () => {
+  let ada: Asker;
+  let eve: Asker;
+  /** Undo ids of the move, and of the writes before it. */
+  let ids: Record<'create' | 'set' | 'delete' | 'move', string>;
+
+  async function write(line: string): Promise<string> {
+    const sent = await eve.post('/api/c/here/shell', { session: null, line, guard });
+    return sent.json<UndoResult>().undo?.id ?? '';
+  }
+  const move = async (path: string, target: string) =>
+    (await run(ada, 'copy', { kind: 'move', path, target, guard })).id;
+  const undo = async (asker: Asker, id: string) =>
+    (await asker.post('/api/c/here/undo', { id, guard })).json<UndoResult & Partial<Fault>>();
+  const newestRecords = async () =>
+    (await ada.get('/api/c/here/audit')).json<AuditPage>().records.slice(0, 2);
+
+  beforeAll(async () => {
+    [ada, eve] = [as('ada'), as('eve')];
+    for (const path of ['/vault', '/box', '/box/set', '/box/deleted']) await here.create(path, 'secret');
+    ids = {
+      create: await write('create /box/created secret'),
+      set: await write('set /box/set other'),
+      delete: await write('delete /box/deleted'),
+      move: await move('/box', '/vault/box'),
+    };
+    await here.create('/box');
+  });
+
+  it.each(['set', 'delete', 'move'] as const)('needs the right reveal to undo the %s', async (kind) => {
+    expect(await undo(eve, ids[kind])).toMatchObject({ code: 'NO_RIGHT', about: 'reveal' });
+    expect(await here.exists('/box')).toMatchObject({ numChildren: 0 });
+  });
+
+  it('audits a reveal before the single write that restores a moved value', async () => {
+    expect(await undo(ada, ids.delete)).toMatchObject({ job: null });
+    expect(await textAt(here, '/box/deleted')).toBe('secret');
+    expect(await newestRecords()).toMatchObject([
+      { op: 'create', path: '/box/deleted' },
+      { op: 'reveal', path: '/box/deleted', who: 'ada', outcome: 'ok' },
+    ]);
+  });
+
+  it('neither needs nor audits a reveal for a value that was written after the move', async () => {
+    await here.create('/box/later', 'open');
+    expect(await undo(eve, await write('delete /box/later'))).toMatchObject({ job: null });
+    expect(await newestRecords()).toMatchObject([{ op: 'create' }, { op: 'delete' }]);
+  });
+
+  it('needs no right reveal if it writes no value, or only below a mask', async () => {
+    expect(await undo(eve, ids.create)).toMatchObject({ code: 'NONODE' });
+    const result = await undo(eve, await move('/vault/box', '/vault/other'));
+    expect(result).toEqual({ job: expect.any(String) });
+    expect(await ended(eve, result.job ?? '')).toMatchObject({ state: 'done', fault: null });
+  });
 });
