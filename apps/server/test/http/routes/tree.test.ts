@@ -9,6 +9,9 @@ import {
   type Fault,
   FOUND_NODES_MAX,
   type FoundNodes,
+  LISTING_PAGE,
+  type ListingRows,
+  type ListingView,
   type NodeView,
   PAGE_ROWS,
   type SetResult,
@@ -106,6 +109,38 @@ describe('reading znodes', () => {
     expect(second.more).toBe(false);
     expect([...first.rows, ...second.rows].map((row) => row.name)).toEqual(names);
     expect(first.rows[0]?.stat?.numChildren).toBe(0);
+  });
+
+  it('returns the rows of a listing in pages, in both directions, without gaps or repeats', async () => {
+    const names = Array.from({ length: LISTING_PAGE + 2 }, (_, index) => `n${index}`);
+    const multi = other.multi().create('/listed');
+    for (const name of names) multi.create(`/listed/${name}`);
+    await multi.commit();
+    const { id } = (await get('/api/children/listing?path=/listed&few=true')).json<ListingView>();
+    for (const [order, sorted] of [
+      ['', names],
+      ['&descending=true', names.toReversed()],
+    ] as const)
+      for (const from of [0, LISTING_PAGE, names.length]) {
+        const answer = await get(
+          `/api/children/rows?listing=${id}${order}${from > 0 ? `&from=${from}` : ''}`,
+        );
+        const { rows, matches } = answer.json<ListingRows>();
+        expect(rows.map(({ name }) => name)).toEqual(sorted.slice(from, from + LISTING_PAGE));
+        expect(matches).toBe(names.length);
+      }
+  });
+
+  it('returns the lists of several znodes and of their children, down to the requested depth', async () => {
+    for (const path of ['/l1', '/l1/a', '/l1/a/b', '/l1/a/b/c', '/l1/leaf', '/l2']) await other.create(path);
+    const { pages } = (await post('lists', { paths: ['/l1', '/l2'], depth: 1 })).json<{
+      pages: ChildrenPage[];
+    }>();
+    expect(pages.map(({ path, rows }) => [path, ...rows.map(({ name }) => name)].join(' ')).sort()).toEqual([
+      '/l1 a leaf',
+      '/l1/a b',
+      '/l2',
+    ]);
   });
 
   it('returns the error code, its meaning and the next step if it fails', async () => {
