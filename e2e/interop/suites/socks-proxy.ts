@@ -151,6 +151,8 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       assert.match(stdout, /sasl: app/, stderr);
       assert.match(stderr, /line 4: zookeeper.set.acl is not used/);
     });
+    // On a busy machine, the leader can have paused for seconds by now, which rightly gets a record.
+    const pauses = (await dashboard.view()).failovers.filter(({ cause }) => cause.kind === 'silent');
     await report.check('a closed tunnel is reported as that, and no member as down', async () => {
       await tunnel.close();
       const { members } = await dashboard.until(
@@ -169,7 +171,7 @@ async function throughTunnel(report: SuiteReport, stage: Stage): Promise<void> {
       await tunnel.open();
       await dashboard.until('a leader', isLed);
       await untilObserved(dashboard);
-      assert.deepEqual((await dashboard.view()).failovers, []);
+      assert.deepEqual((await dashboard.view()).failovers, pauses);
     });
     await report.check('a member that ends is not reachable, and the proxy is not blamed', async () => {
       await ensemble.voters[0]?.server.kill();
