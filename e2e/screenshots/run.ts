@@ -91,9 +91,11 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
     await page.goto(`${vivarium.origin}/c/local/applications?app=solr:/demo/solr`);
     await page.getByRole('button', { name: 'Stop solr-1' }).click();
     await page.locator('[data-testid=application-verdict][data-state=now]').waitFor();
+    await page.setViewportSize(LAPTOP);
     await page.goto(`${vivarium.origin}/c/local/health`);
     await page.getByRole('main').getByText('solr-1').filter({ visible: true }).first().waitFor();
     await capture(page, 'health', /^\d+ problem/);
+    await page.setViewportSize(DESKTOP);
     await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
     await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
