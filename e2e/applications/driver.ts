@@ -24,6 +24,8 @@ export interface Exercises {
   readonly routines: Readonly<Record<string, () => Promise<unknown>>>;
   /** The outage of `breakIt` follows these. */
   readonly faults: Readonly<Record<string, Fault>>;
+  /** A rule that rightly reports these events taken together, and whose finding outlasts them. */
+  readonly lastingRule?: string;
 }
 
 /** A running application. */

@@ -151,9 +151,10 @@ export class Trial {
     await this.#untilFindings('no finding is left', (all) => all.length === 0);
   }
 
-  async ended(): Promise<string> {
+  async ended(lastingRule?: string): Promise<string> {
     const startMs = performance.now();
-    await this.#untilFindings('the finding ends', (all) => all.length === 0, 2 * FINDING_MS);
+    const hasEnded = (all: Finding[]): boolean => all.every(({ rule }) => rule === lastingRule);
+    await this.#untilFindings('the finding ends', hasEnded, 2 * FINDING_MS);
     const after = secondsSince(startMs);
     await this.#untilWorking();
     if (this.application.count === undefined) return `after ${after}; it works`;

@@ -33,7 +33,7 @@ export async function compareVerdicts(report: SuiteReport, driver: Driver): Prom
 
 async function exercise(trial: Trial, { name, outage }: Driver, agreed: Agreed): Promise<void> {
   if (trial.application.exercises === undefined) throw new Error(`${name} has no exercises`);
-  const { complaint, routines, faults } = trial.application.exercises;
+  const { complaint, routines, faults, lastingRule } = trial.application.exercises;
   const untilContent = () => until(`${name} has no complaint`, async () => (await complaint()) === null);
   const compare = async (event: string, { finding, after }: { finding: Finding; after: string }) => {
     const own = await complaint();
@@ -55,7 +55,7 @@ async function exercise(trial: Trial, { name, outage }: Driver, agreed: Agreed):
   const named = await trial.outage();
   await compare(outage, named);
   const done = await trial.application.follow(named.finding);
-  const ended = await trial.ended();
+  const ended = await trial.ended(lastingRule);
   await untilContent();
   agreed(done, 'healthy', `ended ${ended}`);
 }

@@ -65,5 +65,7 @@ export function patroniExercises({ apiOf, byRole, sql, stopPostgres }: Cluster):
         repair: () => send('pg1', 'PATCH', 'config', { pause: null }),
       },
     },
+    // With the outage, the two members take over five times within five minutes.
+    lastingRule: 'application-leader-changes',
   };
 }
