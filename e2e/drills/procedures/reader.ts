@@ -104,6 +104,18 @@ export async function replaceData(scene: Scene, on: DrillMember, { hasChosen = f
   await untilServing(scene);
 }
 
+/** Backs up a member that still serves. In a loop of elections, it can stop serving before the backup has a session. */
+async function backUp(on: DrillMember, step: Step): Promise<boolean> {
+  if ((await on.mode()) === undefined) return false;
+  try {
+    await step(2, { on });
+    return true;
+  } catch (error) {
+    if ((await on.mode()) === undefined) return false;
+    throw error;
+  }
+}
+
 /**
  * Begins after the applications have stopped. Returns the writes that step 4 has listed, and that this reader gives up.
  * @param source null if `vivarium repair` has written the folder
@@ -112,11 +124,7 @@ export async function restoreEnsemble(scene: Scene, source: string | null): Prom
   const { members } = scene;
   const step = stepsOf(scene, 'Restore the ensemble', 8);
   const copies: string[] = [];
-  for (const on of members) {
-    const serves = (await on.mode()) !== undefined;
-    if (serves) await step(2, { on });
-    copies.push(serves ? `saved/${on.address}` : foldersOf(on));
-  }
+  for (const on of members) copies.push((await backUp(on, step)) ? `saved/${on.address}` : foldersOf(on));
   if (source !== null) await step(3, { values: { SOURCE: source } });
   const lost = await step(4, {
     values: { COPY: copies.join(' ') },
