@@ -12,7 +12,7 @@ export function useGuardChange(): Submission<GuardView, GuardBody> {
       ...changeGuardMutation,
       onMutate: () => live.get().guard,
       onSuccess(guard, _, before) {
-        // What the WebSocket has reported since the request can be newer than this answer.
+        // Drop the answer if the WebSocket has reported a state since the request, because that state can be newer.
         if (![before, lastAnswer].includes(live.get().guard)) return;
         lastAnswer = guard;
         live.set({ ...live.get(), guard });
