@@ -81,7 +81,7 @@ export class Session {
   }
 
   retryNow = (): void => {
-    if (this.#socket !== null || this.#closed) return;
+    if (!this.#needsSocket) return;
     clearTimeout(this.#retry);
     void this.#connect();
   };
@@ -91,18 +91,24 @@ export class Session {
     if (document.visibilityState === 'visible') this.retryNow();
   };
 
+  /** Attempts to connect can overlap, so each checks this again when its ticket request ends. */
+  get #needsSocket(): boolean {
+    return this.#socket === null && !this.#closed;
+  }
+
   async #connect(early?: WebSocket): Promise<void> {
     let ticket: string;
     try {
       ticket = await fetchTicket();
     } catch (error) {
       early?.close();
+      if (!this.#needsSocket) return;
       this.#unopened = 0;
       if (!(error instanceof ApiFault)) return this.#lost();
       if (error.isPassing) return this.#lost(error.fault.code === 'STARTING');
       return live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
     }
-    if (this.#closed || this.#socket !== null) return early?.close();
+    if (!this.#needsSocket) return early?.close();
     this.#entered?.postMessage(null);
     const socket =
       early !== undefined && early.readyState <= WebSocket.OPEN ? early : new WebSocket(streamAddress());

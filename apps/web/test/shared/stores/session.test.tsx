@@ -105,3 +105,21 @@ it('is stale without an answer to its ping, even if messages arrive, and replace
   await vi.advanceTimersByTimeAsync(3 * HEARTBEAT_MS + 1_300);
   expect(sockets).toHaveLength(2);
 });
+
+const FAILURES: Readonly<Record<string, () => Promise<Response>>> = {
+  'a network error': () => Promise.reject(new TypeError('Failed to fetch')),
+  'a gateway timeout': async () => new Response('', { status: 504 }),
+  'a refusal': async () => Response.json({ code: 'NO_SESSION', meaning: '', next: '' }, { status: 401 }),
+};
+
+it.each(Object.entries(FAILURES))('stays live if an overtaken ticket request ends in %s', async (_, fail) => {
+  const slowFailure = () => new Promise((resolve) => setTimeout(resolve, 2_000)).then(fail);
+  vi.stubGlobal('fetch', vi.fn(fetch).mockImplementationOnce(slowFailure));
+  sockets[0]?.close();
+  await vi.advanceTimersByTimeAsync(1_200);
+  dispatchEvent(new Event('online'));
+  await vi.advanceTimersByTimeAsync(0);
+  receive(RESET);
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect([live.get().link.state, sockets.length]).toEqual(['live', 2]);
+});
