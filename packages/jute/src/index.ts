@@ -110,7 +110,7 @@ export {
 export { JuteError, type JuteErrorCode } from './jute-error.ts';
 export { containsOrFits, type Matcher, matcherOf } from './matcher.ts';
 export { type NameMatcher, nameMatcher, pathMatcher, pathWordsOf } from './name-matcher.ts';
-export { compareNames, decodedName, sortByName } from './names.ts';
+export { compareNames, decodedName, indexAfterName, sortByName } from './names.ts';
 export {
   AddWatchMode,
   CreateMode,

@@ -48,6 +48,19 @@ export function sortByName<T extends string | { readonly name: string }>(items: 
     .sort((a, b) => compareNames(nameOf(a), nameOf(b)));
 }
 
+/** Returns the index of the first name that follows `after` in a list sorted by name. The list need not contain it. */
+export function indexAfterName(names: readonly string[], after: string, isDescending: boolean): number {
+  let low = 0;
+  let high = names.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    const side = compareNames(names[middle] as string, after);
+    if (isDescending ? side >= 0 : side <= 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /** Decodes a URL-encoded name. Returns null if it is not encoded. */
 export function decodedName(name: string): string | null {
   if (!/%[0-9A-Fa-f]{2}/.test(name)) return null;

@@ -5,7 +5,7 @@ import {
   type ZooKeeper,
   ZooKeeperError,
 } from '@vivarium/client';
-import { compareNames, ErrorCode, parentOf, type Stat, sortByName } from '@vivarium/jute';
+import { ErrorCode, indexAfterName, parentOf, type Stat, sortByName } from '@vivarium/jute';
 import { type Clock, systemClock } from './clock.ts';
 import { Gate } from './gate.ts';
 import { type ChangeEvent, OneShotWatches } from './tree-one-shots.ts';
@@ -58,6 +58,7 @@ interface ListOptions {
   readonly after?: string | undefined;
   readonly offset?: number;
   readonly limit?: number;
+  readonly isDescending?: boolean;
 }
 
 export interface TreeObserverOptions {
@@ -142,13 +143,16 @@ export class TreeObserver {
    * Returns one page of a znode's children, sorted by name, with their stats. The page starts at `offset` and has up to
    * `limit` children, at most 1000. Rejects with NONODE and the other errors of a read.
    */
-  async list(path: string, { after, offset = 0, limit = 200 }: ListOptions = {}): Promise<Listing> {
+  async list(
+    path: string,
+    { after, offset = 0, limit = 200, isDescending = false }: ListOptions = {},
+  ): Promise<Listing> {
     const { client } = this;
     return this.withWatches(async (options) => {
       const { children, stat } = await client.getChildren(path, options);
       sortByName(children);
-      const from =
-        after === undefined ? offset : children.findLastIndex((name) => compareNames(name, after) <= 0) + 1;
+      if (isDescending) children.reverse();
+      const from = after === undefined ? offset : indexAfterName(children, after, isDescending);
       const names = children.slice(from, from + Math.min(limit, MAX_WINDOW));
       const prefix = path === '/' ? '/' : `${path}/`;
       const listed = await Promise.all(

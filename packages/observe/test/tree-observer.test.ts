@@ -114,6 +114,9 @@ describe('TreeObserver', () => {
     expect(listing.children.map(({ name }) => name)).toEqual(names.slice(290));
     expect(listing.children.every(({ stat }) => stat?.dataLength === 4)).toBe(true);
     expect((await tree.list('/many')).children).toHaveLength(200);
+    const [first, second, third] = listing.children;
+    const descending = await tree.list('/many', { after: third?.name, limit: 2, isDescending: true });
+    expect(descending.children).toEqual([second, first]);
     await expect(tree.list('/absent')).rejects.toMatchObject({ codeName: 'NONODE' });
   });
 

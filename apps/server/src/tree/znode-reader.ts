@@ -12,7 +12,7 @@ import {
   type StatView,
 } from '@vivarium/contract';
 import type { Stat, Zxid } from '@vivarium/jute';
-import { compareNames, counterOf, joinPath, sortByName, ZERO_ZXID } from '@vivarium/jute';
+import { counterOf, indexAfterName, joinPath, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
@@ -163,8 +163,9 @@ export class ZnodeReader {
     { order = 'name', isDescending = false }: Partial<Pick<ChildrenAsked, 'order' | 'isDescending'>> = {},
   ): Promise<ChildrenPage> {
     const wanted = { after: after ?? null, limit: PAGE_ROWS, order, isDescending };
+    const isReversed = order === 'name' && isDescending;
     const now = this.#fromReplica(path, wanted).then(
-      async (page) => page ?? sortedIfWhole(await this.#fromTree(path, after), wanted),
+      async (page) => page ?? sortedIfWhole(await this.#fromTree(path, after, isReversed), wanted),
     );
     return this.#orLastKnown(now, ({ replica, inSyncAtMs }) =>
       pageOf(path, replica.children(path, wanted), inSyncAtMs),
@@ -226,14 +227,15 @@ export class ZnodeReader {
     }
   }
 
-  async #fromTree(path: string, after: string | undefined): Promise<ChildrenPage> {
+  async #fromTree(path: string, after: string | undefined, isDescending: boolean): Promise<ChildrenPage> {
     const { observer, wallMs } = this.#deps;
     // Without the recursive watch, list through `TreeObserver`, which sets the one-shot watches. While disconnected, it
     // would wait for a connection, whereas the tree fails at once.
     if (observer?.watching === 'one-shot' && observer.isConnected)
-      return this.#fromObserver(observer, path, after);
-    const { names, stat } = await this.#names(path, after !== undefined);
-    const from = after === undefined ? 0 : firstAfter(names, after);
+      return this.#fromObserver(observer, path, after, isDescending);
+    const { names: sorted, stat } = await this.#names(path, after !== undefined);
+    const names = isDescending ? sorted.toReversed() : sorted;
+    const from = after === undefined ? 0 : indexAfterName(names, after, isDescending);
     const page = names.slice(from, from + PAGE_ROWS);
     const rows = await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
     return {
@@ -256,8 +258,13 @@ export class ZnodeReader {
     observer: Pick<TreeObserver, 'list'>,
     path: string,
     after: string | undefined,
+    isDescending: boolean,
   ): Promise<ChildrenPage> {
-    const { stat, total, offset, children } = await observer.list(path, { after, limit: PAGE_ROWS });
+    const { stat, total, offset, children } = await observer.list(path, {
+      after,
+      limit: PAGE_ROWS,
+      isDescending,
+    });
     // Only the tree reader counts the children of ClickHouse Keeper's system tree.
     const rows = await Promise.all(
       children.map((child) =>
@@ -334,16 +341,4 @@ function rowOf({ name, stat }: { readonly name: string; readonly stat: Stat | nu
 function isSame(stat: Stat, kept: NameList): boolean {
   // ClickHouse Keeper does not change `pzxid` when a child is deleted.
   return stat.czxid === kept.czxid && stat.pzxid === kept.pzxid && stat.numChildren === kept.names.length;
-}
-
-/** Returns the index of the first name that sorts after `after`. `after` itself need not be in `names`. */
-function firstAfter(names: readonly string[], after: string): number {
-  let low = 0;
-  let high = names.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareNames(names[middle] ?? '', after) <= 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

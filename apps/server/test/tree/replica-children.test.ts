@@ -58,6 +58,14 @@ describe.each(['connection', 'replica'] as const)('pages of children from the %s
     },
   );
 
+  it.each([2, PAGE_ROWS, PAGE_ROWS + 1])('list %i children by descending name', async (total) => {
+    const { names, reader } = folderOf(total, readFrom);
+    const first = await reader.children('/p', undefined, { isDescending: true });
+    const second = await reader.children('/p', namesIn(first).at(-1), { isDescending: true });
+    expect([first, second].flatMap(namesIn)).toEqual(names.toReversed());
+    expect([first.more, second.more]).toEqual([total > PAGE_ROWS, false]);
+  });
+
   it('continue after a child that was deleted since the first page, and include a new one', async () => {
     const { names, reader, entries, apply } = folderOf(PAGE_ROWS + 1, readFrom);
     const last = namesIn(await reader.children('/p', undefined)).at(-1);

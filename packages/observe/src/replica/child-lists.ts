@@ -1,5 +1,5 @@
 import { type DataTree, NO_NODE, type NodeId } from '@vivarium/engine';
-import { compareNames, sortByName } from '@vivarium/jute';
+import { compareNames, indexAfterName, sortByName } from '@vivarium/jute';
 
 export interface ChildrenAsked {
   /** Last name on the previous page; null for the first page. That child need not exist any more. */
@@ -89,14 +89,5 @@ function sorted(tree: DataTree, node: NodeId, order: ChildrenAsked['order']): st
  * sorted by time and no longer contains that name.
  */
 function startAfter(names: readonly string[], after: string, { order, isDescending }: ChildrenAsked): number {
-  if (order !== 'name') return names.indexOf(after) + 1;
-  let low = 0;
-  let high = names.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    const side = compareNames(names[middle] as string, after);
-    if (isDescending ? side >= 0 : side <= 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return order === 'name' ? indexAfterName(names, after, isDescending) : names.indexOf(after) + 1;
 }
