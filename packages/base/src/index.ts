@@ -13,7 +13,6 @@ export {
   storedCounterOf,
 } from './line-name.ts';
 export { type Keeping, Samples, type Timed } from './samples.ts';
-export { shellWord } from './shell-word.ts';
 export {
   bytes,
   count,

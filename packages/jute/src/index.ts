@@ -149,7 +149,7 @@ export {
 export { ByteReader, decodeText } from './reader.ts';
 export { PASSWORD_BYTES, sessionPassword } from './session-password.ts';
 export { sha1 } from './sha1.ts';
-export { quoteWord, splitWords } from './shell-words.ts';
+export { quoteWord, shellWord, splitWords } from './shell-words.ts';
 export {
   type CreateContainerTxn,
   type CreateTtlTxn,

@@ -36,3 +36,8 @@ export function quoteWord(text: string): string | null {
   if (!text.includes('"')) return `"${text}"`;
   return text.includes("'") ? null : `'${text}'`;
 }
+
+/** Quotes a word for a POSIX shell, if it needs that. */
+export function shellWord(word: string): string {
+  return /^[\w/.,:@=+%-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+}

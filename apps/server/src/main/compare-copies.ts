@@ -1,8 +1,8 @@
-import { count, many, shellWord } from '@vivarium/base';
+import { count, many } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
-import { parentOf } from '@vivarium/jute';
+import { parentOf, shellWord } from '@vivarium/jute';
 import {
   type Fates,
   fatesBetween,

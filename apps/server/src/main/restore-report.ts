@@ -1,5 +1,6 @@
 import { pointLines, warningLines } from '@vivarium/backups';
-import { many, shellWord } from '@vivarium/base';
+import { many } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
 import { sayCommon } from '../health/engine/say.ts';
 

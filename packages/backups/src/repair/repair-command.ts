@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { Copy } from '../examine/examine.ts';
 import type { MemberFiles } from '../files/member-files.ts';
 

@@ -1,4 +1,5 @@
 import { LogError, SnapshotError } from '@vivarium/engine';
+import { shellWord } from '@vivarium/jute';
 import type { ZooConfig } from '../config/zoo-config.ts';
 import { type SavedTail, tailSentence } from '../storage/log-tails.ts';
 import { EpochFileError, StorageError } from '../storage/storage-error.ts';
@@ -12,8 +13,7 @@ export function foldersLine({ dataDir, dataLogDir }: Folders): string {
 
 /** Returns the argument of `vivarium open` and `vivarium repair`, quoted for a shell if it needs that. */
 function argumentOf({ dataDir, dataLogDir }: Folders): string {
-  const word = [...new Set([dataDir, dataLogDir])].join(',');
-  return /^[\w/.,:@=+%-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  return shellWord([...new Set([dataDir, dataLogDir])].join(','));
 }
 
 /** Appends the next steps to the message of an error that the data folder has caused. */

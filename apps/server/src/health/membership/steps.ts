@@ -1,5 +1,5 @@
-import { shellWord } from '@vivarium/base';
 import type { FixAction, FixStep, LocalText } from '@vivarium/contract';
+import { shellWord } from '@vivarium/jute';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import type { en } from './en.ts';
 import { say } from './say.ts';

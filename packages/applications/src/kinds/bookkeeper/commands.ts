@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 
 /** The commands are defined in BookieShell.java. */
 const SHELL = 'bookkeeper shell';

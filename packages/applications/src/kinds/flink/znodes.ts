@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { Names, ZnodeKind } from '../../application.ts';
 
 const cancel = ({ job = '' }: Names) => `bin/flink cancel ${shellWord(job)}`;

@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { Model } from '../../model/model.ts';
 
 export const LIST_PEERS = 'echo list_peers | hbase shell -n';

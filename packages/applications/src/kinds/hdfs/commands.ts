@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 
 /** Returns the command that lists the state of each NameNode. The root is named after the name service. */
 export const statesOf = (root: string): string =>

@@ -1,5 +1,4 @@
-import { shellWord } from '@vivarium/base';
-import { nameOf, parentOf } from '@vivarium/jute';
+import { nameOf, parentOf, shellWord } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 
 /** Returns a command of ClusterSetup.java. The cluster is the root's name, and anything above it is the chroot. */

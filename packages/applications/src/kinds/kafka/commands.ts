@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 
 const TOPICS = 'kafka-topics.sh --bootstrap-server BROKER:9092';

@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 
 export const SHOW_CONTROL_DATA = "pg_controldata DATA_DIR | grep -E 'cluster state|TimeLineID'";
 

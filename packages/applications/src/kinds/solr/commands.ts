@@ -1,5 +1,4 @@
-import { shellWord } from '@vivarium/base';
-import { joinPath } from '@vivarium/jute';
+import { joinPath, shellWord } from '@vivarium/jute';
 import type { Model, Unit } from '../../model/model.ts';
 import type { Problems, Situation } from '../../model/problem.ts';
 import { readCommand } from '../../model/read-command.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '@vivarium/base';
+import { shellWord } from '@vivarium/jute';
 import type { ZnodeKind } from '../../application.ts';
 
 /** Returns a topology's name from its id, which Nimbus forms as `NAME-COUNTER-SECONDS`. */
