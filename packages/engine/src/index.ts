@@ -33,7 +33,7 @@ export { SnappyUnpacker } from './log/snappy.ts';
 export { SnapshotError, type SnapshotErrorCode } from './log/snapshot-error.ts';
 export { type SnapshotContent, SnapshotReader, type SnapshotSession } from './log/snapshot-reader.ts';
 export { type SnapshotOptions, SnapshotWriter } from './log/snapshot-writer.ts';
-export { type EntryVisitor, type LogFileEnd, TxnLogReader } from './log/txn-log-reader.ts';
+export { countStranded, type EntryVisitor, type LogFileEnd, TxnLogReader } from './log/txn-log-reader.ts';
 export { appendRecord, END_OF_RECORD, RECORD_OVERHEAD_BYTES, zxidOfEntry } from './log/txn-record.ts';
 export { EnsembleMember } from './member/ensemble-member.ts';
 export { FOUR_LETTER_COMMANDS } from './member/four-letter-words.ts';

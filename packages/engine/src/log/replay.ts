@@ -15,7 +15,7 @@ import { NO_LISTENER } from '../tree/tree-listener.ts';
 import { readEntry, type TxnBody, type TxnEntry } from '../tree/txn.ts';
 import { LogError } from './log-error.ts';
 import { isSuccessor } from './recovery.ts';
-import type { LogFileEnd } from './txn-log-reader.ts';
+import { countStranded, type LogFileEnd } from './txn-log-reader.ts';
 
 /** Offsets in a TxnHeader: the zxid follows the session id and the cxid; the type follows the time. */
 const ZXID_OFFSET = 12;
@@ -105,9 +105,9 @@ export class Replay {
    * Call at the end of each log. What looks like an interrupted write there is refused if the complete records behind
    * it prove to be older than the last group commit: by `accept` if a later log has transactions, and by `finish`.
    */
-  endLog(file: string, { validBytes, stranded = [] }: LogFileEnd): void {
-    const records = stranded.filter((zxid) => zxid > this.last).length;
-    if (records > 0) this.damage = { file, offset: validBytes, records };
+  endLog(file: string, end: LogFileEnd): void {
+    const records = countStranded(end, this.last);
+    if (records > 0) this.damage = { file, offset: end.validBytes, records };
   }
 
   /**

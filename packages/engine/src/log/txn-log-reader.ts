@@ -37,6 +37,11 @@ export interface LogFileEnd {
   readonly stranded?: readonly Zxid[];
 }
 
+/** Counts the complete records behind a log's damage that a tree at `lastZxid` lacks. */
+export function countStranded({ stranded = [] }: Pick<LogFileEnd, 'stranded'>, lastZxid: Zxid): number {
+  return stranded.filter((zxid) => zxid > lastZxid).length;
+}
+
 /**
  * Reads one log file in chunks of any size. Throws LogError if the file is too damaged to use. An interrupted write at
  * the end of the file is tolerated. Based on Apache's FileTxnLog, but stricter; see `judgeTail`.

@@ -75,6 +75,7 @@ export async function printLog(file: string, print: PrintLine): Promise<LogFileE
     print(`${records} transactions, ${listed.bytes} bytes`);
     return { records, validBytes: 0, sizeBytes: listed.bytes, lostWrite: null };
   }
+  // The server's reader judges the damage as a start would, but stops there. Only a scan finds the records behind it.
   const printBehind = async (offset: number): Promise<void> => {
     const records = await printFrom(await scanLog(listed, WITHOUT_LIMIT), offset, print);
     if (records > 0) print(`${records} transactions behind the damage at offset ${offset}`);

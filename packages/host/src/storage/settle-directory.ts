@@ -1,6 +1,12 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { planSettlement, REPLACEMENT_NAME, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
+import {
+  countStranded,
+  planSettlement,
+  REPLACEMENT_NAME,
+  SNAPSHOT_TEMPORARY_PREFIX,
+  snapshotName,
+} from '@vivarium/engine';
 import { rename, syncDirectory } from '@vivarium/platform';
 import { isOurTemporary, type StorageFolders } from './data-directory.ts';
 import { type SavedTail, saveTail } from './log-tails.ts';
@@ -52,11 +58,10 @@ export async function settleDirectory(folders: StorageFolders, recovered: Recove
 async function cutTail(directory: string, { logs, lastZxid }: Recovered): Promise<SavedTail[]> {
   const { remove, last } = planSettlement(logs);
   const tails: SavedTail[] = [];
-  for (const { name: log, lostWrite, validBytes, stranded = [] } of logs) {
-    if (lostWrite === null || !(log === last?.name || remove.includes(log))) continue;
-    const saved = await saveTail(directory, log, validBytes, lastZxid);
-    const records = stranded.filter((zxid) => zxid > lastZxid).length;
-    if (saved !== null) tails.push({ log, ...saved, records });
+  for (const { name: log, ...end } of logs) {
+    if (end.lostWrite === null || !(log === last?.name || remove.includes(log))) continue;
+    const saved = await saveTail(directory, log, end.validBytes, lastZxid);
+    if (saved !== null) tails.push({ log, ...saved, records: countStranded(end, lastZxid) });
   }
   for (const name of remove) await rm(path.join(directory, name));
   if (last === null) return tails;
