@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import ajvCompiler from '@fastify/ajv-compiler';
 import serializerSelector from '@fastify/fast-json-stringify-compiler';
+import { ROUTES, type Route } from '@vivarium/contract';
 import type { FastifyServerOptions } from 'fastify';
 import { withPlainUnions } from './plain-unions.ts';
 
@@ -28,13 +29,15 @@ interface Validate {
 
 type Serialize = (data: unknown) => string;
 
-/** The routes for which the first screen waits. */
-const FIRST_ROUTES =
-  /\/(enter|ticket|server\/me|tree\/(lists|children)|applications|activity\/latest|sessions\/page|demo)$/;
+/** The paths for which the first screen waits. `/enter` is no part of the API, so the contract lacks it. */
+const FIRST_PATHS = Object.values(ROUTES)
+  .flatMap((table) => Object.entries<Route>(table))
+  .flatMap(([key, { isOnFirstScreen }]) => (isOnFirstScreen ? key.slice(key.indexOf('/')) : []))
+  .concat('/enter');
 /** Pauses before `compileAhead` begins, and between its schemas, ms. */
 const PAUSES_MS = { first: 500, next: 5 };
 
-/** Functions that compile a schema of the `FIRST_ROUTES`. */
+/** Functions that compile a schema of the `FIRST_PATHS`. */
 const firstSchemas = new Map<object, () => unknown>();
 
 /** Compiles the schemas of the first screen one by one, in the time that the user takes to open the address. */
@@ -88,7 +91,8 @@ function lazily<T>(build: Build<T>, wrap: (compiled: () => T) => T): Build<T> {
         }
         return compiled;
       };
-      const isFirst = FIRST_ROUTES.test(route.url) && (route.httpStatus ?? '200') === '200';
+      const isFirst =
+        FIRST_PATHS.some((path) => route.url.endsWith(path)) && (route.httpStatus ?? '200') === '200';
       if (isFirst && !bySchema.has(route.schema)) firstSchemas.set(route.schema, once);
       return wrap(once);
     };

@@ -21,7 +21,12 @@ export const activityRoutes = {
     allowsTrailingSlash: true,
   },
   // The newest entries of the record of events, with repeats folded.
-  'GET /api/activity/latest': { right: 'view', query: latestQuery, response: latestEvents },
+  'GET /api/activity/latest': {
+    right: 'view',
+    query: latestQuery,
+    response: latestEvents,
+    isOnFirstScreen: true,
+  },
   'GET /api/activity/fold': { right: 'view', query: foldQuery, response: foldGroups },
   'GET /api/activity/writes': { right: 'view', query: writesQuery, response: activityWrites },
   // Converts a session id, in the format of client logs, to the alias that the dashboard shows in its place. The

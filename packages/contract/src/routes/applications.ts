@@ -15,7 +15,12 @@ import type { RouteTable } from './route.ts';
 
 /** The applications that use the ensemble, recognized by the layout of their znodes. */
 export const applicationsRoutes = {
-  'GET /api/applications': { right: 'view', query: presentOrPast, response: applicationList },
+  'GET /api/applications': {
+    right: 'view',
+    query: presentOrPast,
+    response: applicationList,
+    isOnFirstScreen: true,
+  },
   'GET /api/applications/details': { right: 'view', query: applicationQuery, response: applicationDetails },
   'GET /api/applications/processes': { right: 'view', query: applicationRowsQuery, response: processRows },
   'GET /api/applications/units': { right: 'view', query: applicationRowsQuery, response: unitRows },

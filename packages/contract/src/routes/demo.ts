@@ -11,7 +11,7 @@ import type { RouteTable } from './route.ts';
 
 /** The demo clients and scenarios of an embedded ensemble. */
 export const demoRoutes = {
-  'GET /api/demo': { right: 'view', response: demoView },
+  'GET /api/demo': { right: 'view', response: demoView, isOnFirstScreen: true },
   'POST /api/demo/switch': { right: 'operate', body: demoSwitchBody, response: demoView },
   'POST /api/demo/pause': { right: 'operate', body: demoPauseBody, response: demoView },
   'POST /api/demo/remove': { right: 'operate', body: demoRemoveBody, response: demoView },

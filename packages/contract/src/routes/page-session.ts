@@ -7,5 +7,5 @@ import type { RouteTable } from './route.ts';
 export const pageSessionRoutes = {
   'GET /healthz': { right: 'open', response: Type.Object({ status: Type.Literal('ok') }), isForProbes: true },
   'POST /api/leave': { right: 'view', response: leaveResult },
-  'POST /api/ticket': { right: 'view', response: ticketResult },
+  'POST /api/ticket': { right: 'view', response: ticketResult, isOnFirstScreen: true },
 } satisfies RouteTable;

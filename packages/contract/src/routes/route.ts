@@ -18,6 +18,8 @@ export interface Route {
   readonly proof?: 'cookie' | 'ticket';
   /** Marks a health probe, which accepts any Host header. */
   readonly isForProbes?: true;
+  /** Marks a route for which the first screen waits. The server compiles its schemas before the first request. */
+  readonly isOnFirstScreen?: true;
   /** Selects a longer time limit than the server's default. */
   readonly timeout?: 'patient' | 'shell' | 'transfer';
   /** Largest request body in bytes, if it may exceed the server's default. */

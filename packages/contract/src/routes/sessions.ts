@@ -19,7 +19,12 @@ import type { RouteTable } from './route.ts';
 /** Routes for sessions, their load, watches and four-letter commands. */
 export const sessionsRoutes = {
   'GET /api/sessions': { right: 'view', response: sessionList },
-  'POST /api/sessions/page': { right: 'view', body: sessionPageBody, response: sessionPage },
+  'POST /api/sessions/page': {
+    right: 'view',
+    body: sessionPageBody,
+    response: sessionPage,
+    isOnFirstScreen: true,
+  },
   'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },
   'GET /api/sessions/of': { right: 'view', query: nodeQuery, response: znodeSessions },
   'GET /api/sessions/ids': { right: 'view', query: sessionIdsQuery, response: sessionIds },

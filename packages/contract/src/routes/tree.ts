@@ -27,8 +27,18 @@ const BODY_BYTES = 2 * 1_048_576;
  * path.
  */
 export const treeRoutes = {
-  'GET /api/tree/children': { right: 'view', query: childrenQuery, response: childrenPage },
-  'POST /api/tree/lists': { right: 'view', body: childListsBody, response: childLists },
+  'GET /api/tree/children': {
+    right: 'view',
+    query: childrenQuery,
+    response: childrenPage,
+    isOnFirstScreen: true,
+  },
+  'POST /api/tree/lists': {
+    right: 'view',
+    body: childListsBody,
+    response: childLists,
+    isOnFirstScreen: true,
+  },
   'GET /api/tree/node': { right: 'view', query: readNodeQuery, response: nodeView },
   'GET /api/tree/find': { right: 'view', query: findNodesQuery, response: foundNodes },
   // The same search, for a text that may contain a session id and must stay out of URLs.
