@@ -1,11 +1,13 @@
 import type { Language } from '@vivarium/base';
 import { sayCommon } from '../engine/say.ts';
+import { RULES } from '../rules/all-rules.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';
 
 /** Most lines of the summary of a healthy ensemble, and the most of them that are findings. */
 const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
+const PRESSING = new Set(RULES.filter((rule) => rule.isPressingAdvice).map(({ id }) => id));
 /** The gaps that a summary names while there is no leader, in this order. */
 const OF_OUTAGE = [
   'outage',
@@ -128,10 +130,9 @@ export function printSummary(report: Report): string {
     lines.length <= most ? lines : [...lines.slice(0, most - 1), style.item(t.more(lines.length - most + 1))];
   const brief = (label: string, all: readonly ReportedFinding[]): string[] =>
     all.flatMap(({ text, rule, symptomOf }) => (symptomOf ? [] : style.line(`${label}: ${text} (${rule})`)));
-  // Only a few lines are printed, so advice on a failing client comes before that on the set-up.
   const advice = findings
     .filter(({ level }) => level === 'advice')
-    .sort((a, b) => Number(b.rule === 'failing-client') - Number(a.rule === 'failing-client'));
+    .sort((a, b) => Number(PRESSING.has(b.rule)) - Number(PRESSING.has(a.rule)));
   const isDown = findings.some(({ rule }) => rule === 'no-leader');
   // The finding about the leader names the silent members itself.
   const told = findings.filter(
