@@ -75,6 +75,8 @@ class Run {
   #counters: CounterStep[] = [];
   #hasCreates = false;
   #isDeleting = false;
+  /** Number of a move's deletes; the summary of its plan counts the copies too. */
+  #deleteCount: number | undefined;
   #prepared: Promise<void> | undefined;
   #spared: Spared = new Set();
   #dueMs = 0;
@@ -135,7 +137,9 @@ class Run {
 
   /** Checks the source of a move before the first copy is made. */
   async #isSourceIntact(): Promise<boolean> {
-    return this.#isIntact(await this.#allDeletes());
+    const deletes = await this.#allDeletes();
+    this.#deleteCount = deletes.length;
+    return this.#isIntact(deletes);
   }
 
   async #allDeletes(): Promise<DeleteStep[]> {
@@ -146,7 +150,7 @@ class Run {
 
   async #prepareDeletes(first: readonly DeleteStep[]): Promise<void> {
     if (!hasRecord(this.#steps)) return;
-    const isAll = first.length === this.#steps.plan.summary.znodes;
+    const isAll = first.length === (this.#deleteCount ?? this.#steps.plan.summary.znodes);
     await this.#runner.prepareDeletes(isAll ? first : await this.#allDeletes());
   }
 
