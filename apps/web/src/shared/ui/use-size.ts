@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 
-/** Width and height in px. */
+/** Width and height in whole px. */
 export interface Size {
   readonly width: number;
   readonly height: number;
@@ -17,25 +17,28 @@ export function useSize<E extends HTMLElement>(
   const box = useRef<E>(null);
   const [size, setSize] = useState(initial);
   useLayoutEffect(() => {
-    if (isUrgent && box.current?.clientWidth) setSize(roundedSizeOf(box.current));
+    if (isUrgent && box.current?.clientWidth) setSize(roundedTo(contentSizeOf(box.current)));
   }, [isUrgent]);
   useEffect(() => {
     if (box.current === null) return;
     const observer = new ResizeObserver(([entry]) => {
       const { width = 0, height = 0 } = entry?.contentRect ?? {};
       // A hidden element measures 0; keep its last size.
-      if (width === 0 || height === 0) return;
-      const isNear = (known: Size) =>
-        Math.abs(known.width - width) < 1 && Math.abs(known.height - height) < 1;
-      setSize((known) => (isUrgent && isNear(known) ? known : { width, height }));
+      if (width > 0 && height > 0) setSize(roundedTo({ width, height }));
     });
     observer.observe(box.current);
     return () => observer.disconnect();
-  }, [isUrgent]);
+  }, []);
   return [box, size];
 }
 
-function roundedSizeOf(element: HTMLElement): Size {
+/** Returns an update of the state. It rounds, because `clientWidth` does, and both ways to measure must agree. */
+function roundedTo(measured: Size): (known: Size) => Size {
+  const [width, height] = [Math.round(measured.width), Math.round(measured.height)];
+  return (known) => (known.width === width && known.height === height ? known : { width, height });
+}
+
+function contentSizeOf(element: HTMLElement): Size {
   const { paddingLeft, paddingRight, paddingTop, paddingBottom } = getComputedStyle(element);
   return {
     width: element.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight),

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { OutlineView } from '@vivarium/contract';
-import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useMemo, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { here } from '../../../shared/wire/address.ts';
@@ -40,10 +40,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
   const queries = useQueryClient();
   // A kept drawing is painted before it is fitted again.
   const [isUrgent] = useState(() => !wasDrawn(queries));
-  const [box, measured] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent });
-  // An urgent size is rounded, and a later visit must fit the same rows.
-  const [paneWidth, paneHeight] = [Math.round(measured.width), Math.round(measured.height)];
-  const size = useMemo(() => ({ width: paneWidth, height: paneHeight }), [paneWidth, paneHeight]);
+  const [box, size] = useSize<HTMLDivElement>({ width: 0, height: 0 }, { isUrgent });
   const [tree, lit, asOfMs] = useDrawnTree(box, outline);
   const drawing = useStore(tree.drawing, (now) => now);
   const heights = [...cards].map(([path, { rows }]) => [path, rows] as const);
