@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { Plus } from 'lucide-react';
-import { useRef } from 'react';
+import { useMemo, useRef } from 'react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
@@ -39,10 +39,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const isAway =
     isGone || (node === undefined && query.error !== null && faultOf(query.error).code !== 'NOAUTH');
   const isEphemeral = node !== undefined && ownerKind(node.stat.ephemeralOwner) === 'session';
-  const createAgain = (gone: NodeView): void => {
-    const like = templateOf(gone);
-    if (like !== null) onCreate(parentOf(path), nameOf(path), like);
-  };
+  const template = useMemo(() => (isGone ? templateOf(last) : null), [isGone, last]);
   return (
     <Pane
       title={nt('pane.node')}
@@ -76,8 +73,12 @@ export function NodePane({ onCreate }: NodePaneProps) {
       {isGone ? (
         <p className={css.gone}>
           {nt('node.gone')}{' '}
-          {templateOf(last) === null ? null : (
-            <WriteButton icon={Plus} path={path} onWrite={() => createAgain(last)}>
+          {template === null ? null : (
+            <WriteButton
+              icon={Plus}
+              path={path}
+              onWrite={() => onCreate(parentOf(path), nameOf(path), template)}
+            >
               {nt('node.createAgain')}
             </WriteButton>
           )}{' '}
