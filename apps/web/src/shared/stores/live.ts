@@ -252,6 +252,18 @@ export function noteJob(job: JobView): void {
   live.set({ ...now, jobs: withJob(now.jobs, job) });
 }
 
+let notedGuard: GuardView | undefined;
+
+/**
+ * Shows a write protection that this page has changed, before the socket reports it. It is dropped if the socket has
+ * replaced `before`, the state at the time of the request, because the socket's can be newer.
+ */
+export function noteGuard(guard: GuardView, before: unknown): void {
+  if (![before, notedGuard].includes(live.get().guard)) return;
+  notedGuard = guard;
+  live.set({ ...live.get(), guard });
+}
+
 /** Adds a job or replaces it in place. */
 function withJob(jobs: readonly JobView[], job: JobView): readonly JobView[] {
   const isKnown = jobs.some(({ id }) => id === job.id);
