@@ -24,16 +24,16 @@ export function useFailoverCount(): number | undefined {
 }
 
 export function useApplicationCount(): number | undefined {
-  const isFree = useCan('freeQueries');
+  const hasFreeQueries = useCan('freeQueries');
   // If requests cost the members something, count only what a page has asked for.
-  return useApplications(isFree, isFree)?.applications.length;
+  return useApplications(hasFreeQueries, hasFreeQueries)?.applications.length;
 }
 
 /** Counts the recipes of one page, or of all pages. */
 export function useRecipeCount(page?: RecipePageName): number | undefined {
-  const isFree = useCan('freeQueries');
+  const hasFreeQueries = useCan('freeQueries');
   // If requests cost the members something, search for recipes only when the user asks.
-  useEffect(() => (isFree ? searchEvery(COUNT_MS) : undefined), [isFree]);
+  useEffect(() => (hasFreeQueries ? searchEvery(COUNT_MS) : undefined), [hasFreeQueries]);
   return useStore(
     found,
     ({ list }) => list?.recipes.filter(({ kind }) => page === undefined || kind === KIND_OF[page]).length,

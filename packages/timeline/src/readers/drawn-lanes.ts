@@ -35,7 +35,7 @@ export function possibleWrites(
   const isAlone =
     lanes.length === 1 && lanes[0]?.changes.some(({ state }) => state === 'standalone') === true;
   let before: ReadonlyMap<number, DrawnState> = new Map();
-  // The last leader, until a member that joins without it proves a successor.
+  // The member that led last. If another becomes a follower while this one is seen not to lead, an unseen member leads.
   let lastLeader: number | undefined;
   const writes = times.sort(byTime).map((tMs): LaneChange<WriteState> => {
     const now = new Map(lanes.map(({ id, changes }) => [id, stateAt(changes, tMs)]));
