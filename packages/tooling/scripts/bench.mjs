@@ -1,5 +1,5 @@
 // `npm run bench`: measures our server and Apache's in turn, in the same run. See e2e/bench.
-import { browserAdvice, fullBrowser } from './steps/browser.mjs';
+import { fullBrowser, requireBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { node } from './steps/run.mjs';
@@ -7,14 +7,7 @@ import { node } from './steps/run.mjs';
 await ensureInstalled();
 await ensureBuilt();
 // Only the measurements of the dashboard need a browser.
-if (process.argv.includes('dashboard')) {
-  const browser = await fullBrowser();
-  if (browser === null) {
-    console.error(browserAdvice());
-    process.exit(1);
-  }
-  process.env.VIVARIUM_CHROMIUM = browser;
-}
+if (process.argv.includes('dashboard')) requireBrowser(await fullBrowser());
 process.exit(
   await node([
     '--conditions=@vivarium/source',

@@ -16,7 +16,7 @@ import {
   logOf,
   readResults,
 } from './steps/release-state.mjs';
-import { node } from './steps/run.mjs';
+import { isInterrupted, node } from './steps/run.mjs';
 
 const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
 It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
@@ -103,7 +103,7 @@ async function runUnit(unit, lane) {
   const output = openSync(log, 'a');
   const code = await node(stage.arguments(seed), { env, stdio: ['ignore', output, output] });
   closeSync(output);
-  if (interrupted) return;
+  if (isStopped()) return;
   const seconds = secondsSince(startedMs);
   console.log(`== ${stage.name}: exit code ${code} after ${seconds} s`);
   if (code !== 0) console.log(readFileSync(log, 'utf8').split('\n').slice(-TAIL_LINES).join('\n'));
@@ -113,7 +113,7 @@ async function runUnit(unit, lane) {
     console.error(
       'release-check: the checkout has changed, so the running stages do not count. Call it again.',
     );
-    interrupted = true;
+    hasCheckoutChanged = true;
     process.exitCode = 1;
   }
 }
@@ -135,7 +135,8 @@ function exitWithSummary(stages) {
   process.exit(failed.length === 0 ? (process.exitCode ?? 0) : 1);
 }
 
-let interrupted = false;
+let hasCheckoutChanged = false;
+const isStopped = () => isInterrupted || hasCheckoutChanged;
 const values = options();
 if (values.help) {
   console.log(HELP);
@@ -144,11 +145,6 @@ if (values.help) {
 const limitMs = durationMs(values.for);
 const lanes = laneCount(values['at-once']);
 const startedMs = performance.now();
-for (const signal of ['SIGINT', 'SIGTERM']) {
-  process.on(signal, () => {
-    interrupted = true;
-  });
-}
 const commit = currentCommit();
 const earlier = values.since === undefined ? [] : commitsFrom(values.since);
 if (earlier === null) usage(`--since ${values.since}: must be the current commit or one of its ancestors`);
@@ -160,7 +156,7 @@ await ensureInstalled();
 await ensureBuilt();
 // Stages that run side by side cannot each install it, because apt-get allows only one process.
 await testBrowser();
-const isOver = () => interrupted || performance.now() - startedMs > limitMs;
+const isOver = () => isStopped() || performance.now() - startedMs > limitMs;
 await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
 console.log(`\nThis call took ${secondsSince(startedMs)} s.`);
 exitWithSummary(wanted);

@@ -74,6 +74,15 @@ export async function fullBrowser() {
   return found || ((await installedFromDebian('chromium')) && onPath(NAMES)) || null;
 }
 
+/** Passes a browser's path to the programs that this script starts. Without one, says how to get it, and exits. */
+export function requireBrowser(path) {
+  if (path === null) {
+    console.error(browserAdvice());
+    process.exit(1);
+  }
+  process.env.VIVARIUM_CHROMIUM = path;
+}
+
 /** Returns the text that says how to get a browser on this system. */
 export function browserAdvice() {
   const ways = {

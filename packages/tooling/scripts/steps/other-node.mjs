@@ -48,12 +48,9 @@ const firstSteps = await run(
   },
 );
 // With an argument, the script runs no browser tests.
-const unit = await run(
-  node,
-  ['packages/tooling/scripts/test.mjs', ...(paths.length > 0 ? paths : ['.test.'])],
-  { env },
-);
+const unitTests = ['packages/tooling/scripts/test.mjs', ...(paths.length > 0 ? paths : ['.test.'])];
+const hasPassed = firstSteps === 0 && (await run(node, unitTests, { env })) === 0;
 
 const hasWarned = existsSync(warnings);
 if (hasWarned) console.error(`FAILED a new user sees these warnings:\n${readFileSync(warnings, 'utf8')}`);
-process.exit(firstSteps === 0 && unit === 0 && !hasWarned ? 0 : 1);
+process.exit(hasPassed && !hasWarned ? 0 : 1);

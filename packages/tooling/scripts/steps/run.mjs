@@ -19,7 +19,8 @@ function npmCommand() {
   return [process.execPath, basename(running) === 'npm-cli.js' ? running : bundled];
 }
 
-let isInterrupted = false;
+/** Whether a signal has arrived while a program ran. */
+export let isInterrupted = false;
 
 /**
  * Runs a program in the root folder with our standard input and output; resolves with its exit code. Passes signals on
