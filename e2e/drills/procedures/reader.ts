@@ -57,11 +57,18 @@ async function leaderAmong(members: readonly DrillMember[], step: Step): Promise
   return leader;
 }
 
+const restartSteps = (scene: Scene): Step => stepsOf(scene, 'Restart members one by one', 6);
+
+/** Step 2 of a restore links to this step of a restart. */
+async function checkForDeletedLogs(scene: Scene, on: DrillMember): Promise<void> {
+  await restartSteps(scene)(2, { on, stopsIf: ({ output }) => output !== '' });
+}
+
 export async function restartOneByOne(scene: Scene, change: Values): Promise<void> {
   const { members } = scene;
-  const step = stepsOf(scene, 'Restart members one by one', 6);
+  const step = restartSteps(scene);
   const leader = await leaderAmong(members, step);
-  for (const on of members) await step(2, { on, stopsIf: ({ output }) => output !== '' });
+  for (const on of members) await checkForDeletedLogs(scene, on);
   for (const on of members) await step(3, { on, stopsIf: ({ code }: Printed) => code !== 0 && code !== 1 });
   await step(4, {
     values: { ALL: scene.addresses.join() },
@@ -111,7 +118,7 @@ async function backUp(on: DrillMember, step: Step): Promise<boolean> {
     await step(2, { on });
     return true;
   } catch (error) {
-    if ((await on.mode()) === undefined) return false;
+    if (error instanceof Stopped && (await on.mode()) === undefined) return false;
     throw error;
   }
 }
@@ -124,7 +131,11 @@ export async function restoreEnsemble(scene: Scene, source: string | null): Prom
   const { members } = scene;
   const step = stepsOf(scene, 'Restore the ensemble', 8);
   const copies: string[] = [];
-  for (const on of members) copies.push((await backUp(on, step)) ? `saved/${on.address}` : foldersOf(on));
+  for (const on of members) {
+    const isSaved = await backUp(on, step);
+    if (!isSaved && on.isRunning) await checkForDeletedLogs(scene, on);
+    copies.push(isSaved ? `saved/${on.address}` : foldersOf(on));
+  }
   if (source !== null) await step(3, { values: { SOURCE: source } });
   const lost = await step(4, {
     values: { COPY: copies.join(' ') },
