@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import { because, type EventStamp, electionMsOf, type FailureKind, type Mode } from '../src/index.ts';
 import { STATUS } from './events.ts';
 import { Timeline } from './timeline.ts';
@@ -75,7 +76,7 @@ describe('the write outage of polled members', () => {
           expect(ms).toBeLessThanOrEqual(Number(polled.last?.gapBoundsMs?.max));
         }
       }),
-      { numRuns: 20 },
+      { numRuns: runs(20) },
     );
   });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../e2e/harness/runs.ts';
 import {
   because,
   drawnState,
@@ -164,7 +165,7 @@ it('tells no length as 0, outside its bounds, or with a digit that they do not b
     expect(ms % (max - min >= 1_000 ? 100 : max - min >= 100 ? 10 : 1)).toBe(0);
     expect(Math.abs(ms - min - below)).toBeLessThanOrEqual(Math.min(500, Math.max(100, (min + below) / 4)));
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  fc.assert(property, { seed: 1, numRuns: runs(300) });
 });
 
 it.each<[string, Parameters<typeof estimateOutage>[0], ReturnType<typeof estimateOutage>]>([

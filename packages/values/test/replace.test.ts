@@ -109,7 +109,7 @@ describe('replaceText', () => {
         replaced(bytes(...chinese, ' a\\b'), '\\', '/'),
       );
     });
-    fc.assert(property, { seed: 95, numRuns: 200, examples: [[pairs.slice(0, 5)]] });
+    fc.assert(property, { seed: 95, numRuns: runs(200), examples: [[pairs.slice(0, 5)]] });
   });
 
   it('leaves a letter with a combining accent, and a part of an emoji', () => {

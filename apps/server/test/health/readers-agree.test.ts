@@ -99,7 +99,7 @@ it('lanes and the past view show a follower as behind from when its zxid stood s
       );
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 10 });
+  fc.assert(property, { seed: 1, numRuns: runs(10) });
 });
 
 it.each([

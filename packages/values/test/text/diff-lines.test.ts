@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { diffLines } from '../../src/text/diff-lines.ts';
 
 describe('text difference', () => {
@@ -42,9 +43,10 @@ describe('text difference', () => {
 
   // An unbounded search is quadratic on so few kinds of lines. The part has more lines than a call can have arguments.
   it('shows a part that differs too much as replaced, between the equal ends', () => {
-    const half = (line: string): string => `${line}\n`.repeat(75_000);
+    const length = Math.max(150_000, 2 * runs(250_000));
+    const half = (line: string): string => `${line}\n`.repeat(length / 2);
     const lines = diffLines(`top\n${half('a')}${half('b')}end`, `top\n${half('b')}${half('a')}end`);
     const starts = lines.flatMap(({ kind }, at) => (kind === lines[at - 1]?.kind ? [] : [`${kind} ${at}`]));
-    expect(starts).toEqual(['same 0', 'removed 1', 'added 150001', 'same 300001']);
+    expect(starts).toEqual(['same 0', 'removed 1', `added ${length + 1}`, `same ${2 * length + 1}`]);
   });
 });

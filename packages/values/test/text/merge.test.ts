@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { runs } from '../../../../e2e/harness/runs.ts';
 import { merge } from '../../src/text/merge.ts';
 
 describe('three-way merge', () => {
@@ -48,7 +49,7 @@ describe('three-way merge', () => {
 
   // An unbounded search is quadratic on so few kinds of lines. Each half has more lines than a call can have arguments.
   it('keeps both versions of a text that one side rewrote completely', () => {
-    const half = (line: string): string => `${line}\n`.repeat(130_000);
+    const half = (line: string): string => `${line}\n`.repeat(Math.max(130_000, runs(250_000)));
     const [base, mine] = [`${half('a')}${half('b')}`, `${half('b')}${half('a')}`];
     const theirs = `${half('a')}c\n${half('b')}`;
     const { text, overlaps } = merge(base, mine, theirs);

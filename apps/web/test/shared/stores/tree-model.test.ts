@@ -1,6 +1,7 @@
 import type { ChildrenPage, StatView } from '@vivarium/contract';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { runs } from '../../../../../e2e/harness/runs.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 
 const stat = (numChildren = 0, mzxid = '0x1'): StatView => ({
@@ -227,7 +228,7 @@ describe('incrementally updated rows', () => {
           expect(patched).toEqual(model.rows());
         }
       }),
-      { numRuns: 1_000 },
+      { numRuns: runs(1_000) },
     );
   });
 });
