@@ -1,4 +1,5 @@
-import { postMutation } from '../wire/call.ts';
+import type { GuardBody, GuardView } from '@vivarium/contract';
+import { post } from '../wire/call.ts';
 
-/** Changes the write protection. Run it with `useGuardChange`, which puts the result into the live store. */
-export const changeGuardMutation = postMutation('/api/guard');
+/** Changes the write protection. Call it through `useGuardChange`, which puts the result into the live store. */
+export const changeGuard = (body: GuardBody): Promise<GuardView> => post('/api/guard', body);

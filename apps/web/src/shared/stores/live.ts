@@ -252,16 +252,24 @@ export function noteJob(job: JobView): void {
   live.set({ ...now, jobs: withJob(now.jobs, job) });
 }
 
-let notedGuard: GuardView | undefined;
+let guardRequests = 0;
+let lastGuardAnswer: { readonly request: number; readonly guard: GuardView } | undefined;
 
 /**
- * Shows a write protection that this page has changed, before the socket reports it. It is dropped if the socket has
- * replaced `before`, the state at the time of the request, because the socket's can be newer.
+ * Shows the answer to a change of the write protection, before the socket reports it. Drops the answer if the socket or
+ * a later request has meanwhile reported a state, because that can be newer.
  */
-export function noteGuard(guard: GuardView, before: unknown): void {
-  if (![before, notedGuard].includes(live.get().guard)) return;
-  notedGuard = guard;
-  live.set({ ...live.get(), guard });
+export async function noteGuard(send: () => Promise<GuardView>): Promise<GuardView> {
+  const before = live.get().guard;
+  const request = ++guardRequests;
+  const guard = await send();
+  const now = live.get();
+  const showsEarlierAnswer = now.guard === lastGuardAnswer?.guard && lastGuardAnswer.request < request;
+  if (now.guard === before || showsEarlierAnswer) {
+    lastGuardAnswer = { request, guard };
+    live.set({ ...now, guard });
+  }
+  return guard;
 }
 
 /** Adds a job or replaces it in place. */

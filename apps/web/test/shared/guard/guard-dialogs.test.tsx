@@ -79,15 +79,18 @@ it('keeps a lock that the stream reports before the answer to the unlock arrives
   expect([bench.posts.length, live.get().guard]).toEqual([1, LOCKED]);
 });
 
-it('shows the later answer to two overlapping changes while the stream is silent', async () => {
+it.each([
+  [0, 1],
+  [1, 0],
+])('shows the later of two changes without the stream, if answer %i precedes answer %i', async (...order) => {
   const bench = new PageBench();
   const replies: ((guard: GuardView) => void)[] = [];
   bench.answers['/guard'] = () => new Promise((resolve) => replies.push(resolve));
   await bench.show(<GuardDialog guard={{ ...OPEN, prefixes: ['/a'] }} onClose={ignore} />);
   fireEvent.click(screen.getByLabelText('Stop protecting /a'));
   await press('Locked');
-  for (const guard of [OPEN, LOCKED]) {
-    replies.shift()?.(guard);
+  for (const at of order) {
+    replies[at]?.(at === 0 ? OPEN : LOCKED);
     await settle();
   }
   expect(live.get().guard).toEqual(LOCKED);
