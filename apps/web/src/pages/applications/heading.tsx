@@ -107,7 +107,7 @@ function Age({ readAtMs }: { readonly readAtMs: number }) {
   const t = useTranslate();
   const at = useApplicationsTexts();
   const nowMs = useServerNowMs();
-  return <span className="caption">{at('read', { age: formatAge(nowMs - readAtMs, t) })}</span>;
+  return <span className={`caption ${css.age}`}>{at('read', { age: formatAge(nowMs - readAtMs, t) })}</span>;
 }
 
 function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: () => void }) {
