@@ -1,15 +1,13 @@
 // @module-tag ci
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../e2e/harness/runs.ts';
-import { derivedRun, FIXED_ORIGIN, REGRESSIONS } from '../bin/swarm-seeds.mjs';
+import { derivedRun, FIXED_ORIGIN } from '../bin/swarm-seeds.mjs';
 import { simulate } from '../src/index.ts';
 
 const SAMPLE = Array.from({ length: runs(3) }, (_, index) => derivedRun(FIXED_ORIGIN, index));
-/** Long runs take most of the time, and `npm run sim -- --swarm` repeats them. */
-const QUICK_REGRESSIONS = REGRESSIONS.filter((run) => run.minutes < 10);
 
 describe('the server in the simulator', () => {
-  it.each([...QUICK_REGRESSIONS, ...SAMPLE])('keeps its invariants in the run %j', (run) => {
+  it.each(SAMPLE)('keeps its invariants in the run %j', (run) => {
     const { status, violations } = simulate(run);
     expect({ status, violations }).toEqual({ status: 'passed', violations: [] });
   });

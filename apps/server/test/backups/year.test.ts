@@ -226,6 +226,6 @@ it.each(SEEDS)(
 
 it.each(SEEDS)(
   'restores exactly the wanted moment or refuses, through months with walks, key changes and a dead copier (seed %i)',
-  { tags: ['release'], timeout: 3_600_000 },
   (seed) => simulate(seed, true),
+  3_600_000,
 );

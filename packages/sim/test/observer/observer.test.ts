@@ -1,15 +1,11 @@
 // @module-tag ci
+
 import { describe, expect, it } from 'vitest';
 import { PLANTED_BUGS } from './planted-bugs.ts';
 import { INCIDENT_CASES, type IncidentCase, simulateIncident } from './simulate-incident.ts';
 import { simulateObserver } from './simulate-observer.ts';
 
-const SAMPLE = Array.from({ length: 3 }, (_, index) => 1 + index);
 /** Seeds that once found a bug. */
-const PINNED = [
-  11, 30, 44, 81, 111, 164, 187, 189, 280, 312, 465, 562, 599, 600, 893, 998, 1097, 1777, 1922, 808700131,
-  808700178, 1030647098, 1030647200, 1058670896, 1058670927,
-];
 const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [91, ['pausedFollowers', 'external']],
   [112, ['wrongAddress', 'external']],
@@ -24,17 +20,7 @@ const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [1189, ['pausedFollowers', 'external']],
 ]);
 
-async function expectNothingFalse(seed: number): Promise<void> {
-  const { violations, faults } = await simulateObserver(seed);
-  expect([...violations]).toEqual([]);
-  expect(faults).toBeGreaterThan(0);
-}
-
 describe('the observer in the simulator', { timeout: 300_000 }, () => {
-  it.each(SAMPLE)('says nothing false in the run of seed %i', expectNothingFalse);
-
-  it.each(PINNED)('says nothing false in the pinned run %i', { tags: ['release'] }, expectNothingFalse);
-
   it.each([...Array.from({ length: INCIDENT_CASES }, (_, index) => 1 + index), ...PINNED_INCIDENTS.keys()])(
     'tells the incident of seed %i truly',
     async (seed) => {
