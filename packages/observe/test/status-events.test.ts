@@ -45,10 +45,22 @@ it.each([
   },
 );
 
-it('does not report a leader at an address that several servers share', () => {
+it.each([
+  ['leader', 'own', 'leader'],
+  ['follower', 'own', 'follower'],
+  ['observer', 'own', 'observer'],
+  ['standalone', 'own', 'standalone'],
+  ['leader', 'shared', 'follower'],
+  ['observer', 'shared', 'follower'],
+  ['standalone', 'shared', 'standalone'],
+])('reports the mode %s at a member’s %s address as %s', (answered, address, mode) => {
   const told: TimelineEvent[] = [];
   const events = new StatusEvents({ clock: systemClock, onEvent: (event) => told.push(event) });
-  const member = { ...watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 }), isShared: true };
-  events.tell(member, { outcome: 'text', text: SRVR_LEADER }, 1, between(0, 0));
-  expect(told).toMatchObject([{ mode: 'follower' }, { status: { mode: 'follower' } }]);
+  const member = {
+    ...watch({ id: 1, name: 'zk1', host: 'zk1', port: 2181 }),
+    isShared: address === 'shared',
+  };
+  const text = SRVR_LEADER.replace('Mode: leader', `Mode: ${answered}`);
+  events.tell(member, { outcome: 'text', text }, 1, between(0, 0));
+  expect(told).toMatchObject([{ mode }, { status: { mode } }]);
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { runs } from '../../../../e2e/harness/runs.ts';
-import { merge } from '../../src/text/merge.ts';
+import { merge, mergeVersions } from '../../src/text/merge.ts';
 
 describe('three-way merge', () => {
   it('applies changes that only one side made', () => {
@@ -55,5 +55,25 @@ describe('three-way merge', () => {
     const { text, overlaps } = merge(base, mine, theirs);
     expect(overlaps).toBe(1);
     expect(text === `<<<<<<< mine\n${mine}=======\n${theirs}>>>>>>> theirs\n`).toBe(true);
+  });
+});
+
+describe('the merge of JSON that is shown formatted', () => {
+  it('keeps both edits, in the layout that is stored', () => {
+    fc.assert(
+      fc.property(fc.nat(), fc.nat(), fc.constantFrom('', '  ', '\t'), (mine, theirs, indent) => {
+        const json = (first: number, last: number) => JSON.stringify({ first, kept: 1, last }, null, indent);
+        const { merged } = mergeVersions([json(-1, -1), json(mine, -1), json(-1, theirs)], true);
+        expect(merged).toEqual({ text: json(mine, theirs), overlaps: 0 });
+      }),
+    );
+  });
+
+  it('marks only the key that both sides changed', () => {
+    const { merged } = mergeVersions(['{"a":0,"b":0}', '{"a":1,"b":0}', '{"a":2,"b":0}'], true);
+    expect(merged).toEqual({
+      text: '{\n<<<<<<< mine\n  "a": 1,\n=======\n  "a": 2,\n>>>>>>> theirs\n  "b": 0\n}',
+      overlaps: 1,
+    });
   });
 });
