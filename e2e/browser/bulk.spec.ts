@@ -128,7 +128,8 @@ test('a cancelled delete reports the remaining nodes, also after a reload @relea
     const question = page.getByRole('dialog', { name: 'Undo this change?' });
     await question.getByRole('button', { name: 'Undo' }).click();
     await expect.poll(async () => (await other.getChildren('/long')).children.length).toBe(NODES);
-    await expect(page.getByTestId('job-line')).toHaveText('undone');
+    // Until the dialog closes, it shows the line of the undo's own job too.
+    await expect(page.getByTestId('job-line')).toHaveText(['undone']);
     await expect(page.getByTestId('job')).not.toContainText(/deleted|Undo /);
   } finally {
     await other.close();
