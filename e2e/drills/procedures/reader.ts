@@ -5,7 +5,6 @@ import type { Scene } from '../scene.ts';
 import { foldersOf, type Printed, shell, untilServing, type Values, valuesOf, zkServer } from './shell.ts';
 
 const MANUAL = readFileSync(new URL('../../../docs/guide/fixes.md', import.meta.url), 'utf8');
-const BACKUP_ATTEMPTS = 3;
 
 /** Thrown where the manual says "Stop here". */
 class Stopped extends Error {
@@ -114,15 +113,14 @@ export async function replaceData(scene: Scene, on: DrillMember, { hasChosen = f
 
 /** Backs up a member that still serves. In a loop of elections, it can stop serving before the backup has a session. */
 async function backUp(on: DrillMember, step: Step): Promise<boolean> {
-  for (let attempt = 1; (await on.mode()) !== undefined; attempt += 1) {
-    try {
-      await step(2, { on });
-      return true;
-    } catch (error) {
-      if (!(error instanceof Stopped) || attempt === BACKUP_ATTEMPTS) throw error;
-    }
+  if ((await on.mode()) === undefined) return false;
+  try {
+    await step(2, { on });
+    return true;
+  } catch (error) {
+    if (error instanceof Stopped && (await on.mode()) === undefined) return false;
+    throw error;
   }
-  return false;
 }
 
 /**
