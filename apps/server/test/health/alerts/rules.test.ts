@@ -174,8 +174,7 @@ it('reports a certificate that ends in less than 14 days until it is renewed', (
 
 it('repeats a lasting problem after four hours, also over a restart', () => {
   const notifier = notifierOf();
-  const onlyRule = DEFAULTS.filter(({ rule }) => rule.id === 'no-leader');
-  const told = run(9 * HOUR, () => ({ isLed: false }), notifier, onlyRule);
+  const told = run(9 * HOUR, () => ({ isLed: false }), notifier);
   const again = (times: number) => `${10 + (times * REPEAT_MS) / S} no-leader lasts`;
   expect(told).toEqual(['10 no-leader begins', again(1), again(2)]);
   expect(run(MIN, () => ({ isLed: false }), notifierOf(notifier.firing))).toEqual([]);
