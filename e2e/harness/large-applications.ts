@@ -55,7 +55,7 @@ function* solr(root: string, collections: number): Iterable<Znode> {
 }
 
 /** Each topic has 20 partitions with three replicas. */
-function* kafka(root: string, partitions: number): Iterable<Znode> {
+export function* kafka(root: string, partitions: number): Iterable<Znode> {
   yield [`${root}/admin/delete_topics`];
   yield [`${root}/controller_epoch`, '1'];
   yield [`${root}/controller`, json({ version: 2, brokerid: 0, kraftControllerEpoch: -1 }), '0'];
