@@ -4,7 +4,10 @@ const { join } = require('node:path');
 
 const root = join(__dirname, '..', '..', '..');
 
-/** Returns a file's mtime in ms; 0 if the file does not exist. */
+/**
+ * Returns a file's mtime in ms; 0 if the file does not exist.
+ * @param {string} file
+ */
 const writtenMs = (file) => (existsSync(file) ? statSync(file).mtimeMs : 0);
 
 /** Returns when tsc last compiled a package of this checkout. Checking its types counts too. */

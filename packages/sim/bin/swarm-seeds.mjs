@@ -1,6 +1,10 @@
 import { createHash } from 'node:crypto';
 
+/** @typedef {{ members: 1 | 3 | 5, observers: number, reconfig?: boolean, handOver?: boolean }} Shape */
+/** @typedef {Shape & { seed: number, minutes: number }} Run */
+
 const SEED_MAX = 2 ** 30;
+/** @type {Shape[]} */
 const SHAPES = [
   { members: 3, observers: 1 },
   { members: 5, observers: 0 },
@@ -18,8 +22,12 @@ const PINNED_EACH = 10;
 /** Runs that are skipped because too little happens in them. Format: "<voters>+<observers> <seed>". */
 const IDLE = new Set(['5+1 6']);
 
+/** @type {Shape} */
 const CHANGING = { members: 3, observers: 2, reconfig: true };
-/** Runs that once found a bug in the server or in a checker. */
+/**
+ * Runs that once found a bug in the server or in a checker.
+ * @type {Run[]}
+ */
 export const REGRESSIONS = [
   // A client restores a path both as a data watch and as a creation watch, and gets two events for it.
   { seed: 320_395_454, members: 1, observers: 0, minutes: 10 },
@@ -38,7 +46,8 @@ export const REGRESSIONS = [
   // A bit flips in a record that has only zeros in its first sector, because its checksum begins with one.
   { seed: 27_075_669, members: 3, observers: 0, minutes: 10 },
   // A leader sends uncommitted transactions in a snapshot and fails. The receiver then leads, and commits them.
-  ...[448_495_886, 1_003_287_325].map((seed) => ({ seed, members: 3, observers: 0, minutes: 10 })),
+  { seed: 448_495_886, members: 3, observers: 0, minutes: 10 },
+  { seed: 1_003_287_325, members: 3, observers: 0, minutes: 10 },
 ];
 
 /** Returns the runs whose seeds do not depend on an origin. */
@@ -54,8 +63,13 @@ export function pinnedRuns() {
   return [...firstSeeds, ...REGRESSIONS];
 }
 
-/** Returns run number `index` of those whose seeds are derived from `origin`. The same text gives the same runs. */
+/**
+ * Returns run number `index` of those whose seeds are derived from `origin`. The same text gives the same runs.
+ * @param {string} origin
+ * @param {number} index
+ */
 export function derivedRun(origin, index) {
   const seed = createHash('sha256').update(`${origin} ${index}`).digest().readUInt32BE(0) % SEED_MAX;
-  return { seed, ...SHAPES[index % SHAPES.length], minutes: DERIVED_MINUTES };
+  const shape = /** @type {Shape} */ (SHAPES[index % SHAPES.length]);
+  return { seed, ...shape, minutes: DERIVED_MINUTES };
 }

@@ -21,11 +21,17 @@ const env = {
   VIVARIUM_SUBJECT: values.subject,
   VIVARIUM_TEST_SCALE: process.env.VIVARIUM_TEST_SCALE ?? '1',
 };
+/** @param {string} name */
 const specOf = (name) => `${name.replaceAll(' ', '-')}.spec.ts`;
+/** @param {string} name */
 const isSpec = (name) => existsSync(join(root, 'e2e/interop/browser', specOf(name)));
 const others = names.filter((name) => !isSpec(name));
+/** @param {string} text */
 const literally = (text) => text.replace(/[^\w -]/g, '\\$&');
-/** Matches the titles of these suites, of their parts, and of parts with these names. */
+/**
+ * Matches the titles of these suites, of their parts, and of parts with these names.
+ * @param {string[]} suites
+ */
 const patternOf = (suites) => `^(.+: )?(${suites.map(literally).join('|')})(: .+)?$`;
 const filter = names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=${patternOf(others)}`;
 const tally = new Tally();

@@ -27,7 +27,8 @@ try {
     cpSync(join(root, part), join(folder, part), { recursive: true });
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   await npm('npm pack', ['pack', folder, '--loglevel=error', ...packFlags]);
-  if (runtime !== null) await writeArchive(folder, runtime, resolve(root, values['pack-destination']));
+  if (runtime !== null)
+    await writeArchive(folder, runtime, resolve(root, String(values['pack-destination'])));
 } finally {
   rmSync(folder, { recursive: true });
 }

@@ -18,6 +18,8 @@ import {
 } from './steps/release-state.mjs';
 import { isInterrupted, node } from './steps/run.mjs';
 
+/** @import { Stage, Unit } from './steps/release-types.ts' */
+
 const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
 It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
   --half NAME    only the stages for the dashboard, or those for the server: dashboard or server
@@ -33,8 +35,11 @@ Exit codes: 0 nothing failed (complete or not), 1 something failed, 2 usage.`;
 const HALVES = ['dashboard', 'server'];
 const TAIL_LINES = 40;
 const MINUTE_MS = 60_000;
-const UNITS_MS = { m: MINUTE_MS, h: 60 * MINUTE_MS };
 
+/**
+ * @param {string} message
+ * @returns {never}
+ */
 function usage(message) {
   console.error(`release-check: ${message}\n\n${HELP}`);
   process.exit(2);
@@ -57,21 +62,24 @@ function options() {
       },
     }).values;
   } catch (error) {
-    return usage(error.message);
+    return usage(/** @type {Error} */ (error).message);
   }
 }
 
+/** @param {string | undefined} text */
 function durationMs(text) {
   if (text === undefined) return Number.POSITIVE_INFINITY;
   const match = /^(\d+)([mh])$/.exec(text);
   if (match === null) usage(`--for takes minutes or hours such as 60m, not "${text}"`);
-  return Number(match[1]) * UNITS_MS[match[2]];
+  return Number(match[1]) * (match[2] === 'h' ? 60 : 1) * MINUTE_MS;
 }
 
+/** @param {string} text */
 function laneCount(text) {
   return /^[1-8]$/.test(text) ? Number(text) : usage(`--at-once ${text}: must be a number from 1 to 8`);
 }
 
+/** @param {ReturnType<typeof options>} options */
 function chosenStages({ only, long, part, half }) {
   if (half !== undefined && !HALVES.includes(half)) usage(`--half ${half}: must be ${HALVES.join(' or ')}`);
   const stages = [...new Set(only.flatMap((text) => stagesNamed(text, long)))].filter(
@@ -83,8 +91,13 @@ function chosenStages({ only, long, part, half }) {
   return stages.filter((_, at) => at % parts === first - 1);
 }
 
+/** @param {number} ms */
 const secondsSince = (ms) => Math.round((performance.now() - ms) / 1000);
 
+/**
+ * @param {Unit} unit
+ * @param {number} lane
+ */
 async function runUnit(unit, lane) {
   const { stage, seed } = unit;
   const startedMs = performance.now();
@@ -118,6 +131,7 @@ async function runUnit(unit, lane) {
   }
 }
 
+/** @param {Stage[]} stages */
 function exitWithSummary(stages) {
   const results = readResults(commits);
   console.log(`\nCommit ${commit}`);

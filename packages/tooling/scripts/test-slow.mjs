@@ -4,7 +4,7 @@ import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { Tally } from './steps/tally.mjs';
 import { unitTests } from './steps/test-files.mjs';
-import { BROWSER_STAGES, projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
+import { projects, runBrowserTests, runUnitTests } from './steps/test-runners.mjs';
 
 const PROJECTS = ['fuzz', 'servers', 'sim'];
 const CI_STAGES = [...PROJECTS, 'browser'];
@@ -30,5 +30,6 @@ if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tag
 // Name the files, because vitest would load all others only to skip their tests.
 if (stages.includes('release'))
   await runUnitTests(tally, ['--tagsFilter=release', ...unitTests(RELEASE_TAG).flat()]);
-for (const stage of stages) if (stage in BROWSER_STAGES) await runBrowserTests(tally, stage);
+for (const stage of stages)
+  if (stage === 'browser' || stage === 'release-browser') await runBrowserTests(tally, stage);
 tally.close();

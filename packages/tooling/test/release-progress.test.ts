@@ -5,9 +5,8 @@ import {
   failuresOf,
   isComplete,
   openUnits,
-  type Result,
 } from '../scripts/steps/release-progress.mjs';
-import type { Stage } from '../scripts/steps/release-stages.mjs';
+import type { Result, Stage } from '../scripts/steps/release-types.ts';
 
 const [FIRST, SECOND] = ['a'.repeat(40), 'b'.repeat(40)];
 

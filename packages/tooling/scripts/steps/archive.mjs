@@ -20,12 +20,16 @@ const LAUNCHERS = {
   'zkServer.sh': '"$home/apps/cli/bin/zkServer.sh"',
   'zkCli.sh': '"$home/apps/cli/bin/zkCli.sh"',
 };
+/** @type {Record<string, string>} */
+const SYSTEM_NAMES = { win32: 'windows', darwin: 'macos' };
 
 const isWindows = () => system() === 'win32';
+/** @param {string} folder */
 const manifestIn = (folder) => JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
 
 /** Returns the running Node.js and its licence by their names in the archive. Exits if they cannot be passed on. */
 export function runtimeFiles() {
+  /** @type {(reason: string) => never} */
   const refuse = (reason) => {
     console.error(`vivarium: --archive packs ${process.execPath}, ${reason}. Use a build from nodejs.org.`);
     process.exit(1);
@@ -40,7 +44,11 @@ export function runtimeFiles() {
   return { [isWindows() ? 'node.exe' : 'node']: process.execPath, LICENSE: licence };
 }
 
-/** Copies the packages that a manifest needs from the checkout, which has only the native ones of this platform. */
+/**
+ * Copies the packages that a manifest needs from the checkout, which has only the native ones of this platform.
+ * @param {string} home
+ * @param {Record<string, Record<string, string>>} manifest
+ */
 function addDependencies(home, { dependencies, peerDependencies, optionalDependencies }) {
   for (const name of Object.keys({ ...dependencies, ...peerDependencies, ...optionalDependencies })) {
     const installed = join(root, 'node_modules', name);
@@ -50,6 +58,7 @@ function addDependencies(home, { dependencies, peerDependencies, optionalDepende
   }
 }
 
+/** @param {string} home */
 function addLaunchers(home) {
   mkdirSync(join(home, 'bin'));
   if (isWindows()) {
@@ -70,10 +79,15 @@ exec ${command} "$@"
   symlinkSync('apps/cli/conf', join(home, 'conf'));
 }
 
+/**
+ * @param {string} parent
+ * @param {string} name
+ * @param {string} file
+ */
 async function compress(parent, name, file) {
   if (isWindows()) {
     // The tar of Git for Windows can come first on the PATH, and writes no ZIP.
-    await must('tar', join(process.env.SystemRoot, 'System32', 'tar.exe'), [
+    await must('tar', join(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'tar.exe'), [
       '-acf',
       file,
       '-C',
@@ -90,12 +104,13 @@ async function compress(parent, name, file) {
 
 /**
  * Writes an archive that runs without Node.js or a registry into the folder `destination`, and prints its name.
- * @param packaged folder with the files of the npm package
- * @param runtime the result of `runtimeFiles`
+ * @param {string} packaged folder with the files of the npm package
+ * @param {Record<string, string>} runtime the result of `runtimeFiles`
+ * @param {string} destination
  */
 export async function writeArchive(packaged, runtime, destination) {
   const manifest = manifestIn(packaged);
-  const systemName = { win32: 'windows', darwin: 'macos' }[system()] ?? system();
+  const systemName = SYSTEM_NAMES[system()] ?? system();
   const name = `vivarium-${manifest.version}-${systemName}-${process.arch}`;
   const file = `${name}.${isWindows() ? 'zip' : 'tar.gz'}`;
   const parent = mkdtempSync(join(tmpdir(), 'vivarium-archive-'));

@@ -18,6 +18,7 @@ const WINDOWS_PROGRAMS = [
   ['Microsoft', 'Edge', 'Application', 'msedge.exe'],
 ];
 
+/** @param {string[]} names */
 function onPath(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
   return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(existsSync);
@@ -30,7 +31,10 @@ function installedPlaces() {
     return MAC_APPLICATIONS.flatMap((name) =>
       ['/', HOME].map((folder) => join(folder, 'Applications', `${name}.app`, 'Contents', 'MacOS', name)),
     );
-  const folders = system() === 'win32' ? [ProgramFiles, programFiles32, LOCALAPPDATA].filter(Boolean) : [];
+  const folders =
+    system() === 'win32'
+      ? [ProgramFiles, programFiles32, LOCALAPPDATA].flatMap((folder) => folder || [])
+      : [];
   return WINDOWS_PROGRAMS.flatMap((path) => folders.map((folder) => join(folder, ...path)));
 }
 
@@ -42,11 +46,15 @@ async function downloaded() {
 
 const installed = async () => onPath(NAMES) || installedPlaces().find(existsSync) || (await downloaded());
 
-/** Installs a Debian package and a Chinese font. Returns false if not root, not on Debian, or if apt-get fails. */
+/**
+ * Installs a Debian package and a Chinese font. Returns false if not root, not on Debian, or if apt-get fails.
+ * @param {string} name
+ */
 async function installedFromDebian(name) {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return false;
   console.log(`Installing ${name} for the browser tests…`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  /** @type {import('node:child_process').SpawnOptions} */
   const quiet = { env, stdio: ['ignore', 'ignore', 'inherit'] };
   const packages = [name, 'fonts-wqy-microhei'];
   return (
@@ -74,7 +82,10 @@ export async function fullBrowser() {
   return found || ((await installedFromDebian('chromium')) && onPath(NAMES)) || null;
 }
 
-/** Passes a browser's path to the programs that this script starts. Without one, says how to get it, and exits. */
+/**
+ * Passes a browser's path to the programs that this script starts. Without one, says how to get it, and exits.
+ * @param {string | null} path
+ */
 export function requireBrowser(path) {
   if (path === null) {
     console.error(browserAdvice());
@@ -85,10 +96,15 @@ export function requireBrowser(path) {
 
 /** Returns the text that says how to get a browser on this system. */
 export function browserAdvice() {
-  const ways = {
+  /** @type {Record<string, string[]>} */
+  const bySystem = {
     darwin: ['brew install --cask google-chrome'],
     win32: ['winget install Google.Chrome'],
-  }[system()] ?? ['sudo apt-get install chromium    (Debian)', 'sudo dnf install chromium        (Fedora)'];
+  };
+  const ways = bySystem[system()] ?? [
+    'sudo apt-get install chromium    (Debian)',
+    'sudo dnf install chromium        (Fedora)',
+  ];
   return [
     'No Chromium, Chrome or Edge was found. Get one with one of these commands, then try again:',
     ...['npx playwright install chromium  (needs no administrator)', ...ways].map((way) => `  ${way}`),

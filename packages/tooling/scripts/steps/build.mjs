@@ -5,6 +5,8 @@ import { compiledMs, writtenMs } from '../../../../apps/cli/bin/build-times.js';
 import { bin, must, root } from './run.mjs';
 import { copyTypes } from './types.mjs';
 
+/** @typedef {{ name: string, title: string, sources: string[], output: string, run(): unknown }} Step */
+
 const stamps = join(root, 'node_modules', '.cache', 'vivarium');
 /**
  * Folder with the program bundled into a few files. `apps/cli/bin/vivarium.js` runs this bundle unless the compiled
@@ -53,7 +55,11 @@ const PAGE = {
     }),
 };
 
-/** Yields every file that the build depends on, with its time and size. */
+/**
+ * Yields every file that the build depends on, with its time and size.
+ * @param {string} folder
+ * @returns {Generator<string>}
+ */
 function* inputs(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     if (entry.name === 'node_modules' || entry.name === 'dist' || entry.name === 'test') continue;
@@ -66,9 +72,13 @@ function* inputs(folder) {
   }
 }
 
+/** @type {Map<string, string>} */
 const fingerprints = new Map();
 
-/** Returns a hash of a step's sources as they were before the first step ran. */
+/**
+ * Returns a hash of a step's sources as they were before the first step ran.
+ * @param {Step} step
+ */
 function fingerprintOf({ sources }) {
   for (const folder of sources.filter((each) => !fingerprints.has(each))) {
     const hash = createHash('sha256');
@@ -79,8 +89,10 @@ function fingerprintOf({ sources }) {
   return [lockedMs, ...sources.map((folder) => fingerprints.get(folder))].join(' ');
 }
 
+/** @param {Step} step */
 const stampOf = ({ name }) => join(stamps, `built-${name}`);
 
+/** @param {Step} step */
 function isStale(step) {
   const wanted = fingerprintOf(step);
   if (step === PROGRAM && compiledMs() > writtenMs(step.output)) return true;
@@ -88,12 +100,16 @@ function isStale(step) {
   return !existsSync(step.output) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== wanted;
 }
 
-/** Runs the stale chains side by side, and the steps of each chain in order. */
+/**
+ * Runs the stale chains side by side, and the steps of each chain in order.
+ * @param {Step[][]} chains
+ */
 async function runChains(...chains) {
   const stale = chains.filter((chain) => chain.some(isStale));
   const steps = stale.flat();
   for (const step of steps) rmSync(stampOf(step), { force: true });
   let started = 0;
+  /** @param {Step[]} chain */
   const runChain = async (chain) => {
     for (const step of chain) {
       started += 1;

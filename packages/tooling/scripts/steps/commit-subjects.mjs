@@ -11,11 +11,14 @@ const STATEMENT = /^(a|an|the|this|that|these|it|one|who|what|when|where|which|t
 /** Matches "Added" and "Adding", but not "Feed" and "Bring". */
 const NOT_IMPERATIVE = /[^e]ed$|..[^r]ing$/i;
 
-/** Returns what is wrong with a subject, or null. */
+/**
+ * Returns what is wrong with a subject, or null.
+ * @param {string} subject
+ */
 export function subjectFault(subject) {
   if (subject.length > LENGTH_MAX) return `has ${subject.length} characters, ${LENGTH_MAX} is the limit`;
   const text = subject.replace(PREFIX, '');
-  const [first] = text.split(/[\s,]/, 1);
+  const [first = ''] = text.split(/[\s,]/, 1);
   if (STATEMENT.test(first) || NOT_IMPERATIVE.test(first)) return `"${first}" is not an imperative verb`;
   if (text.endsWith('.')) return 'ends with a full stop';
   return null;

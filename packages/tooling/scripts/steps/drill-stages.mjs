@@ -1,12 +1,21 @@
 import { FROM_SOURCE } from './run.mjs';
 
+/** @param {string[]} args */
 const drills = (...args) => ({ arguments: () => [...FROM_SOURCE, 'e2e/drills/run.ts', ...args] });
-/** Stages already run side by side. With more drills at once, the servers stall, and Health reports that. */
+/**
+ * Stages already run side by side. With more drills at once, the servers stall, and Health reports that.
+ * @param {string[]} args
+ */
 const check = (...args) => drills('check', '--at-once', '1', ...args);
 
 const PARTS = Array.from({ length: 12 }, (_, at) => `${at + 1}/12`);
 
-/** Creates the stages that check every drill. They are split, so that a failure does not repeat them all. */
+/**
+ * Creates the stages that check every drill. They are split, so that a failure does not repeat them all.
+ * @param {string} name
+ * @param {'gate' | 'long'} form
+ * @param {string[]} args
+ */
 function allDrills(name, form, ...args) {
   return PARTS.map((part) => ({
     name: `${name}: ${part}`,
@@ -17,9 +26,16 @@ function allDrills(name, form, ...args) {
 const LOAD_DRILLS = ['slow-disk', 'counter-overflow', 'read-storm', 'failed-writes'];
 const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 
+/**
+ * @param {string} server
+ * @param {string[]} more
+ */
 const loadDrills = (server, ...more) => check('--server', server, ...more, ...LOAD_DRILLS);
 
-/** The stages of the release check that stage incidents on real servers. */
+/**
+ * The stages of the release check that stage incidents on real servers.
+ * @type {import('./release-types.ts').StageDefinition[]}
+ */
 export const DRILL_STAGES = [
   ...allDrills('drills, all commands allowed', 'gate'),
   // In the gate, one `doctor` of each drill has only `srvr`.

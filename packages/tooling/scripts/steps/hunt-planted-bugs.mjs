@@ -4,16 +4,18 @@
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { simulate } from '@vivarium/sim';
+import { PLANTED_BUGS, PLANTED_MINUTES } from '../../../sim/test/planted-bugs.ts';
 import { node } from './run.mjs';
 
-const { PLANTED_BUGS, PLANTED_MINUTES } = await import(
-  new URL('../../../sim/test/planted-bugs.ts', import.meta.url).href
-);
-const [first, most, only] = process.argv.slice(2).map(Number);
+const [first = 1, most = 1, only] = process.argv.slice(2).map(Number);
 
-/** Returns true if the bug was found. */
-function hunt({ name, factory, members, breaks, reconfig, handOver = false }) {
-  const changes = reconfig === undefined ? { observers: 0, handOver } : { ...reconfig, reconfig: true };
+/**
+ * Returns true if the bug was found.
+ * @param {(typeof PLANTED_BUGS)[number]} bug
+ */
+function hunt({ name, factory, members, breaks, reconfig, handOver }) {
+  const changes =
+    reconfig === undefined ? { observers: 0, handOver: handOver === true } : { ...reconfig, reconfig: true };
   for (let tried = 1; tried <= most; tried++) {
     const seed = first + tried - 1;
     const options = { seed, members, ...changes, minutes: PLANTED_MINUTES, factory, until: breaks };
@@ -29,7 +31,8 @@ function hunt({ name, factory, members, breaks, reconfig, handOver = false }) {
   return false;
 }
 
-if (only !== undefined) process.exit(hunt(PLANTED_BUGS[only]) ? 0 : 1);
+const chosenBug = only === undefined ? undefined : PLANTED_BUGS[only];
+if (chosenBug !== undefined) process.exit(hunt(chosenBug) ? 0 : 1);
 
 let next = 0;
 let found = 0;

@@ -3,7 +3,11 @@ import { join } from 'node:path';
 import { requireNode } from '../../../../apps/cli/bin/node-version.js';
 import { npm, root } from './run.mjs';
 
-/** Returns the packages of a lockfile by their folders; none if the file is missing. */
+/**
+ * Returns the packages of a lockfile by their folders; none if the file is missing.
+ * @param {string} file
+ * @returns {Record<string, { version?: string, dev?: boolean, optional?: boolean }>}
+ */
 function packagesIn(file) {
   const path = join(root, file);
   return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')).packages : {};
@@ -11,7 +15,7 @@ function packagesIn(file) {
 
 /**
  * Installs the packages of the lockfile that are missing.
- * @param withTools false to leave out the packages that only checks and tests need
+ * With `withTools: false`, it leaves out the packages that only checks and tests need.
  */
 export async function ensureInstalled({ withTools = true } = {}) {
   requireNode(withTools ? 'testing or packaging' : 'building');
@@ -22,9 +26,9 @@ export async function ensureInstalled({ withTools = true } = {}) {
   const hasTools = Object.keys(installed).some((at) => locked[at]?.dev);
   const needsTools = withTools || hasTools;
   const needed = Object.keys(locked).filter(
-    (at) => at.includes('node_modules/') && !locked[at].optional && (needsTools || !locked[at].dev),
+    (at) => at.includes('node_modules/') && !locked[at]?.optional && (needsTools || !locked[at]?.dev),
   );
-  const missing = needed.filter((at) => installed[at]?.version !== locked[at].version || !(at in installed));
+  const missing = needed.filter((at) => installed[at]?.version !== locked[at]?.version || !(at in installed));
   if (missing.length === 0) return;
   // Adding keeps the packages that are there, and with them the stamps of the build.
   const isAddition = !isDifferent && missing.length < needed.length;

@@ -1,9 +1,19 @@
+/** @import { Form, StageDefinition } from './release-types.ts' */
+
+/** @param {string} suite */
 const shortForm = (suite) => ({ arguments: () => ['packages/tooling/scripts/interop.mjs', suite] });
+/** @param {string} suite */
 const longForm = (suite) => ({ arguments: () => [...shortForm(suite).arguments(), '--release'] });
+/** @param {string} suite */
 const bothForms = (suite) => ({ gate: shortForm(suite), long: longForm(suite) });
 
-/** Runs the long form of a suite with the gate's fixed seed; the long check takes a fresh one, and more rounds. */
+/**
+ * Runs the long form of a suite with the gate's fixed seed; the long check takes a fresh one, and more rounds.
+ * @param {string} suite
+ * @param {string} variable
+ */
 function seeded(suite, variable, more = {}) {
+  /** @type {(scale: string) => Form} */
   const form = (scale) => ({
     ...longForm(suite),
     environment: (seed) => ({ [variable]: `${seed}`, VIVARIUM_TEST_SCALE: scale, ...more }),
@@ -13,8 +23,14 @@ function seeded(suite, variable, more = {}) {
 
 /** These set-ups measure outages, or watch elections that last only milliseconds. */
 const TIMED_SET_UPS = 'many kills|replica of';
+/** @param {string} setUps */
 const kills = (setUps) => seeded('failover: kills', 'VIVARIUM_KILL_SEED', { VIVARIUM_SET_UP: setUps });
 
+/**
+ * @param {string} name
+ * @param {string} suite
+ * @param {string[]} kinds
+ */
 function forApplications(name, suite, kinds) {
   return kinds.map((kind) => ({
     name: `${name}: ${kind}`,
@@ -22,11 +38,17 @@ function forApplications(name, suite, kinds) {
   }));
 }
 
-/** Returns the stages of suites that have only one form. */
+/**
+ * Returns the stages of suites that have only one form.
+ * @param {string[]} suites
+ */
 const plainSuites = (...suites) =>
   suites.map((suite) => ({ name: `interop: ${suite}`, gate: shortForm(suite) }));
 
-/** The interop suites in the dashboard's half of the release check. */
+/**
+ * The interop suites in the dashboard's half of the release check.
+ * @type {StageDefinition[]}
+ */
 export const DASHBOARD_SUITES = [
   {
     name: 'modes and failovers on common set-ups',
@@ -101,7 +123,10 @@ export const DASHBOARD_SUITES = [
   ),
 ];
 
-/** The interop suites in the server's half. */
+/**
+ * The interop suites in the server's half.
+ * @type {StageDefinition[]}
+ */
 export const SERVER_SUITES = [
   { name: 'elections beside voters that cannot follow', runsAlone: true, ...bothForms('stray voters') },
   { name: 'kill -9 of an embedded ensemble', gate: longForm('embedded kill -9') },

@@ -3,7 +3,12 @@ import { dirname, join, normalize, relative, resolve, sep } from 'node:path';
 import { defaultServerConditions } from 'vite';
 import { root } from './run.mjs';
 
-/** Each entry's package, and its module below `src`. */
+/** @typedef {[folder: string, module: string]} Entry */
+
+/**
+ * Each entry's package, and its module below `src`.
+ * @type {Record<string, Entry>}
+ */
 const ENTRIES = {
   main: ['apps/cli', 'main'],
   // The root package.json maps `import 'vivarium'` and `import 'vivarium/testing'` to the next two entries.
@@ -13,7 +18,9 @@ const ENTRIES = {
   'member-worker': ['packages/host', 'thread/member-worker'],
   'upload-process': ['apps/server', 'writes/transfer/upload-process'],
 };
+/** @param {Entry} entry */
 const sourceOf = ([folder, module]) => join(root, folder, 'src', `${module}.ts`);
+/** @param {Entry} entry */
 const compiledOf = ([folder, module]) => join(root, folder, 'dist', `${module}.js`);
 /** Dependencies that cannot be bundled. npm installs them together with Vivarium. */
 const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -21,7 +28,12 @@ export const NOTICES = 'THIRD-PARTY-NOTICES.md';
 const OURS = [join(root, 'apps'), join(root, 'packages')];
 const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;
 
-/** Adjusts `new URL(name, import.meta.url)` to the folder of the packed code, so that it still finds the same files. */
+/**
+ * Adjusts `new URL(name, import.meta.url)` to the folder of the packed code, so that it still finds the same files.
+ * @param {string} folder
+ * @param {Record<string, string>} moved
+ * @returns {import('vite').Plugin}
+ */
 const neighboursFrom = (folder, moved) => ({
   name: 'neighbours',
   enforce: 'pre',
@@ -36,7 +48,7 @@ const neighboursFrom = (folder, moved) => ({
       const adjusted = code.replaceAll(NEIGHBOUR, (_, name) => {
         const named = resolve(dirname(id), name);
         const file = moved[named] ?? named;
-        const entry = Object.keys(ENTRIES).find((each) => compiledOf(ENTRIES[each]) === file);
+        const [entry] = Object.entries(ENTRIES).find(([, each]) => compiledOf(each) === file) ?? [];
         const place = entry === undefined ? relative(folder, file).replaceAll(sep, '/') : `./${entry}.js`;
         return `new URL(${JSON.stringify(place)}, import.meta.url)`;
       });
@@ -50,7 +62,9 @@ const neighboursFrom = (folder, moved) => ({
  * Returns the Vite configuration that packs the program's source and everything that it imports into a few files,
  * without checking types. Opening more than a thousand modules one by one would take most of the start time.
  *
- * @param moved replacements for paths that the source refers to
+ * @param {string} folder
+ * @param {Record<string, string>} moved replacements for paths that the source refers to
+ * @returns {import('vite').InlineConfig}
  */
 export function packConfig(folder, moved = {}) {
   return {

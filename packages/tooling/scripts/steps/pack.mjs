@@ -1,11 +1,13 @@
-// Usage: node pack.mjs FOLDER
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
 
-/** Converts the packed library for loaders that cannot `require` an ES module, such as Jest's. */
+/**
+ * Converts the packed library for loaders that cannot `require` an ES module, such as Jest's.
+ * @param {string} folder
+ */
 async function addCommonJs(folder) {
   await build({
     root,
@@ -30,6 +32,7 @@ async function addCommonJs(folder) {
 /**
  * Adds the texts in `licences/` to the notices. The bundler quotes only a licence file that a package ships. If a
  * bundled package ships none, put its text there; the suite `install` fails without it.
+ * @param {string} notices
  */
 function addMissingLicences(notices) {
   const completed = readFileSync(notices, 'utf8').replace(/^## (\S+) - \d.*\n/gm, (heading, name) => {
@@ -40,6 +43,7 @@ function addMissingLicences(notices) {
 }
 
 const [folder] = process.argv.slice(2);
+if (folder === undefined) throw new Error('Usage: node pack.mjs FOLDER');
 await build(packConfig(folder));
 await addCommonJs(folder);
 addMissingLicences(join(folder, NOTICES));

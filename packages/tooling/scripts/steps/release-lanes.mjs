@@ -1,6 +1,12 @@
+/** @import { Unit } from './release-types.ts' */
+
 /**
  * Starts the units in their order, each as soon as one of `count` lanes is free. A stage that runs alone needs all lanes.
  * Once `isOver` returns true, no unit starts, and those that run are awaited.
+ * @param {readonly Unit[]} units
+ * @param {number} count
+ * @param {(unit: Unit, lane: number) => Promise<void>} run
+ * @param {() => boolean} isOver
  */
 export async function runInLanes(units, count, run, isOver) {
   const running = new Map();

@@ -1,34 +1,56 @@
 // Derives from the results of the release check how far each stage is, and what runs next.
 import { randomInt } from 'node:crypto';
 
+/** @import { Result, Stage } from './release-types.ts' */
+
 /** The seed of the gate. It is fixed, so that a run can be repeated, and differs from the seeds of CI. */
 const GATE_SEED = 1_001;
 const SEED_MAX = 2 ** 30;
 
-/** Returns the runs of each unit of a stage, oldest first. A unit is identified by its seed. */
+/**
+ * Returns the runs of each unit of a stage, oldest first. A unit is identified by its seed.
+ * @param {Stage} stage
+ * @param {readonly Result[]} results
+ */
 function unitsOf(stage, results) {
+  /** @type {Map<number, Result[]>} */
   const units = new Map();
+  /** @param {Result} result */
   const isOfStage = ({ stage: name, isGate = false }) => name === stage.name && isGate === stage.isGate;
   for (const result of results.filter(isOfStage))
     units.set(result.seed, [...(units.get(result.seed) ?? []), result]);
   return [...units.values()];
 }
 
-const hasFailed = (runs) => runs.at(-1).code !== 0;
+/** @param {Result[]} runs of a unit, which has at least one */
+const lastRun = (runs) => /** @type {Result} */ (runs.at(-1));
 
-/** Whether a unit has failed and then passed at one commit. A modified tree does not count, as it may hold the mend. */
+/** @param {Result[]} runs */
+const hasFailed = (runs) => lastRun(runs).code !== 0;
+
+/**
+ * Whether a unit has failed and then passed at one commit. A modified tree does not count, as it may hold the mend.
+ * @param {Result[]} runs
+ */
 function isFlaky(runs) {
-  const { commit } = runs.at(-1);
+  const { commit } = lastRun(runs);
   if (hasFailed(runs) || commit.endsWith(' with changes')) return false;
   return runs.some((run) => run.code !== 0 && run.commit === commit);
 }
 
+/**
+ * Returns the last run of each unit that has not passed since it failed.
+ * @param {Stage} stage
+ * @param {readonly Result[]} results
+ */
 export function failuresOf(stage, results) {
-  return unitsOf(stage, results)
-    .filter(hasFailed)
-    .map((runs) => runs.at(-1));
+  return unitsOf(stage, results).filter(hasFailed).map(lastRun);
 }
 
+/**
+ * @param {Stage} stage
+ * @param {readonly Result[]} results
+ */
 export function isComplete(stage, results) {
   return unitsOf(stage, results).filter((runs) => !hasFailed(runs)).length >= stage.units;
 }
@@ -36,6 +58,8 @@ export function isComplete(stage, results) {
 /**
  * Returns the units that have failed, and then those that have not run. The least complete stages come first, so that each
  * gets its share of a short call. Stages that run alone are kept together, because the lanes must empty before each.
+ * @param {readonly Stage[]} stages
+ * @param {readonly Result[]} results
  */
 export function openUnits(stages, results) {
   const failed = stages.flatMap((stage) => failuresOf(stage, results).map(({ seed }) => ({ stage, seed })));
@@ -49,25 +73,34 @@ export function openUnits(stages, results) {
   return [...failed, ...missing];
 }
 
+/** @param {string} commit */
 const shortName = (commit) => commit.replace(/^(\w{8})\w+/, '$1');
 
+/**
+ * @param {Stage} stage
+ * @param {Result[]} runs
+ */
 function* describeFailures(stage, runs) {
-  const last = runs.at(-1);
-  const failedAt = runs.filter(({ code }) => code !== 0).map(({ commit }) => commit);
+  const last = lastRun(runs);
+  const failedAt = runs.findLast(({ code }) => code !== 0)?.commit;
   if (hasFailed(runs)) {
     const variables = Object.entries(stage.environment?.(last.seed) ?? {}).map((pair) => pair.join('='));
     const words = stage.arguments(last.seed).map((word) => (word.includes(' ') ? `'${word}'` : word));
     yield `exit code ${last.code}: ${[...variables, 'node', ...words].join(' ')}`;
   } else if (isFlaky(runs)) yield `FLAKY: passed only when repeated at ${shortName(last.commit)}`;
-  else if (failedAt.length > 0)
-    yield `failed at ${shortName(failedAt.at(-1))}, passed at ${shortName(last.commit)}`;
+  else if (failedAt !== undefined)
+    yield `failed at ${shortName(failedAt)}, passed at ${shortName(last.commit)}`;
 }
 
-/** Returns the lines of the summary for one stage: its result, time and commits, and each unit that ever failed. */
+/**
+ * Returns the lines of the summary for one stage: its result, time and commits, and each unit that ever failed.
+ * @param {Stage} stage
+ * @param {readonly Result[]} results
+ */
 export function describeStage(stage, results) {
   const units = unitsOf(stage, results);
   if (units.length === 0) return [`- ${stage.name}: not run`];
-  const latest = units.map((runs) => runs.at(-1));
+  const latest = units.map(lastRun);
   const passed = latest.filter(({ code }) => code === 0).length;
   const seconds = latest.reduce((sum, each) => sum + each.seconds, 0);
   const commits = [...new Set(latest.map(({ commit }) => shortName(commit)))];
@@ -78,7 +111,12 @@ export function describeStage(stage, results) {
   ];
 }
 
-/** Returns the verdict on all stages of the gate or of a half, and names those that passed only when repeated. */
+/**
+ * Returns the verdict on all stages of the gate or of a half, and names those that passed only when repeated.
+ * @param {readonly Stage[]} stages
+ * @param {readonly Result[]} results
+ * @param {string} commit
+ */
 export function describeGate(stages, results, commit, title = 'gate') {
   const verdict = verdictOf(stages, results, commit, title);
   const flaky = stages
@@ -87,12 +125,19 @@ export function describeGate(stages, results, commit, title = 'gate') {
   return flaky.length === 0 ? verdict : `${verdict} Passed only when repeated: ${flaky.join(', ')}.`;
 }
 
-/** Only the results of one unmodified commit let the gate pass. */
+/**
+ * Only the results of one unmodified commit let the gate pass.
+ * @param {readonly Stage[]} stages
+ * @param {readonly Result[]} results
+ * @param {string} commit
+ * @param {string} title
+ */
 function verdictOf(stages, results, commit, title) {
+  /** @param {readonly Result[]} counted */
   const countOpen = (counted) => stages.filter((stage) => !isComplete(stage, counted)).length;
   const open = countOpen(results);
   if (open > 0) return `The ${title} has not passed: it lacks ${open} of its ${stages.length} stages.`;
-  const [hash] = commit.split(' ');
+  const [hash = ''] = commit.split(' ');
   const elsewhere = countOpen(results.filter((each) => each.commit === hash));
   return elsewhere === 0
     ? `The ${title} has passed at ${shortName(hash)}.`

@@ -1,25 +1,37 @@
 // The tests that take too long for CI. A stage has a form for the gate, a form for `--long`, or both. A form is one
-// command, and each run of it is a unit. release-stages.d.mts explains the fields.
+// command, and each run of it is a unit. release-types.ts explains the fields.
 import { DRILL_STAGES } from './drill-stages.mjs';
 import { DASHBOARD_SUITES, SERVER_SUITES } from './interop-stages.mjs';
 import { bin, FROM_SOURCE } from './run.mjs';
 import { unitTests } from './test-files.mjs';
 import { QUICK_PROJECTS } from './test-runners.mjs';
 
+/** @import { Form, Stage, StageDefinition } from './release-types.ts' */
+
 const HERE = 'packages/tooling/scripts/steps';
 const SIM = 'packages/sim/bin/sim.mjs';
 const STORM_FRAMES = '500000';
 const HUNT_SEEDS = '600';
 
+/** @param {string[]} args */
 const command = (...args) => ({ arguments: () => args });
+/** @param {string[]} paths */
 const vitest = (...paths) => command(bin('vitest/vitest.mjs'), 'run', ...paths);
+/** @param {string} stage */
 const slowTests = (stage) => command('packages/tooling/scripts/test-slow.mjs', stage);
+/** @param {string[]} args */
 const otherNode = (...args) => command(`${HERE}/other-node.mjs`, ...args);
+/** @type {(first: number, count: number) => string} */
 const range = (first, count) => `${first}..${first + count - 1}`;
 
-/** Runs a command once in the gate, and `units` times in the long check. */
+/**
+ * Runs a command once in the gate, and `units` times in the long check.
+ * @param {number} units
+ * @param {Form} form
+ */
 const repeated = (units, form) => ({ gate: form, long: { ...form, units } });
 
+/** @type {(members: number, observers: number, seedsPerUnit: number, ...more: string[]) => Form} */
 function sim(members, observers, seedsPerUnit, ...more) {
   const shape = ['--members', `${members}`, '--observers', `${observers}`];
   return {
@@ -27,10 +39,12 @@ function sim(members, observers, seedsPerUnit, ...more) {
   };
 }
 
+/** @type {(seeds: number) => Form} */
 function observer(seeds) {
   return { arguments: (seed) => [...FROM_SOURCE, 'packages/sim/test/observer/run.ts', range(seed, seeds)] };
 }
 
+/** @type {(file: string) => Form} */
 function storm(file) {
   return {
     units: 5,
@@ -39,6 +53,7 @@ function storm(file) {
   };
 }
 
+/** @type {(runs: number) => Form} */
 function secondWriter(runs) {
   return {
     ...vitest('apps/server/test/writes/plans/second-writer'),
@@ -46,6 +61,7 @@ function secondWriter(runs) {
   };
 }
 
+/** @type {(runs: number) => Form} */
 function undoAfterFaults(runs) {
   return {
     ...vitest('apps/server/test/writes/faults/undo-after-faults'),
@@ -53,13 +69,15 @@ function undoAfterFaults(runs) {
   };
 }
 
+/** @type {(file: string, runs: number) => Form} */
 function onApache(file, runs) {
   return {
     ...vitest(file),
-    environment: (seed) => ({ ...undoAfterFaults(runs).environment(seed), VIVARIUM_SUBJECT: 'apache' }),
+    environment: (seed) => ({ ...undoAfterFaults(runs).environment?.(seed), VIVARIUM_SUBJECT: 'apache' }),
   };
 }
 
+/** @type {StageDefinition[]} */
 const SIMULATOR_STAGES = [
   // This has the pinned seeds, and stands in the gate for the next four stages.
   { name: 'simulator, all ensembles with fixed seeds', gate: command(SIM, '--swarm') },
@@ -79,6 +97,7 @@ const SIMULATOR_STAGES = [
   },
 ];
 
+/** @type {StageDefinition[]} */
 const RANDOM_STAGES = [
   {
     name: 'a day of writes, limits of disk and memory',
@@ -112,6 +131,7 @@ const RANDOM_STAGES = [
 ];
 
 // Stages start in this order. Those that only compute are neighbours, so that they rarely slow a stage with timeouts.
+/** @type {StageDefinition[]} */
 const DASHBOARD_STAGES = [
   { name: 'browser tests beyond those of CI', runsAlone: true, gate: slowTests('release-browser') },
   {
@@ -157,6 +177,7 @@ const DASHBOARD_STAGES = [
   },
 ];
 
+/** @type {StageDefinition[]} */
 const SERVER_STAGES = [
   { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
   {
@@ -183,20 +204,19 @@ const SERVER_STAGES = [
   ...RANDOM_STAGES,
 ];
 
-const STAGES = [
-  ...DASHBOARD_STAGES.map((stage) => ({ ...stage, half: 'dashboard' })),
-  ...SERVER_STAGES.map((stage) => ({ ...stage, half: 'server' })),
+/** @type {[Stage['half'], StageDefinition[]][]} */
+const HALVES = [
+  ['dashboard', DASHBOARD_STAGES],
+  ['server', SERVER_STAGES],
 ];
 
+/** @type {(form: 'gate' | 'long') => Stage[]} */
 function stagesIn(form) {
-  return STAGES.filter((stage) => form in stage).map(({ name, half, runsAlone, [form]: fields }) => ({
-    name,
-    half,
-    runsAlone,
-    isGate: form === 'gate',
-    units: 1,
-    ...fields,
-  }));
+  return HALVES.flatMap(([half, stages]) =>
+    stages.flatMap(({ name, runsAlone = false, [form]: fields }) =>
+      fields === undefined ? [] : { name, half, runsAlone, isGate: form === 'gate', units: 1, ...fields },
+    ),
+  );
 }
 
 export const GATE_STAGES = stagesIn('gate');
@@ -205,10 +225,13 @@ export const LONG_STAGES = stagesIn('long');
 /**
  * Returns the stages whose name contains `text`, in the wanted form. A stage that lacks this form is included if `text`
  * is its whole name, or if nothing else matches.
+ * @param {string} text
+ * @param {boolean} isLong
  */
 export function stagesNamed(text, isLong) {
   const forms = isLong ? [LONG_STAGES, GATE_STAGES] : [GATE_STAGES, LONG_STAGES];
-  const [wanted, others] = forms.map((stages) => stages.filter(({ name }) => name.includes(text)));
+  const [wanted = [], others = []] = forms.map((stages) => stages.filter(({ name }) => name.includes(text)));
+  /** @param {Stage} stage */
   const isExact = ({ name }) => name === text;
   if (wanted.length === 0) return others;
   return wanted.some(isExact) ? wanted : [...wanted, ...others.filter(isExact)];

@@ -2,6 +2,8 @@ import { spawn } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+/** @import { SpawnOptions } from 'node:child_process' */
+
 /** The root folder of the repository. */
 export const root = fileURLToPath(new URL('../../../..', import.meta.url));
 
@@ -11,6 +13,7 @@ export const system = () => process.platform;
 /**
  * Returns the program and the first arguments that start npm. On Windows, `npm` is a batch file, which only a shell can
  * start; so Node.js runs npm's script, and no argument needs quoting.
+ * @returns {[string, ...string[]]}
  */
 function npmCommand() {
   if (system() !== 'win32') return ['npm'];
@@ -25,11 +28,16 @@ export let isInterrupted = false;
 /**
  * Runs a program in the root folder with our standard input and output; resolves with its exit code. Passes signals on
  * to it, so that it never outlives this script. After a signal, further programs fail without being started.
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {SpawnOptions} [options]
+ * @returns {Promise<number>}
  */
 export function run(command, args, options = {}) {
   if (isInterrupted) return Promise.resolve(1);
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, { cwd: root, stdio: 'inherit', ...options });
+    /** @param {NodeJS.Signals} signal */
     const forward = (signal) => {
       isInterrupted = true;
       // Windows sends Ctrl+C to every process of the console, and `kill` would end the child before it has shut down.
@@ -41,16 +49,22 @@ export function run(command, args, options = {}) {
     const end = () => child.kill();
     process.on('exit', end);
     child.on('error', reject);
-    child.on('close', (code, signal) => {
+    child.on('close', (code) => {
       process.off('SIGINT', forward);
       process.off('SIGTERM', forward);
       process.off('exit', end);
-      resolve(signal === null ? code : 1);
+      resolve(code ?? 1);
     });
   });
 }
 
-/** Runs a step that must succeed; if it fails, exits with the same code. */
+/**
+ * Runs a step that must succeed; if it fails, exits with the same code.
+ * @param {string} what
+ * @param {string} command
+ * @param {readonly string[]} args
+ * @param {SpawnOptions} [options]
+ */
 export async function must(what, command, args, options) {
   const code = await run(command, args, options);
   if (code !== 0) {
@@ -59,14 +73,26 @@ export async function must(what, command, args, options) {
   }
 }
 
+/**
+ * @param {readonly string[]} args
+ * @param {SpawnOptions} [options]
+ */
 export const node = (args, options) => run(process.execPath, args, options);
 
+/**
+ * @param {string} what
+ * @param {readonly string[]} args
+ * @param {SpawnOptions} [options]
+ */
 export function npm(what, args, options) {
   const [program, ...first] = npmCommand();
   return must(what, program, [...first, ...args], options);
 }
 
-/** Returns the path of a program in node_modules, so that it runs without a shell or search path. */
+/**
+ * Returns the path of a program in node_modules, so that it runs without a shell or search path.
+ * @param {string} file
+ */
 export function bin(file) {
   return fileURLToPath(new URL(`../../../../node_modules/${file}`, import.meta.url));
 }

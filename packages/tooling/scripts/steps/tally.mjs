@@ -1,36 +1,56 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { system } from './run.mjs';
 
+/** @import { JSONReport, JSONReportSpec, JSONReportSuite } from '@playwright/test/reporter' */
+/** @import { JsonTestResults } from 'vitest/node' */
+
 /** Counts passed and failed tests of several runners. A runner without a report counts as one failure. */
 export class Tally {
   passed = 0;
   failed = 0;
-  /** Failed tests, each with the first line of its reason, to print at the end of a long log. */
+  /**
+   * Failed tests, each with the first line of its reason, to print at the end of a long log.
+   * @type {string[]}
+   */
   names = [];
-  /** Tests that failed at first but passed when repeated, in the same format as `names`. */
+  /**
+   * Tests that failed at first but passed when repeated, in the same format as `names`.
+   * @type {string[]}
+   */
   flaky = [];
-  /** Tests that this machine cannot run. */
+  /**
+   * Tests that this machine cannot run.
+   * @type {string[]}
+   */
   skipped = [];
-  /** Titles of all tests that vitest knows, also of those that a filter left out. */
+  /**
+   * Titles of all tests that vitest knows, also of those that a filter left out.
+   * @type {Set<string>}
+   */
   titles = new Set();
 
+  /**
+   * @param {number} passed
+   * @param {number} failed
+   */
   add(passed, failed) {
     this.passed += passed;
     this.failed += failed;
   }
 
-  /** Adds a vitest or Playwright JSON report; `exitCode` is the runner's. */
+  /**
+   * Adds a vitest or Playwright JSON report; `exitCode` is the runner's.
+   * @param {string} name
+   * @param {string} file
+   * @param {number} exitCode
+   */
   addReport(name, file, exitCode) {
     const before = this.failed;
     if (existsSync(file)) {
       const report = JSON.parse(readFileSync(file, 'utf8'));
       if ('numPassedTests' in report) this.add(report.numPassedTests, report.numFailedTests);
       else this.add(report.stats.expected + report.stats.flaky, report.stats.unexpected);
-      const {
-        failed,
-        flaky,
-        skipped = [],
-      } = 'testResults' in report ? unitTests(report) : browserTests(report);
+      const { failed, flaky, skipped } = 'testResults' in report ? unitTests(report) : browserTests(report);
       for (const { assertionResults } of report.testResults ?? [])
         for (const { title } of assertionResults) this.titles.add(title);
       this.names.push(...failed);
@@ -41,12 +61,17 @@ export class Tally {
       this.addFailure(`${name}: exit code ${exitCode} without a failed test`);
   }
 
+  /** @param {string} what */
   addFailure(what) {
     this.names.push(`${what}, counted as one failure`);
     this.failed++;
   }
 
-  /** Prints the summary and exits: with 0 if at least one test passed and none failed, otherwise with 1. */
+  /**
+   * Prints the summary and exits: with 0 if at least one test passed and none failed, otherwise with 1.
+   * @param {string | null} advice
+   * @returns {never}
+   */
   close(advice = null) {
     for (const name of this.skipped) console.log(`SKIPPED ${name}`);
     for (const name of this.flaky) console.log(`FLAKY ${name}`);
@@ -57,38 +82,49 @@ export class Tally {
   }
 }
 
+/** @param {JsonTestResults} report */
 function unitTests(report) {
   const failed = [];
   const flaky = [];
   const skipped = [];
   for (const { name, message, assertionResults } of report.testResults) {
     for (const { fullName, status, tags = [], meta } of assertionResults) {
-      const need = meta?.obstacle ?? tags.find(isUnmet);
+      const need = meta && 'obstacle' in meta ? meta.obstacle : tags.find(isUnmet);
       if (status === 'skipped' && need !== undefined) skipped.push(`${fullName}: ${need}`);
     }
-    const reasoned = assertionResults.filter(({ failureMessages }) => failureMessages.length > 0);
-    for (const { fullName, failureMessages, status } of reasoned)
-      (status === 'passed' ? flaky : failed).push(`${fullName}: ${firstLine(failureMessages[0])}`);
+    const reasoned = assertionResults.filter(({ failureMessages }) => failureMessages?.length);
+    for (const { fullName, failureMessages, status } of reasoned) {
+      const line = `${fullName}: ${firstLine(failureMessages?.[0])}`;
+      if (status === 'passed') flaky.push(line);
+      else failed.push(line);
+    }
     if (reasoned.length === 0 && message) failed.push(`${name}: ${firstLine(message)}`);
   }
   return { failed, flaky, skipped };
 }
 
+/** @param {JSONReport} report */
 function browserTests(report) {
+  /** @type {(suite: JSONReportSuite) => JSONReportSpec[]} */
   const specs = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specs)];
+  /** @param {JSONReportSpec} spec */
   const named = ({ title, file, tests }) => {
     const reason = tests.flatMap(({ results }) => results.map(({ error }) => error?.message)).find(Boolean);
-    return `${file} ${title}: ${firstLine(reason ?? '')}`;
+    return `${file} ${title}: ${firstLine(reason)}`;
   };
   const all = report.suites.flatMap(specs);
   return {
     failed: all.filter(({ ok }) => !ok).map(named),
     flaky: all.filter(({ tests }) => tests.some(({ status }) => status === 'flaky')).map(named),
+    skipped: [],
   };
 }
 
-const firstLine = (text) => text.split('\n', 1)[0];
+const firstLine = (text = '') => text.split('\n', 1)[0];
 
-/** Whether a tag keeps its test from running on this system. A test that a filter left out is also called skipped. */
+/**
+ * Whether a tag keeps its test from running on this system. A test that a filter left out is also called skipped.
+ * @param {string} tag
+ */
 const isUnmet = (tag) =>
   (tag === 'needs-linux' && system() !== 'linux') || (tag === 'needs-posix' && system() === 'win32');

@@ -3,10 +3,13 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './run.mjs';
 
-/** Returns the paths and texts of the test files below `folder`. */
+/**
+ * Returns the paths and texts of the test files below `folder`.
+ * @param {string} folder
+ */
 function readTests(folder) {
   if (!existsSync(join(root, folder))) return [];
-  return readdirSync(join(root, folder), { recursive: true })
+  return readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
     .map((name) => `${folder}/${name.replaceAll('\\', '/')}`)
     .filter((file) => /\.(?:test|spec)\.tsx?$/.test(file))
     .map((file) => ({ file, text: readFileSync(join(root, file), 'utf8') }));
@@ -19,15 +22,28 @@ function readUnitTests() {
   return [...ofPackages, 'e2e/released'].flatMap(readTests);
 }
 
+/**
+ * @param {ReturnType<typeof readTests>} tests
+ * @param {RegExp} pattern
+ */
 const matching = (tests, pattern) => tests.filter(({ text }) => pattern.test(text)).map(({ file }) => file);
 
-/** Returns the test files below `folder` whose text matches `pattern`. */
+/**
+ * Returns the test files below `folder` whose text matches `pattern`.
+ * @param {string} folder
+ * @param {RegExp} pattern
+ */
 export function testsIn(folder, pattern) {
   return matching(readTests(folder), pattern);
 }
 
-/** Returns, for each pattern, the files of unit tests whose text matches it. */
+/**
+ * Returns, for each pattern, the files of unit tests whose text matches it.
+ * @template {RegExp[]} Patterns
+ * @param {Patterns} patterns
+ */
 export function unitTests(...patterns) {
   const tests = readUnitTests();
-  return patterns.map((pattern) => matching(tests, pattern));
+  const files = patterns.map((pattern) => matching(tests, pattern));
+  return /** @type {{ [At in keyof Patterns]: string[] }} */ (files);
 }

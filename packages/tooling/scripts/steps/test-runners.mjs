@@ -6,6 +6,8 @@ import { memoryFolder } from './memory-folder.mjs';
 import { bin, node } from './run.mjs';
 import { testsIn } from './test-files.mjs';
 
+/** @import { Tally } from './tally.mjs' */
+
 /**
  * V8 flags for the processes of the tests, which are too short-lived to profit from early optimization or from
  * returning memory. They save a tenth of the CPU time. Only Node.js 20 gets them, because an unknown flag is an error.
@@ -28,7 +30,10 @@ const thrifty = () => ({
   NODE_EXTRA_CA_CERTS: undefined,
 });
 
-/** Returns the arguments that select projects of vitest.config.ts. */
+/**
+ * Returns the arguments that select projects of vitest.config.ts.
+ * @param {string[]} names
+ */
 export const projects = (...names) => names.map((name) => `--project=${name}`);
 
 /** Selects the unit tests of `npm test`. */
@@ -36,11 +41,21 @@ export const QUICK_PROJECTS = projects('unit', 'page', 'isolated');
 
 const newReport = () => join(mkdtempSync(join(tmpdir(), 'vivarium-test-')), 'report.json');
 
+/**
+ * @param {Tally} tally
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ */
 export function runUnitTests(tally, args, env = {}) {
   return runVitest(tally, args, { ...thrifty(), ...env });
 }
 
-/** Runs vitest on the build with further arguments and environment variables, and adds its results to `tally`. */
+/**
+ * Runs vitest on the build with further arguments and environment variables, and adds its results to `tally`.
+ * @param {Tally} tally
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ */
 export async function runVitest(tally, args, env) {
   const report = newReport();
   const code = await node(
@@ -59,20 +74,31 @@ export async function runVitest(tally, args, env) {
 }
 
 const UNTAGGED = /^ *test\((?!.*@(?:ci|release))/m;
+/** @param {string} tag */
 const tagged = (tag) => [`--grep=${tag}`, ...testsIn('e2e/browser', new RegExp(tag))];
 
 /** Selects the browser tests of each stage by the tags in their titles. */
-export const BROWSER_STAGES = {
+const BROWSER_STAGES = {
   journeys: () => ['--grep-invert=@ci|@release', ...testsIn('e2e/browser', UNTAGGED)],
   browser: () => tagged('@ci'),
   'release-browser': () => tagged('@release'),
 };
 
+/**
+ * @param {Tally} tally
+ * @param {keyof typeof BROWSER_STAGES} stage
+ */
 export async function runBrowserTests(tally, stage) {
   await runPlaywright(tally, stage, BROWSER_STAGES[stage](), thrifty());
 }
 
-/** Runs Playwright, and adds its results to `tally`. Without a browser, it ends the process. */
+/**
+ * Runs Playwright, and adds its results to `tally`. Without a browser, it ends the process.
+ * @param {Tally} tally
+ * @param {string} outputFolder
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} env
+ */
 export async function runPlaywright(tally, outputFolder, args, env) {
   const chromium = await testBrowser();
   if (chromium === null) {

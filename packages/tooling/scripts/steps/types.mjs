@@ -8,6 +8,8 @@ const SPECIFIER = /(\bfrom |\bimport\(|^import )'([^']+)'/gm;
 /**
  * Copies each package's `index.d.ts`, and all declarations that it imports, to `<to>/<package>/`, so that they can be
  * used outside the repository. Imports between our packages are rewritten to relative paths.
+ * @param {string[]} packages
+ * @param {string} to
  */
 export function copyTypes(packages, to) {
   const waiting = packages.map((name) => join(name, 'index.d.ts'));
@@ -15,7 +17,7 @@ export function copyTypes(packages, to) {
   for (let file = waiting.pop(); file !== undefined; file = waiting.pop()) {
     if (done.has(file)) continue;
     done.add(file);
-    const [name, ...path] = file.split(/[\\/]/);
+    const [name = '', ...path] = file.split(/[\\/]/);
     const text = readFileSync(join(PACKAGES, name, 'dist', ...path), 'utf8').replace(
       /^\/\/# sourceMappingURL.*\n?/m,
       '',

@@ -1,3 +1,0 @@
-import type { InlineConfig } from 'vite';
-
-export function packConfig(folder: string, moved?: Readonly<Record<string, string>>): InlineConfig;
