@@ -32,7 +32,7 @@ export interface TestDashboardOptions {
   /** Is called with each request of the dashboard, which waits for it. */
   readonly onRequest?: OnRequest;
   readonly alerts?: DeclaredAlerts;
-  /** Default: writes to stderr. */
+  /** Default: the console, which `npm test` prints for failed tests. */
   readonly log?: (text: string) => void;
 }
 
@@ -43,7 +43,7 @@ export async function startTestDashboard({
   delayMs = 0,
   onRequest,
   alerts,
-  log = (text) => void process.stderr.write(`${text}\n`),
+  log = console.error,
 }: TestDashboardOptions = {}): Promise<TestDashboard> {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-server-'));
   const start = (clientPort: number): Promise<RunningServer> =>

@@ -55,7 +55,7 @@ export async function startTeamServer({
   const started: Partial<TeamServer> & { team: DeclaredTeam } = { team: teamAt(0) };
   const server = await DashboardServer.open({
     dataDir,
-    log: (text) => process.stderr.write(`${text}\n`),
+    log: console.error,
     team: { current: () => started.team, onChange: () => undefined },
   });
   await server.listen(0);

@@ -36,7 +36,7 @@ const patternOf = (suites) => `^(.+: )?(${suites.map(literally).join('|')})(: .+
 const filter = names.length === 0 ? '--tagsFilter=ci' : `--testNamePattern=${patternOf(others)}`;
 const tally = new Tally();
 if (names.length === 0 || others.length > 0)
-  await runVitest(tally, [...projects('interop'), filter, '--hideSkippedTests'], env);
+  await runVitest(tally, [...projects('interop'), filter, '--reporter=default', '--hideSkippedTests'], env);
 for (const name of others)
   if (![...tally.titles].some((title) => title.match(patternOf([name]))))
     tally.addFailure(`no suite is called "${name}", or none of its checks is chosen`);

@@ -47,7 +47,10 @@ const newReport = () => join(mkdtempSync(join(tmpdir(), 'vivarium-test-')), 'rep
  * @param {NodeJS.ProcessEnv} env
  */
 export function runUnitTests(tally, args, env = {}) {
-  return runVitest(tally, args, { ...thrifty(), ...env });
+  return runVitest(tally, ['--reporter=./packages/tooling/vitest.reporter.ts', ...args], {
+    ...thrifty(),
+    ...env,
+  });
 }
 
 /**
@@ -63,7 +66,6 @@ export async function runVitest(tally, args, env) {
       ...nodeFlags,
       bin('vitest/vitest.mjs'),
       'run',
-      '--reporter=default',
       '--reporter=json',
       `--outputFile.json=${report}`,
       ...args,
