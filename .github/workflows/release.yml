@@ -33,12 +33,14 @@ jobs:
         run: |
           tar -xzf vivarium-*.tar.gz -C "$RUNNER_TEMP"
           .github/start-once.sh "$RUNNER_TEMP"/vivarium-*/bin/vivarium up
+          .github/start-once.sh "$RUNNER_TEMP"/vivarium-*/bin/vivarium serve
       - name: Start the archive on Windows
         if: runner.os == 'Windows'
         run: |
           folder=$(cygpath "$RUNNER_TEMP")
           unzip -q vivarium-*.zip -d "$folder"
           .github/start-once.sh "$folder"/vivarium-*/bin/vivarium.cmd up
+          .github/start-once.sh "$folder"/vivarium-*/bin/vivarium.cmd serve
       - uses: actions/upload-artifact@v7
         with:
           name: archive-${{ matrix.runner }}

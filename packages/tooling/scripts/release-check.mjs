@@ -4,6 +4,7 @@ import { closeSync, openSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
+import { environmentWithNode, findNode, SHIPPED_NODE } from './steps/find-node.mjs';
 import { ensureInstalled } from './steps/install.mjs';
 import { runInLanes } from './steps/release-lanes.mjs';
 import { describeGate, describeStage, failuresOf, isComplete, openUnits } from './steps/release-progress.mjs';
@@ -16,12 +17,13 @@ import {
   logOf,
   readResults,
 } from './steps/release-state.mjs';
-import { isInterrupted, node } from './steps/run.mjs';
+import { isInterrupted, run } from './steps/run.mjs';
 
 /** @import { Stage, Unit } from './steps/release-types.ts' */
 
 const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
 It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
+The stages for the dashboard run on Node.js ${SHIPPED_NODE}: this one, $VIVARIUM_NODE_${SHIPPED_NODE}, or one that micromamba installs.
   --half NAME    only the stages for the dashboard, or those for the server: dashboard or server
   --long         run the long forms instead: fresh seeds, long runs under load, and soaks
   --for 60m      stop after so many minutes (m) or hours (h); the units that run are finished first
@@ -102,9 +104,10 @@ async function runUnit(unit, lane) {
   const { stage, seed } = unit;
   const startedMs = performance.now();
   const log = logOf(unit);
-  console.log(`== ${stage.name}: started, writes to ${log}`);
+  const node = stage.half === 'dashboard' ? shippedNode : process.execPath;
+  console.log(`== ${stage.name}: started with ${node}, writes to ${log}`);
   const env = {
-    ...process.env,
+    ...environmentWithNode(node),
     // With `CI`, a stage would repeat a failed test by itself, and the summary could not name it.
     CI: undefined,
     // As in `npm test`, unit tests import the build, which is several times faster than the source.
@@ -114,7 +117,7 @@ async function runUnit(unit, lane) {
     ...stage.environment?.(seed),
   };
   const output = openSync(log, 'a');
-  const code = await node(stage.arguments(seed), { env, stdio: ['ignore', output, output] });
+  const code = await run(node, stage.arguments(seed), { env, stdio: ['ignore', output, output] });
   closeSync(output);
   if (isStopped()) return;
   const seconds = secondsSince(startedMs);
@@ -170,6 +173,8 @@ await ensureInstalled();
 await ensureBuilt();
 // Stages that run side by side cannot each install it, because apt-get allows only one process.
 await testBrowser();
+const needsShippedNode = wanted.some(({ half }) => half === 'dashboard');
+const shippedNode = needsShippedNode ? await findNode(SHIPPED_NODE) : process.execPath;
 const isOver = () => isStopped() || performance.now() - startedMs > limitMs;
 await runInLanes(openUnits(wanted, readResults(commits)), lanes, runUnit, isOver);
 console.log(`\nThis call took ${secondsSince(startedMs)} s.`);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { SHIPPED_NODE } from '../scripts/steps/find-node.mjs';
 import { text } from './sources.ts';
 
 it('the workflow tests the oldest supported Node.js, the one that the image ships, and the newest', () => {
@@ -8,4 +9,10 @@ it('the workflow tests the oldest supported Node.js, the one that the image ship
   const { strategy, container } = parse(text('.github/workflows/ci.yml')).jobs.all;
   expect(strategy.matrix.node.map(String)).toEqual([oldest, ...shipped, '26']);
   expect(container.image).toMatch(/^node:\$\{\{ matrix\.node \}\}-/);
+});
+
+it('the release check uses the Node.js of the image and of the archives', () => {
+  const ofImage = text('apps/server/Dockerfile').match(/(?<=^FROM node:)\d+/gm);
+  const ofArchives = text('.github/workflows/release.yml').match(/(?<=node-version: )\d+/g);
+  for (const versions of [ofImage, ofArchives]) expect([...new Set(versions)]).toEqual([SHIPPED_NODE]);
 });

@@ -1,40 +1,16 @@
 // Runs a new user's first steps, the main uses and the unit tests on another release of Node.js:
 // node other-node.mjs MAJOR [PATHS AND FLAGS OF UNIT TESTS]
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
+import { environmentWithNode, findNode, SHIPPED_NODE } from './find-node.mjs';
 import { root, run } from './run.mjs';
 
-const [major, ...paths] = process.argv.slice(2);
+const [major = SHIPPED_NODE, ...paths] = process.argv.slice(2);
 const cache = join(root, '.cache');
 
-/** Returns the path of $VIVARIUM_NODE_<major>, of this Node.js if it is that release, or of conda-forge's build. */
-async function findNode() {
-  const named = process.env[`VIVARIUM_NODE_${major}`];
-  if (named) return named;
-  if (process.version.startsWith(`v${major}.`)) return process.execPath;
-  const folder = join(cache, `node-${major}`);
-  const program = join(folder, 'bin', 'node');
-  const args = [
-    'create',
-    '--quiet',
-    '--yes',
-    '--prefix',
-    folder,
-    '--channel',
-    'conda-forge',
-    `nodejs=${major}`,
-  ];
-  if (existsSync(program) || (await run('micromamba', args).catch(() => 1)) === 0) return program;
-  console.error(
-    `Node.js ${major} could not be installed. Install micromamba, or set VIVARIUM_NODE_${major} to the path of that node.`,
-  );
-  process.exit(1);
-}
-
 mkdirSync(cache, { recursive: true });
-const node = await findNode();
-// npm has set NODE to its own Node.js, and zkServer.sh prefers that variable to the PATH.
-const env = { ...process.env, NODE: node, PATH: `${dirname(node)}${delimiter}${process.env.PATH}` };
+const node = await findNode(major);
+const env = environmentWithNode(node);
 await run(node, ['--version']);
 
 // Every process and thread of the first steps appends its warnings to this file. Only the test runner is exempt.
@@ -49,7 +25,7 @@ const firstSteps = await run(
 );
 // With an argument, the script runs no browser tests.
 const unitTests = ['packages/tooling/scripts/test.mjs', ...(paths.length > 0 ? paths : ['.test.'])];
-const hasPassed = firstSteps === 0 && (await run(node, unitTests, { env })) === 0;
+const hasPassed = (await run(node, unitTests, { env })) === 0 && firstSteps === 0;
 
 const hasWarned = existsSync(warnings);
 if (hasWarned) console.error(`FAILED a new user sees these warnings:\n${readFileSync(warnings, 'utf8')}`);
