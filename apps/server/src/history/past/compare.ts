@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { type ChildrenPage, DIFFERENCES_MAX, PAGE_ROWS, type PastChanges } from '@vivarium/contract';
-import { compareNames, isWithin, joinPath } from '@vivarium/jute';
+import { indexAfterName, isWithin, joinPath } from '@vivarium/jute';
 import {
   type ComparedNode,
   childNames,
@@ -59,8 +59,8 @@ export class Comparisons {
     const ids = then.reader.identities;
     const difference = await this.#of(then, later);
     const all = childNames(then.tree, later.tree, path, ids);
-    const from = after === undefined ? 0 : all.findIndex((name) => compareNames(name, after) > 0);
-    const names = from < 0 ? [] : all.slice(from, from + PAGE_ROWS);
+    const from = after === undefined ? 0 : indexAfterName(all, after, false);
+    const names = all.slice(from, from + PAGE_ROWS);
     const sinceOf = (at: string, { what }: Pick<ComparedNode, 'what'>) => {
       const { removed, changed, added } = difference.countsAt(at);
       return { what, below: Math.max(0, removed + changed + added - (what === 'same' ? 0 : 1)) };
@@ -79,7 +79,7 @@ export class Comparisons {
           since: sinceOf(joinPath(path, name), child),
         };
       }),
-      more: from >= 0 && from + names.length < all.length,
+      more: from + names.length < all.length,
       readFrom: 'replica',
       readAtMs: then.timeMs ?? 0,
     };
