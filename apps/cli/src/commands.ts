@@ -5,11 +5,10 @@ import { DEMO_HELP } from './demo-help.ts';
 import { DOCTOR_HELP } from './doctor-help.ts';
 import { ACCOUNT_HELP, TOKEN_HELP } from './login/login-help.ts';
 import { OPEN_HELP } from './open-help.ts';
-import { LOG_HELP, logCommand, SNAPSHOT_HELP, snapshotCommand } from './print.ts';
+import { LOG_HELP, SNAPSHOT_HELP } from './print-help.ts';
 import { REPAIR_HELP } from './repair-help.ts';
 import { RESTORE_HELP } from './restore-help.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
-import { serverCommand } from './server/server-command.ts';
 import { STATUS_HELP } from './status-help.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
 import { UP_HELP } from './up-help.ts';
@@ -24,7 +23,7 @@ interface Command {
   readonly run: (args: readonly string[]) => Promise<number>;
 }
 
-/** All commands, in the order of `vivarium --help`. Large modules are imported only when their command runs. */
+/** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
   up: {
     summary: 'start an ensemble and its page, or only the page of a running ensemble',
@@ -99,7 +98,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   server: {
     summary: 'run a ZooKeeper server with a zoo.cfg, as zkServer.sh does',
     help: SERVER_HELP,
-    run: serverCommand,
+    run: async (args) => (await import('./server/server-command.ts')).serverCommand(args),
   },
   cli: {
     summary: 'run the commands of zkCli.sh',
@@ -111,6 +110,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
     help: DEMO_HELP,
     run: async (args) => (await import('./demo.ts')).demoCommand(args),
   },
-  log: { summary: 'print a transaction log', help: LOG_HELP, run: logCommand },
-  snapshot: { summary: 'print a snapshot', help: SNAPSHOT_HELP, run: snapshotCommand },
+  log: {
+    summary: 'print a transaction log',
+    help: LOG_HELP,
+    run: async (args) => (await import('./print.ts')).logCommand(args),
+  },
+  snapshot: {
+    summary: 'print a snapshot',
+    help: SNAPSHOT_HELP,
+    run: async (args) => (await import('./print.ts')).snapshotCommand(args),
+  },
 };

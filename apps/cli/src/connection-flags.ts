@@ -2,7 +2,7 @@ import { type ParseArgsConfig, parseArgs } from 'node:util';
 import type { DashboardOptions } from '@vivarium/server';
 import { BACKUP_OPTIONS } from './backup-flags.ts';
 import { keptByNpm } from './npm-options.ts';
-import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up.ts';
+import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up-flags.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Flags of `up` that are about its page or its own members. Every other one describes the connection. */

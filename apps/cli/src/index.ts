@@ -1,2 +1,2 @@
 export { runCommandLine } from './main.ts';
-export { parseUpArguments } from './up.ts';
+export { parseUpArguments } from './up-flags.ts';

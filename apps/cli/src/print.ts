@@ -1,11 +1,6 @@
 import { printLog, printSnapshot } from '@vivarium/host';
 import { UsageError } from './usage-error.ts';
 
-export const LOG_HELP =
-  'Usage: vivarium log print FILE\n\nPrints the transactions of a log file, one a line.';
-export const SNAPSHOT_HELP =
-  'Usage: vivarium snapshot print FILE\n\nPrints the znodes and sessions of a snapshot, one a line.';
-
 type Print = (file: string, line: (text: string) => void) => Promise<unknown>;
 
 /** Runs `vivarium log print FILE`: prints the transactions of a log, Apache's or ours. */

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../e2e/harness/free-port.ts';
-import { parseUpArguments } from '../src/up.ts';
+import { parseUpArguments } from '../src/up-flags.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { launcher, run } from './built.ts';
 

@@ -29,11 +29,13 @@ export function reasonText(reason: Reason): LocalText {
   return { en: englishReason(reason), zh: textOf(zhReasons, reason) };
 }
 
-const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
+/** Created on first use, because loading the locale's data delays the start of every command. */
+let wholeFormat: Intl.NumberFormat | undefined;
 
 /** Formats a rounded number: "1,503". */
 export function count(n: number): string {
-  return WHOLE.format(n);
+  wholeFormat ??= new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
+  return wholeFormat.format(n);
 }
 
 /** Formats a number with its English noun: "1 client", "2 clients". */

@@ -11,6 +11,7 @@ import {
   withRoute,
 } from '@vivarium/config';
 import { loadClientConnection, StartError } from '@vivarium/host';
+import { openTunnel } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 import type { CliArguments } from './cli-arguments.ts';
 
@@ -68,8 +69,6 @@ async function throughTunnel(
   declared: DeclaredTunnel,
   { connectString, options }: CliTarget,
 ): Promise<CliTarget> {
-  // Imported on demand, because a direct connection needs nothing of the dashboard.
-  const { openTunnel } = await import('@vivarium/server');
   const routed = await openTunnel(declared, {
     connectString,
     isTls: options.tls !== undefined,

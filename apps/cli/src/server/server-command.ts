@@ -7,7 +7,6 @@ import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
 import { findClientAddress, setting } from './client-address.ts';
 import { configPath, type Environment } from './config-path.ts';
-import { runInForeground } from './foreground.ts';
 import { parseServerArguments } from './server-arguments.ts';
 
 /** Files and environment that the subcommands of `vivarium server` use. */
@@ -35,7 +34,7 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
   const place = serverPlace(path, env);
   switch (verb) {
     case 'start-foreground':
-      return runInForeground(place);
+      return (await import('./foreground.ts')).runInForeground(place);
     case 'start':
       return start(place);
     case 'stop':

@@ -12,7 +12,7 @@ import {
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { loadClientConnection } from '@vivarium/host';
-import { strictest } from '../../storage/state/guard-file.ts';
+import { strictest } from '../../base/strictest-mode.ts';
 import type { EnsembleConnection } from './ensemble-clients.ts';
 
 /** A connection as an entry of vivarium.yaml describes it. Flags and the page produce the same description. */

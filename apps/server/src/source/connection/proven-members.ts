@@ -1,33 +1,14 @@
-import { join } from 'node:path';
 import { type Endpoint, formatEndpoint, proxyName, type ZooKeeper } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
-import Type, { type Static } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
-import { JsonFile } from '../../storage/files/json-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 import { atAddress } from './member-resolver.ts';
+import type { MemberList, MembersFile } from './members-file.ts';
 import { identifyByRecord, identifyServer, type ServerIdentity } from './same-ensemble.ts';
 import type { FoundServers } from './session-servers.ts';
 
-const provenMember = Type.Object({
-  sid: Type.Integer(),
-  host: Type.String(),
-  port: Type.Integer({ minimum: 1, maximum: 65_535 }),
-  /** Source of the address: the connect string, a server line, or the addresses of a given name. */
-  origin: Type.Union([Type.Literal('given'), Type.Literal('line'), Type.Literal('name')]),
-});
-export type ProvenMember = Static<typeof provenMember>;
-
-const memberList = Type.Object({
-  /** The text of the configuration, with voters, observers, groups and weights; null if the servers have none. */
-  config: Type.Union([Type.String(), Type.Null()]),
-  members: Type.Array(provenMember),
-});
-export type MemberList = Static<typeof memberList>;
-
-const schema = Type.Object({ route: Type.String(), list: memberList });
 export const NO_MEMBERS: MemberList = { config: null, members: [] };
 
 /** A proof that took `SLOW_MS` holds for `SLOW_KEPT_MS`. */
@@ -41,7 +22,7 @@ export class ProvenMembers implements FoundServers {
   session: ZooKeeper | null = null;
   readonly #clients: EnsembleClients;
   readonly #check: Check | null;
-  #file: JsonFile<typeof schema> | null = null;
+  #file: MembersFile | null = null;
   /** Proofs that run or have just ended, by address. */
   readonly #checks = new Map<string, Promise<ServerIdentity['kind']>>();
   #list = NO_MEMBERS;
@@ -51,9 +32,9 @@ export class ProvenMembers implements FoundServers {
     this.#check = check;
   }
 
-  /** Reads the list of an earlier run from `directory`, without the addresses that are forbidden by now. */
-  async load(directory: string): Promise<void> {
-    this.#file = new JsonFile(join(directory, 'members.json'), { version: 1, schema });
+  /** Reads the list of an earlier run, without the addresses that are forbidden by now. */
+  async load(file: MembersFile): Promise<void> {
+    this.#file = file;
     const stored = await this.#file.read().catch(nullIf(StoredFileError));
     if (stored?.route !== routeOf(this.#clients)) return;
     const { config, members } = stored.list;

@@ -3,7 +3,8 @@ import { type Endpoint, isStranger } from '@vivarium/client';
 import { isLoopback } from '@vivarium/config';
 import { readConfiguration } from '@vivarium/observe';
 import { containerRuntime } from '@vivarium/platform';
-import { type MemberList, NO_MEMBERS } from './proven-members.ts';
+import type { MemberList } from './members-file.ts';
+import { NO_MEMBERS } from './proven-members.ts';
 
 /** A standalone Apache server of 3.5 to 3.9 exits if its AdminServer cannot bind this port on all addresses. */
 const ADMIN_SERVER_PORT = 8080;

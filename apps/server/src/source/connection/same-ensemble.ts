@@ -8,13 +8,8 @@ import {
   readConfiguration,
   type Where,
 } from '@vivarium/observe';
-import {
-  compareTrees,
-  misfitOf,
-  readTreeFacts,
-  type TreeFacts,
-  type TreeSight,
-} from '../../storage/state/tree-facts.ts';
+import { compareTrees, misfitOf, readTreeFacts, type TreeSight } from '../../storage/state/tree-facts.ts';
+import type { TreeFacts } from '../../storage/state/tree-facts-schema.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
 /** Time limit of each step of a check, ms. */

@@ -1,5 +1,5 @@
 import { type Endpoint, formatEndpoint, type ServerChoice } from '@vivarium/client';
-import type { MemberList } from './proven-members.ts';
+import type { MemberList } from './members-file.ts';
 import type { ServerIdentity } from './same-ensemble.ts';
 
 /** What sessions need to know of the members that the connect string lacks. */

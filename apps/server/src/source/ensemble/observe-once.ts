@@ -3,9 +3,9 @@ import type { SpareAddress } from '@vivarium/contract';
 import { type Answer, type Ask, EnsembleObserver } from '@vivarium/observe';
 import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { reporterTo } from './event-reporter.ts';
 import { Membership } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
-import { reporterTo } from './watch-members.ts';
 
 const CONNECT_MS = 5_000;
 const CLOSE_MS = 500;

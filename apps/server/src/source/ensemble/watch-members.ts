@@ -1,9 +1,10 @@
 import type { ZooKeeper } from '@vivarium/client';
 import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
-import type { EventBody } from '@vivarium/timeline';
 import type { Hub } from '../../stream/hub.ts';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { MembersFile } from '../connection/members-file.ts';
 import { ProvenMembers } from '../connection/proven-members.ts';
+import { reporterTo } from './event-reporter.ts';
 import { watchSetUp } from './members/config-check.ts';
 import { Membership } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
@@ -29,15 +30,6 @@ export interface MembersWatch {
   stop(): void;
 }
 
-/** Returns a function that passes events about the whole ensemble to its observer. */
-export function reporterTo(observer: EnsembleObserver): (body: EventBody) => void {
-  let seq = 0;
-  return (body) => {
-    seq += 1;
-    observer.accept({ seq, atMs: performance.now(), wallMs: Date.now(), member: 0, ...body });
-  };
-}
-
 /** Loads the saved members of an ensemble whose members are searched for, and lets its sessions use them. */
 export async function openProvenMembers(
   { follows, check, quorumObserver }: WatchedEnsemble,
@@ -45,7 +37,7 @@ export async function openProvenMembers(
 ): Promise<ProvenMembers> {
   const proven = new ProvenMembers(clients, check);
   if (follows !== true) return proven;
-  if (quorumObserver?.directory) await proven.load(quorumObserver.directory);
+  if (quorumObserver?.directory) await proven.load(new MembersFile(quorumObserver.directory));
   clients.found = proven;
   return proven;
 }

@@ -3,6 +3,7 @@ import { type SafeMode, safeMode } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
+import { strictest } from '../../base/strictest-mode.ts';
 import { JsonFile } from '../files/json-file.ts';
 
 /** Safe mode and protected paths that users chose for one ensemble. The paths include any chroot. */
@@ -16,7 +17,6 @@ export interface GuardChoice {
 
 /** Fallback for a damaged guard file: block all writes, because the chosen safe mode is unknown. */
 const LOCKED: GuardChoice = { mode: 'locked', prefixes: [] };
-const STRICTNESS: readonly (SafeMode | null)[] = [null, 'open', 'review', 'locked'];
 
 const choiceShape = Type.Unsafe<GuardChoice>(
   Type.Object({
@@ -29,10 +29,6 @@ const choiceShape = Type.Unsafe<GuardChoice>(
 const firstShape = Type.Array(
   Type.Object({ connection: Type.String(), mode: safeMode, prefixes: Type.Array(Type.String()) }),
 );
-
-export function strictest(modes: readonly (SafeMode | null)[]): SafeMode | null {
-  return STRICTNESS[Math.max(0, ...modes.map((mode) => STRICTNESS.indexOf(mode)))] ?? null;
-}
 
 /** Merges guard settings: the union of their protected paths, and the strictest of their safe modes. */
 export function mergeChoices(choices: readonly GuardChoice[]): GuardChoice {

@@ -6,7 +6,8 @@ import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import { EMBEDDED_NAME, type EnsembleState, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
-import { compareTrees, type Fit, misfitOf, type TreeFacts, type TreeSight, treeFacts } from './tree-facts.ts';
+import { compareTrees, type Fit, misfitOf, type TreeSight } from './tree-facts.ts';
+import { type TreeFacts, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
 

@@ -7,7 +7,8 @@ import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
 import { isLockStored, storeLock } from './guard-file.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
 import { TreeCheck } from './tree-check.ts';
-import { hasZnodeOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
+import { hasZnodeOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
+import type { TreeFacts } from './tree-facts-schema.ts';
 
 /** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
 const READ_TIMEOUT_MS = 2_000;

@@ -3,7 +3,8 @@ import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { refuse, StoredFileError } from '../../base/faults.ts';
-import { misfitOf, readTreeFacts, type TreeFacts, type TreeSight } from './tree-facts.ts';
+import { misfitOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
+import type { TreeFacts } from './tree-facts-schema.ts';
 
 /** Interval between checks for added or removed top-level znodes, ms. */
 const REFRESH_MS = 30_000;

@@ -2,29 +2,12 @@ import { inParallel } from '@vivarium/base';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { hex64, joinPath, type Stat } from '@vivarium/jute';
-import Type, { type Static } from 'typebox';
 import { isPassing } from '../../base/faults.ts';
+import type { TreeFacts } from './tree-facts-schema.ts';
 
 const NODES_MAX = 1_000;
 const IN_FLIGHT = 32;
 
-/**
- * Fingerprint by which a znode tree is recognized later, because ZooKeeper ensembles have no id. Two trees share a
- * znode with the same path, creation zxid and creation time only if one is a copy of the other.
- */
-export const treeFacts = Type.Object({
-  /** Chroot through which the tree was read. The paths in `nodes` include it. */
-  root: Type.String(),
-  /** Latest known zxid at the time `nodes` was read. */
-  zxid: Type.String(),
-  /** The children of `root`. Also includes `root` itself, unless it is `/`. */
-  nodes: Type.Array(Type.Object({ path: Type.String(), czxid: Type.String(), ctimeMs: Type.Number() })),
-  /** Whether `nodes` includes all children of `root`. */
-  isComplete: Type.Boolean(),
-  /** `server.N` lines of the configuration; empty for a standalone server and before ZooKeeper 3.5. */
-  servers: Type.Array(Type.String()),
-});
-export type TreeFacts = Static<typeof treeFacts>;
 type Fact = TreeFacts['nodes'][number];
 
 /** `TreeFacts` that were just read from the ensemble, as opposed to stored ones. */

@@ -1,6 +1,6 @@
 import { isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { strictest } from '../../storage/state/guard-file.ts';
+import { strictest } from '../../base/strictest-mode.ts';
 
 /** Everything that affects the safe mode of an ensemble. Null means not set. */
 export interface ModeSettings {

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { EnsembleClients, type EnsembleConnection } from '../../../src/source/connection/ensemble-clients.ts';
-import { type MemberList, ProvenMembers } from '../../../src/source/connection/proven-members.ts';
+import { type MemberList, MembersFile } from '../../../src/source/connection/members-file.ts';
+import { ProvenMembers } from '../../../src/source/connection/proven-members.ts';
 import { kindByRecord } from '../../../src/source/connection/same-ensemble.ts';
 import type { TreeSight } from '../../../src/storage/state/tree-facts.ts';
 
@@ -32,7 +33,7 @@ async function savedFolder(): Promise<string> {
 
 async function loaded(directory: string, change: Partial<EnsembleConnection> = {}): Promise<ProvenMembers> {
   const proven = new ProvenMembers(new EnsembleClients({ ...CONNECTION, ...change }));
-  await proven.load(directory);
+  await proven.load(new MembersFile(directory));
   return proven;
 }
 

@@ -7,12 +7,12 @@ import { runs } from '../../../../../e2e/harness/runs.ts';
 import { statusReportOf } from '../../../src/health/report/status-report.ts';
 import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { EnsembleClients } from '../../../src/source/connection/ensemble-clients.ts';
+import { reporterTo } from '../../../src/source/ensemble/event-reporter.ts';
 import { MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll } from '../../../src/source/ensemble/members/members-to-poll.ts';
 import { Membership } from '../../../src/source/ensemble/members/membership.ts';
 import { ServerIds } from '../../../src/source/ensemble/members/server-ids.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
-import { reporterTo } from '../../../src/source/ensemble/watch-members.ts';
 import { Hub } from '../../../src/stream/hub.ts';
 
 const SIDS = [1, 2, 3];

@@ -2,7 +2,7 @@ import type { LookupAddress } from 'node:dns';
 import { formatEndpoint } from '@vivarium/client';
 import { EVERYWHERE, type PolledMember, readConfiguration, type Where } from '@vivarium/observe';
 import { atAddress } from '../../connection/member-resolver.ts';
-import type { ProvenMember } from '../../connection/proven-members.ts';
+import type { ProvenMember } from '../../connection/members-file.ts';
 import type { ServerIdentity } from '../../connection/same-ensemble.ts';
 import { inNamespaceOf } from './pod-names.ts';
 import {

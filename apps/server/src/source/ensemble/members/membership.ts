@@ -11,7 +11,8 @@ import {
 } from '@vivarium/observe';
 import type { EventBody, MemberView, TimelineEvent } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
-import { NO_MEMBERS, type ProvenMember, ProvenMembers } from '../../connection/proven-members.ts';
+import type { ProvenMember } from '../../connection/members-file.ts';
+import { NO_MEMBERS, ProvenMembers } from '../../connection/proven-members.ts';
 import type { ServerIdentity } from '../../connection/same-ensemble.ts';
 import { AddedPods } from './added-pods.ts';
 import { GivenAddresses, isAt } from './given-addresses.ts';

@@ -1,0 +1,286 @@
+import { parseArgs } from 'node:util';
+import { parseConnectString } from '@vivarium/client';
+import { ConfigError } from '@vivarium/config';
+import { checkChosenSettings } from '@vivarium/host';
+import type { DashboardOptions } from '@vivarium/server';
+import { BACKUP_OPTIONS, backupsOf } from './backup-flags.ts';
+import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
+import { ROUTE_OPTIONS, type RouteFlags, routeFlagsOf } from './route-flags.ts';
+import { checkPort, PAGE_OPTIONS, pageOptionsOf } from './serve-page.ts';
+import { UsageError } from './usage-error.ts';
+
+const MEMBERS_MAX = 9;
+
+/** @throws UsageError */
+export function parseUpArguments(args: readonly string[]): DashboardOptions {
+  const options = upFlagValues(args);
+  const { data, connect, members, observers } = options;
+  const page = {
+    ...pageOptionsOf(options),
+    ...(data === undefined ? {} : { dataDir: data }),
+    ...guardOf(options),
+    ...(options.alerts === undefined ? {} : { alertsFile: options.alerts }),
+  };
+  if (options.saved === true) {
+    checkSaved(options);
+    return { ...page, isSavedOnly: true };
+  }
+  const connectConfig = options['connect-config'];
+  checkConnect(connect, connectConfig, options.ensemble);
+  const isElsewhere = (connect ?? connectConfig ?? options.kube) !== undefined;
+  if (isElsewhere && (members !== undefined || observers !== undefined))
+    throw new UsageError('--connect cannot be combined with --members or --observers');
+  const { probe = false, tap = false } = options;
+  if (!isElsewhere && (probe || tap))
+    throw new UsageError(
+      '--probe and --tap need --connect; the embedded ensemble is always observed, and a saved connection has switches in Settings',
+    );
+  const adminPort = options['admin-port'];
+  if (adminPort !== undefined) checkPort('--admin-port', adminPort, 0);
+  const clientPort = options['client-port'];
+  if (clientPort !== undefined) checkPort('--client-port', clientPort, 1);
+  if (isElsewhere && clientPort !== undefined)
+    throw new UsageError(
+      '--client-port cannot be combined with --connect, which names the ports of the servers',
+    );
+  const quorumPort = options['quorum-port'];
+  if (quorumPort !== undefined) checkPort('--quorum-port', quorumPort, 1);
+  if (isElsewhere && quorumPort !== undefined)
+    throw new UsageError('--quorum-port cannot be combined with --connect, which starts no members');
+  if (!isElsewhere && adminPort !== undefined)
+    throw new UsageError(
+      '--admin-port needs --connect; the embedded ensemble allows all four-letter commands',
+    );
+  const zookeeperAudit = options['zookeeper-audit'];
+  if (!isElsewhere && zookeeperAudit !== undefined)
+    throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');
+  const serverLog = options['server-log'];
+  if (!isElsewhere && serverLog !== undefined)
+    throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
+  if (!isElsewhere && options['no-background-reads'])
+    throw new UsageError('--no-background-reads needs --connect; the embedded tree is read from memory');
+  if (!isElsewhere && options['trust-found-members'])
+    throw new UsageError('--trust-found-members needs --connect; the embedded members are all known');
+  if (!isElsewhere && options.name !== undefined)
+    throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
+  return {
+    ...page,
+    ...(connect === undefined ? {} : { connect }),
+    ...(connectConfig === undefined
+      ? {}
+      : { connectConfig: { file: connectConfig, ensemble: options.ensemble ?? null } }),
+    ...loginOf(options, isElsewhere),
+    ...demoOf(options, isElsewhere),
+    ...(options.name === undefined ? {} : { name: options.name }),
+    ...routeOf(options, isElsewhere),
+    ...(probe ? { probe } : {}),
+    ...(tap ? { tap } : {}),
+    ...(options['no-background-reads'] ? { backgroundReads: false } : {}),
+    ...(options['trust-found-members'] ? { trustFoundMembers: true } : {}),
+    ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
+    ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
+    ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
+    ...(zookeeperAudit === undefined ? {} : { zookeeperAudit }),
+    ...(serverLog === undefined ? {} : { serverLog }),
+    ...backupsOf(options, 'backup-'),
+    ...sizeOf(members, observers),
+    ...snapshotsOf(options, isElsewhere),
+    ...settingsOf(options, isElsewhere),
+  };
+}
+
+/** @throws UsageError for a flag that describes one ensemble */
+function checkSaved(options: Parsed): void {
+  const allowed = [
+    ...Object.keys(PAGE_OPTIONS),
+    'saved',
+    'data',
+    'safe-mode',
+    'protect',
+    'alerts',
+    'no-demo',
+  ];
+  const other = Object.keys(options).find((flag) => !allowed.includes(flag));
+  if (other !== undefined)
+    throw new UsageError(
+      `--saved cannot be combined with --${other}: it opens only the connections of the page, with their own settings`,
+    );
+}
+
+/** @throws UsageError, or ConfigError if the keytab cannot be read */
+function loginOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 'kerberos'> {
+  const kerberos = kerberosOf(options);
+  if (kerberos === null) return {};
+  if (!isElsewhere)
+    throw new UsageError('Kerberos needs --connect; the embedded ensemble has no Kerberos logins');
+  return { kerberos };
+}
+
+/** @throws UsageError */
+function routeOf(options: Parsed, isElsewhere: boolean): RouteFlags & Pick<DashboardOptions, 'clientFiles'> {
+  const stray = ['proxy', 'ssh', 'client-config'].find((flag) => flag in options);
+  if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} needs --connect`);
+  const { connect, 'connect-config': file, 'client-config': clientFiles } = options;
+  return {
+    ...routeFlagsOf(options, (connect ?? file) !== undefined),
+    ...(clientFiles === undefined ? {} : { clientFiles }),
+  };
+}
+
+/** @throws UsageError */
+function checkConnect(
+  connect: string | undefined,
+  connectConfig: string | undefined,
+  ensemble: string | undefined,
+): void {
+  if (connect !== undefined && connectConfig !== undefined)
+    throw new UsageError('--connect cannot be combined with --connect-config');
+  if (connectConfig === undefined && ensemble !== undefined)
+    throw new UsageError('--ensemble needs --connect-config');
+  if (connect === undefined) return;
+  try {
+    parseConnectString(connect);
+  } catch (error) {
+    throw new UsageError(`--connect: ${(error as Error).message}`);
+  }
+}
+
+/**
+ * Returns the ensemble size from `--members` and `--observers`. If one of them is missing, `--members` defaults to 3,
+ * and `--observers` to 1 (or to 0 with `--members 1`).
+ */
+function sizeOf(members: string | undefined, observers: string | undefined): Pick<DashboardOptions, 'size'> {
+  if (members === undefined && observers === undefined) return {};
+  const voters = count('--members', members ?? '3', 1);
+  return { size: { voters, observers: count('--observers', observers ?? (voters === 1 ? '0' : '1'), 0) } };
+}
+
+const SNAPSHOTS_MIN = 3;
+
+/** @throws UsageError */
+function snapshotsOf(
+  { 'keep-snapshots': kept }: Parsed,
+  isElsewhere: boolean,
+): Pick<DashboardOptions, 'keepSnapshots'> {
+  if (kept === undefined) return {};
+  if (isElsewhere)
+    throw new UsageError(
+      '--keep-snapshots cannot be combined with --connect: set autopurge in the zoo.cfg of those servers',
+    );
+  if (kept === 'all') return { keepSnapshots: kept };
+  if (!/^[0-9]{1,6}$/.test(kept) || Number(kept) < SNAPSHOTS_MIN)
+    throw new UsageError(`--keep-snapshots ${kept}: must be a number of ${SNAPSHOTS_MIN} or more, or all`);
+  return { keepSnapshots: Number(kept) };
+}
+
+/**
+ * Parses the `--set key=value` options into zoo.cfg settings.
+ *
+ * @throws UsageError
+ */
+function settingsOf(
+  { set, 'keep-snapshots': kept }: Parsed,
+  isElsewhere: boolean,
+): Pick<DashboardOptions, 'settings'> {
+  if (set === undefined) return {};
+  if (isElsewhere)
+    throw new UsageError('--set cannot be combined with --connect: set keys in the zoo.cfg of those servers');
+  const settings: Record<string, string> = {};
+  for (const pair of set) {
+    const [, key, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(pair) ?? [];
+    if (key === undefined || value === undefined)
+      throw new UsageError(`--set ${pair}: must be key=value, as in zoo.cfg`);
+    if (kept !== undefined && /^(zookeeper\.)?autopurge\./.test(key))
+      throw new UsageError(`--set ${key} cannot be combined with --keep-snapshots`);
+    settings[key] = value.trim();
+  }
+  try {
+    checkChosenSettings(settings);
+  } catch (error) {
+    if (error instanceof ConfigError) throw new UsageError(error.message);
+    throw error;
+  }
+  return { settings };
+}
+
+/** @throws UsageError */
+function demoOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 'demo'> {
+  const { demo, 'no-demo': isBare } = options;
+  if (demo !== undefined && demo !== 'small' && demo !== 'large')
+    throw new UsageError(`--demo ${demo}: must be small or large`);
+  if (demo !== undefined && isBare === true) throw new UsageError('--demo cannot be combined with --no-demo');
+  if (demo !== undefined && isElsewhere)
+    throw new UsageError(
+      '--demo cannot be combined with --connect: the demo writes only to its own ensemble',
+    );
+  if (isElsewhere || isBare === true) return {};
+  return { demo: demo === 'large' ? demo : true };
+}
+
+const SAFE_MODES = ['open', 'review', 'locked'] as const;
+
+function guardOf(options: Parsed): Pick<DashboardOptions, 'safeMode' | 'protectedPrefixes'> {
+  const { 'safe-mode': chosen, protect } = options;
+  const safeMode = SAFE_MODES.find((mode) => mode === chosen);
+  if (chosen !== undefined && safeMode === undefined)
+    throw new UsageError(`--safe-mode ${chosen}: must be open, review or locked`);
+  const prefixes = protect?.flatMap((each) => each.split(',')) ?? [];
+  if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix)))
+    throw new UsageError(
+      `--protect ${protect}: must be paths that begin with / and do not end with it, separated by commas`,
+    );
+  return {
+    ...(safeMode === undefined ? {} : { safeMode }),
+    ...(protect === undefined ? {} : { protectedPrefixes: prefixes }),
+  };
+}
+
+function count(name: string, text: string, least: number): number {
+  const number = Number(text);
+  if (!/^[0-9]+$/.test(text) || number < least || number > MEMBERS_MAX)
+    throw new UsageError(`${name} ${text}: must be a number from ${least} to ${MEMBERS_MAX}`);
+  return number;
+}
+
+export const OPTIONS = {
+  ...PAGE_OPTIONS,
+  'client-port': { type: 'string' },
+  'quorum-port': { type: 'string' },
+  set: { type: 'string', multiple: true },
+  demo: { type: 'string' },
+  'no-demo': { type: 'boolean' },
+  data: { type: 'string' },
+  saved: { type: 'boolean' },
+  connect: { type: 'string' },
+  'connect-config': { type: 'string' },
+  'client-config': { type: 'string', multiple: true },
+  ...ROUTE_OPTIONS,
+  ensemble: { type: 'string' },
+  ...KERBEROS_OPTIONS,
+  name: { type: 'string' },
+  members: { type: 'string' },
+  observers: { type: 'string' },
+  'keep-snapshots': { type: 'string' },
+  probe: { type: 'boolean' },
+  tap: { type: 'boolean' },
+  'trust-found-members': { type: 'boolean' },
+  'no-background-reads': { type: 'boolean' },
+  'admin-port': { type: 'string' },
+  'zookeeper-audit': { type: 'string', multiple: true },
+  'server-log': { type: 'string', multiple: true },
+  'safe-mode': { type: 'string' },
+  protect: { type: 'string', multiple: true },
+  alerts: { type: 'string' },
+  ...BACKUP_OPTIONS,
+} as const;
+
+type Parsed = ReturnType<typeof parseArgs<{ readonly options: typeof OPTIONS }>>['values'];
+
+/** @throws UsageError */
+export function upFlagValues(args: readonly string[]): Parsed {
+  try {
+    return parseArgs({ args: [...args], options: OPTIONS }).values;
+  } catch (error) {
+    throw new UsageError((error as Error).message);
+  }
+}
