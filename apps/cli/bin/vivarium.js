@@ -11,8 +11,9 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { compiledMs, writtenMs } = require('./build-times.js');
 
-const main = join(__dirname, '..', 'dist', 'main.js');
-const packed = join(__dirname, '..', 'dist', 'packed', 'main.js');
+const entry = process.argv[2] === 'status' ? 'status-main.js' : 'main.js';
+const main = join(__dirname, '..', 'dist', entry);
+const packed = join(__dirname, '..', 'dist', 'packed', entry);
 
 /** Returns the entry point: the bundle, which starts faster, unless it is missing or older than the last build. */
 function newest() {

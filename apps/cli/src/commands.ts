@@ -8,20 +8,11 @@ import { OPEN_HELP } from './open-help.ts';
 import { LOG_HELP, SNAPSHOT_HELP } from './print-help.ts';
 import { REPAIR_HELP } from './repair-help.ts';
 import { RESTORE_HELP } from './restore-help.ts';
+import type { Command } from './run-command.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { STATUS_HELP } from './status-help.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
 import { UP_HELP } from './up-help.ts';
-
-/** A command of `vivarium`. */
-interface Command {
-  /** Summary in the list that `vivarium --help` prints. */
-  readonly summary: string;
-  /** Printed by `vivarium NAME --help`. Begins with "Usage: ". */
-  readonly help: string;
-  /** @returns the exit code */
-  readonly run: (args: readonly string[]) => Promise<number>;
-}
 
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
 export const COMMANDS: Readonly<Record<string, Command>> = {

@@ -5,6 +5,32 @@ import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
 
 /**
+ * Packs `vivarium status` once more by itself. Opening the fifty chunks that it shares with other commands would take
+ * a quarter of its time.
+ * @param {string} folder
+ */
+async function addStatus(folder) {
+  const config = packConfig(folder);
+  await build({
+    ...config,
+    build: {
+      ...config.build,
+      emptyOutDir: false,
+      license: false,
+      rolldownOptions: {
+        input: join(root, 'apps/cli/src/status-main.ts'),
+        output: {
+          format: 'es',
+          entryFileNames: '[name].js',
+          chunkFileNames: 'status-main-[name].js',
+          comments: false,
+        },
+      },
+    },
+  });
+}
+
+/**
  * Converts the packed library for loaders that cannot `require` an ES module, such as Jest's.
  * @param {string} folder
  */
@@ -45,5 +71,5 @@ function addMissingLicences(notices) {
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error('Usage: node pack.mjs FOLDER');
 await build(packConfig(folder));
-await addCommonJs(folder);
+await Promise.all([addStatus(folder), addCommonJs(folder)]);
 addMissingLicences(join(folder, NOTICES));
