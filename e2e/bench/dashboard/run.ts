@@ -17,6 +17,7 @@ import { measureSearch } from './search-case.ts';
 import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
 import { measureClone, measureStart } from './start-cases.ts';
+import { measureStatus } from './status-case.ts';
 import { measureTable } from './table-case.ts';
 import { measureTap } from './tap-case.ts';
 import { measureTeam } from './team-case.ts';
@@ -81,6 +82,7 @@ const ALL_CASES = [
   'team',
   'import',
   'verdict',
+  'status',
   'far',
   'following',
   'first-rows',
@@ -119,6 +121,7 @@ export async function measureDashboard(
     if (wanted('team')) await measureTeam(sizes.teamMs, outcomes);
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
+    if (wanted('status')) await measureStatus(comparison);
     if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);
     if (wanted('following')) await measureFollowing(browser, against, outcomes);
     await measureApplications(sizes, wanted, outcomes);
