@@ -23,6 +23,8 @@ export const searchBody = Type.Object(
     orText: Type.Optional(Type.Boolean()),
     /** Whether a name also matches if the words of `query` are spread over its path. */
     byWords: Type.Optional(Type.Boolean()),
+    /** Whether `a.b` also matches a value in which YAML nests the key `b` below `a`. */
+    orNestedKey: Type.Optional(Type.Boolean()),
     matchCase: Type.Boolean(),
     /** Searches an earlier tree. */
     at: Type.Optional(moment),

@@ -20,6 +20,7 @@ export { type DiffRow, type DiffSection, diffSections } from './text/diff-rows.t
 export type { TextReplacement } from './text/find-matches.ts';
 export { lineBreakOf } from './text/line-breaks.ts';
 export { mergeVersions } from './text/merge.ts';
+export { findNestedKey, isDottedKey } from './text/nested-key.ts';
 export { type Problem, placeIn } from './text/problem.ts';
 export { layOutXml } from './text/xml-layout.ts';
 export {

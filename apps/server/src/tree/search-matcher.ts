@@ -2,7 +2,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import { inParallel } from '@vivarium/base';
 import type { Match, MatchesBody, SearchBody } from '@vivarium/contract';
 import { isWithin, type Matcher, matcherOf, nameMatcher, nameOf, pathMatcher } from '@vivarium/jute';
-import { type Bytes, contentOf, decode, isEncoded, isJson, utf8 } from '@vivarium/values';
+import { type Bytes, contentOf, decode, findNestedKey, isEncoded, isJson, utf8 } from '@vivarium/values';
 import { previewOf } from './listing/listing.ts';
 import type { Hides } from './masked-tree.ts';
 import { statViewOf } from './stat-view.ts';
@@ -27,7 +27,8 @@ interface SearchMatcher {
 }
 
 export function searchMatcher(body: SearchBody): SearchMatcher {
-  const match = matcherOf(body);
+  const literal = matcherOf(body);
+  const match: Matcher = (text) => literal(text) ?? nestedKeyIn(text, body);
   const { matches } = nameMatcher(body.query, body);
   const fits = body.byWords ? pathMatcher(body.query, body) : (path: string) => matches(nameOf(path));
   return {
@@ -39,6 +40,10 @@ export function searchMatcher(body: SearchBody): SearchMatcher {
       return found ?? (body.query.includes(LAID_OUT) ? laidOutHit(match, data) : null);
     },
   };
+}
+
+function nestedKeyIn(text: string, { query, matchCase, orNestedKey }: SearchBody): number | null {
+  return orNestedKey ? findNestedKey(text, query, matchCase) : null;
 }
 
 export interface MatchMasks {
@@ -78,11 +83,15 @@ export async function matchesAmong(
   return (await inParallel(within, READS_IN_FLIGHT, matchAt)).filter((match) => match !== null);
 }
 
-/** Says where and how often a value that is stored as text contains the query, taken literally. */
-function occurrencesIn(data: Uint8Array, { query, matchCase }: SearchBody): Pick<Match, 'line' | 'times'> {
+/** Says where and how often a value that is stored as text contains the query, literally or else as a nested key. */
+function occurrencesIn(data: Uint8Array, search: SearchBody): Pick<Match, 'line' | 'times'> {
+  const { query, matchCase } = search;
   const text = utf8.decode(data) ?? '';
   const [lead = '', ...rest] = matchCase ? text.split(query) : text.toLowerCase().split(query.toLowerCase());
-  if (rest.length === 0) return {};
+  if (rest.length === 0) {
+    const at = nestedKeyIn(text, search);
+    return at === null ? {} : { line: text.slice(0, at).split('\n').length };
+  }
   return { times: rest.length, ...(text.trimEnd().includes('\n') && { line: lead.split('\n').length }) };
 }
 

@@ -48,8 +48,8 @@ export async function searchTree(job: Job<'search'>, tools: ReadingTools): Promi
  * Whether this search can run on the local copy of the tree. Such a search compares bytes, so it can ignore case only
  * if the query is ASCII.
  */
-function isForReplica({ as, matchCase, query, byWords }: SearchBody): boolean {
-  if (byWords || query.includes(LAID_OUT)) return false;
+function isForReplica({ as, matchCase, query, byWords, orNestedKey }: SearchBody): boolean {
+  if (byWords || orNestedKey || query.includes(LAID_OUT)) return false;
   return as === 'text' && (matchCase || [...query].every((char) => char <= '\u007f'));
 }
 

@@ -17,6 +17,7 @@ const MORE = Object.entries({
   '/t/orders/db': 'token',
   [MASKED]: 'token',
   '/t/db': 'tokens',
+  '/t/yaml': 'redis:\n  host: r1\n',
   '/t/long': `${'. '.repeat(450_000)}finale`,
 });
 
@@ -53,6 +54,8 @@ describe('a search in a tree in memory', () => {
     ['ignores the case of letters beyond ASCII', { query: 'ärger' }, [], ['/t/orders']],
     ['finds a path by its words', { query: 'orders db', byWords: true }, ['/t/orders/db'], []],
     ['takes words for a path only on request', { query: 'orders db' }, [], []],
+    ['finds a nested key', { query: 'redis.host', orNestedKey: true }, [], ['/t/yaml']],
+    ['finds a nested key only on request', { query: 'redis.host' }, [], []],
     ['finds text at the end of a large value', { query: 'finale' }, [], ['/t/long']],
     ['reads all of a large value in a walk too', { query: '. finale', byWords: true }, [], ['/t/long']],
   ])('%s', async (_, asked, names, data) => {

@@ -1,5 +1,6 @@
 import type { SearchBody } from '@vivarium/contract';
 import { pathWordsOf } from '@vivarium/jute';
+import { isDottedKey } from '@vivarium/values';
 import { hasWildcard, type SearchSearch } from '../../../shared/url/search-search.ts';
 
 /** Maximum length of a search text that the server accepts, in characters. */
@@ -17,6 +18,7 @@ export function searchBodyOf({ q = '', under = '/', ...asked }: SearchSearch): S
     as: asked.as ?? 'text',
     ...(asked.as === 'glob' && hasWildcard(q) && { orText: true }),
     ...(asked.in !== 'data' && pathWordsOf(q).length > 0 && { byWords: true }),
+    ...(asked.in !== 'name' && (asked.as ?? 'text') === 'text' && isDottedKey(q) && { orNestedKey: true }),
     matchCase: asked.case === '1',
   };
 }

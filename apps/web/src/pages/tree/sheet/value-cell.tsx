@@ -60,12 +60,14 @@ export function ValueCell({ row, mark, isEditable, onPick }: ValueCellProps) {
   );
 }
 
-function Value({ row, mark }: Pick<ValueCellProps, 'row' | 'mark'>) {
+function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const t = useChildrenTexts();
   const tt = useTranslate();
   const { facts, lines, line, times = 1 } = row;
   const isMatch = row.what === 'data';
   const leadChars = LEAD_CHARS[useIsPhone() ? 'phone' : 'other'];
+  // A key of nested YAML has a line but no literal match, and its line has only the last name.
+  const mark = line !== undefined && row.times === undefined ? query.replace(/.*\./, '') : query;
   const text = isMatch ? aroundMatch(row, mark, leadChars) : row.text;
   const { bytes = 0, children = 0 } = facts ?? {};
   const address = !isMatch && text && (facts?.owner || text.includes('"id":')) && addressInValue(text);

@@ -12,7 +12,7 @@ import {
   lineNumbers,
   placeholder,
 } from '@codemirror/view';
-import type { Language } from '@vivarium/values';
+import { findNestedKey, type Language } from '@vivarium/values';
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { indentUnitOf } from '../indent.ts';
@@ -92,7 +92,8 @@ export function CodeArea(props: CodeAreaProps) {
     ];
     const text = view.current.state.doc.toString().toLowerCase();
     const found = forms.find((form) => text.includes(form.toLowerCase())) ?? '';
-    const anchor = Math.min(text.indexOf(found.toLowerCase()), view.current.state.doc.length - found.length);
+    const at = found === '' ? (findNestedKey(text, wanted) ?? 0) : text.indexOf(found.toLowerCase());
+    const anchor = Math.min(at, view.current.state.doc.length - found.length);
     view.current.dispatch({
       selection: { anchor, head: anchor + found.length },
       effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
