@@ -43,7 +43,8 @@ export function useTreeActs(
   const openMenu = (path: string, pointer: PopupPlace | undefined): void => {
     const at = pointer ?? document.getElementById(rowId(path))?.querySelector('[data-name]') ?? document.body;
     const stat = statOf(path);
-    const isOfSelection = (pointer === undefined ? isInCharge : hasPath)(selected.get(), path);
+    const isOfSelection =
+      isInCharge(selected.get(), path) && (pointer === undefined || hasPath(selected.get(), path));
     rowMenu.set({ at, path, isOfSelection, facts: stat && factsOf(stat) });
     if (isOfSelection) return;
     setSelection({ ...selected.get(), isLeft: true });

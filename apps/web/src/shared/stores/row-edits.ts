@@ -20,9 +20,25 @@ export function draftOver({ text: baseText, czxid, version }: StoredValue, text:
   return { view: 'text', text, baseText: baseText ?? '…', baseCzxid: czxid, baseVersion: version };
 }
 
+/** The edits that are being saved. */
+let sent: RowEdits | undefined;
+
+/** Notes a save until the returned function is called. Meanwhile, typing the old value again is an edit too. */
+export function noteSaving(edits: RowEdits): () => void {
+  sent = edits;
+  return () => {
+    sent = undefined;
+    for (const path of edits.keys()) {
+      const edit = drafts.get(path);
+      if (edit?.isInRow) keepEdit(path, edit);
+    }
+  };
+}
+
 /** Keeps an edit for the next save, or drops it if it changes nothing. */
 export function keepEdit(path: string, edit: Draft): void {
-  if (edit.text === edit.baseText && edit.theirs === undefined) drafts.delete(path);
+  const isBaseOutdated = edit.theirs !== undefined || sent?.get(path)?.baseVersion === edit.baseVersion;
+  if (edit.text === edit.baseText && !isBaseOutdated) drafts.delete(path);
   else drafts.set(path, { ...edit, isInRow: true });
 }
 

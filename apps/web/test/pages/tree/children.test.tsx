@@ -220,6 +220,30 @@ it('a value that another client changes under an open cell is not saved until th
   expect(bench.posts[0]).toMatchObject(['/bulk/edit-plan', { edits: [{ path: '/a/b', version: 4 }] }]);
 });
 
+it.each([
+  ['Save 2 values', 'mine → one'],
+  ['Cancel', 'one'],
+])('the old value that is typed during a save is right after "%s"', async (button, shown) => {
+  await showTable();
+  report({ guard: { ...OPEN, mode: 'review' } });
+  edit('b', 'mine');
+  edit('d', 'too');
+  await save();
+  edit('b', 'one');
+  await press(button);
+  const draft = drafts.get('/a/b');
+  expect(draft ? `${draft.baseText} → ${draft.text}` : 'one').toBe(shown);
+});
+
+it('the shortcuts of the page work in a table until a cell is edited', async () => {
+  await showTable();
+  const reachesPage = (key: string): boolean => fireEvent.keyDown(screen.getByRole('grid'), { key });
+  reachesPage('Home');
+  expect([...'?.gtx'].map(reachesPage)).toEqual([true, true, true, true, false]);
+  fireEvent.keyDown(screen.getByLabelText('Value of b'), { key: 'Escape' });
+  expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);
+});
+
 it('all matches are ticked in the versions that matched, beside the ticks of another folder', async () => {
   await showTable('&has=o');
   act(() => selected.set(withRows(NOTHING, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)));

@@ -5,7 +5,7 @@ import { useEffect, useRef, useState } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { parentOf, readable, shortPath } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { useRowEdits } from '../../../shared/stores/row-edits.ts';
+import { noteSaving, useRowEdits } from '../../../shared/stores/row-edits.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { LineChange } from '../../../shared/ui/line-change.tsx';
@@ -29,6 +29,7 @@ export function EditBar() {
   const { path: open } = usePlace();
   const edits = useRowEdits();
   const [saving, setSaving] = useState<Omit<EditDialogProps, 'onClose'> | null>(null);
+  useEffect(() => (saving ? noteSaving(saving.edits) : undefined), [saving]);
   const bar = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {

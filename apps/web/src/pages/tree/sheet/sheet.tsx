@@ -6,6 +6,7 @@ import { live, useLive } from '../../../shared/stores/live.ts';
 import { draftOver } from '../../../shared/stores/row-edits.ts';
 import { treePlace } from '../../../shared/stores/tree-place.ts';
 import { writeBlockOf } from '../../../shared/stores/write-block.ts';
+import { useShortcutKeys } from '../../../shared/ui/letter-keys.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
@@ -15,7 +16,8 @@ import { rowMenu } from '../actions/asked.ts';
 import { useActionKeys } from '../actions/use-action-keys.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { chosenView } from '../node/value/chosen-views.ts';
-import { leaveSelection } from '../selection/selected.ts';
+import { leaveSelection, selected } from '../selection/selected.ts';
+import { isInCharge } from '../selection/selection.ts';
 import { actionOfKey } from '../tree-keys.ts';
 import { CellInput, keepTyped, type OpenCell } from './cell-input.tsx';
 import { useFactColumns } from './fact-columns.tsx';
@@ -51,6 +53,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const selection = usePicking(picking, table.isBusy === true, indexOf);
   const runKey = useActionKeys();
   const [cell, setCell] = useState<OpenCell | null>(null);
+  const isShortcut = useShortcutKeys(cell !== null);
   const [pointed, setPointed] = useState(-1);
   const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (now) => now?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
@@ -90,7 +93,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     const { key, shiftKey: shift } = event;
     const ctrl = event.ctrlKey || event.metaKey;
     const action = actionOfKey({ key, ctrl, shift });
-    const typed = !ctrl && key.length === 1 ? key : undefined;
+    const typed = !ctrl && key.length === 1 && !isShortcut(event) ? key : undefined;
     // The browser then pastes into the cell, or composes there.
     if ((ctrl && key === 'v') || key === 'Process') begin(row);
     if (action !== undefined) runKey(action, row.path);
@@ -139,7 +142,12 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
           selection,
           onKey,
           onMenu: (row, at) =>
-            rowMenu.set({ at, path: row.path, isOfSelection: selection.has(row), facts: row.facts }),
+            rowMenu.set({
+              at,
+              path: row.path,
+              isOfSelection: selection.has(row) && isInCharge(selected.get(), row.path),
+              facts: row.facts,
+            }),
         })}
       />
     </div>
