@@ -2,8 +2,8 @@ import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/
 import { isLimited, isOn } from '../../auth/access/lines.ts';
 import { grants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
+import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';
 import { decideMode } from '../../writes/guard/decide-mode.ts';
-import { ALWAYS_PROTECTED } from '../../writes/guard/safe-mode.ts';
 
 /** Returns the guards that the configuration puts on an ensemble, as lines for a terminal. */
 export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble): string[] {

@@ -7,11 +7,9 @@ import type { MayHere } from '../../base/principal.ts';
 import { strictest } from '../../base/strictest-mode.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import { ALWAYS_PROTECTED } from './always-protected.ts';
 import { type DecidedMode, decideMode } from './decide-mode.ts';
 import { type Asker, Unlocks } from './unlocks.ts';
-
-/** Path of ZooKeeper's own nodes: quotas and configuration. */
-export const ALWAYS_PROTECTED = '/zookeeper';
 
 /** Advice on LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
 const WITHOUT_UNLOCK =

@@ -10,8 +10,8 @@ import { diskFault } from '../../storage/files/disk-fault.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
 import type { UploadChoice } from '../transfer/found-node.ts';
-import { checkedHead } from '../transfer/stored-upload.ts';
-import { type Conversion, type UploadHead, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
+import { checkedHead, type UploadHead } from '../transfer/stored-upload.ts';
+import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import { newId } from './job-runner.ts';
 
 const UPLOADS_KEPT = 20;

@@ -9,7 +9,7 @@ import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { UnusedJudge, whyOwned } from '../../tree/unused.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
-import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
+import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
 import type { CountName } from '../jobs/job-counts.ts';
 import { catchUp, readSubtree, STATS_ONLY, upToDate, type Walked } from '../jobs/read-subtree.ts';

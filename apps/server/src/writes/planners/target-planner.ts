@@ -79,10 +79,14 @@ export class TargetPlanner {
         ancestors.unshift(missingParent(up));
     this.#hasBegun ||= given.length > 0;
     const nodes = [...ancestors, ...given];
-    const possible = nodes.filter(({ path }) => {
-      const state = this.#parents.get(parentOf(path))?.state;
-      return state !== 'new' && state !== 'absent';
-    });
+    // Nothing exists below a missing znode, also if that is among these.
+    const missing = new Set<string>();
+    for (const { path } of nodes) {
+      const parent = parentOf(path);
+      const state = this.#parents.get(parent)?.state;
+      if (state === 'new' || state === 'absent' || missing.has(parent)) missing.add(path);
+    }
+    const possible = nodes.filter(({ path }) => !missing.has(path));
     const found = new Map<WantedNode, Live>();
     await inParallel(possible, IN_FLIGHT, async (node) =>
       found.set(node, await this.#options.read(node.path)),

@@ -12,7 +12,7 @@ import {
 import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
 import { checkPath, ShellError } from '@vivarium/shell';
 import { tooLarge } from '../../base/faults.ts';
-import { ALWAYS_PROTECTED } from '../guard/safe-mode.ts';
+import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import { limitOfPath } from '../znodes/write-limits.ts';
 import type { FindingCode, Findings, FoundNode } from './found-node.ts';
 import { ImportSize } from './import-size.ts';

@@ -1,20 +1,15 @@
 import { createReadStream } from 'node:fs';
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { isNewer, parseObject } from '@vivarium/base';
+import { parseObject } from '@vivarium/base';
 import {
   type AclView,
   type ImportFinding,
-  importFinding,
-  importFormat,
   isFolderFormat,
   type TextExportedNode,
   type UploadResult,
 } from '@vivarium/contract';
-import Type, { type Static } from 'typebox';
 import { refuse, tooLarge } from '../../base/faults.ts';
-import { fits } from '../../base/fits.ts';
-import { reportProblem } from '../../storage/files/data-file.ts';
 import { cleanText } from './clean-text.ts';
 import type { FormatReader, FoundNode, UploadChoice } from './found-node.ts';
 import { inOrder } from './in-order.ts';
@@ -22,27 +17,15 @@ import { Intake, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import { readerFor, recognise, START_BYTES } from './recognise.ts';
+import type { UploadHead } from './stored-upload.ts';
 
-const VERSION = 1;
+export const UPLOAD_VERSION = 1;
 const WINDOW_BYTES = 1_048_576;
 /** The first bytes of a ZIP archive: an entry, the end of an empty archive, or the mark of a split one. */
 const ZIP_STARTS = ['PK\x03\x04', 'PK\x05\x06', 'PK\x07\x08'];
 const PIECE_BYTES = 262_144;
 /** Findings which show that the format was understood. The plan lists them even if no znode is left to import. */
 const ABOUT_VALUES: readonly string[] = ['QUOTES', 'KEY', 'MERGE', 'DATA_BYTES', 'NAME', 'SPACE'];
-
-/** First line of a converted upload. Imports read only this format, whatever the format of the original file. */
-export const uploadHead = Type.Object({
-  format: Type.Literal('vivarium-upload'),
-  version: Type.Literal(VERSION),
-  source: importFormat,
-  root: Type.String(),
-  nodes: Type.Integer(),
-  whole: Type.Boolean(),
-  unreadable: Type.Integer(),
-  notes: Type.Array(importFinding),
-});
-export type UploadHead = Static<typeof uploadHead>;
 
 /** How a file was read. Only the answer to the upload has these facts; they are not stored. */
 type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative'>;
@@ -168,7 +151,7 @@ async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promis
   const root = intake.top();
   const head: UploadHead = {
     format: 'vivarium-upload',
-    version: VERSION,
+    version: UPLOAD_VERSION,
     source,
     root,
     nodes: slices.size,
@@ -217,17 +200,6 @@ class SliceReader {
 
 function lineOf(value: object): string {
   return `${JSON.stringify(value)}\n`;
-}
-
-/**
- * Parses the first line of the stored upload at `path`; null if the upload is not converted yet.
- * @throws NEWER_FORMAT, FILE_DAMAGED
- */
-export function headOf(path: string, line: string): UploadHead | null {
-  const head = parseObject(line);
-  if (head !== null && head.format !== 'vivarium-upload') return null;
-  if (fits(uploadHead, head)) return head;
-  throw reportProblem(path, isNewer(head?.version, VERSION) ? 'newer' : 'damaged').refusal;
 }
 
 /** Parses a line after the header of a converted upload, which `convertUpload` has already checked. */

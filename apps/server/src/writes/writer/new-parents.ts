@@ -17,12 +17,13 @@ export class NewParents {
     if (parent !== undefined) parent.children += 1;
   }
 
-  /** Returns the parents of these creates below which nobody else has created or deleted a child. */
-  async untouched(
+  /** Returns the paths of those creates that lie below a parent at which nobody else has created or deleted a child. */
+  async stillMissing(
     steps: readonly WriteStep[],
     statOf: (path: string) => Promise<Stat | null>,
   ): Promise<Set<string>> {
-    const paths = new Set(steps.filter(({ op }) => op === 'create').map(({ path }) => parentOf(path)));
+    const creates = steps.filter(({ op }) => op === 'create');
+    const paths = new Set(creates.map(({ path }) => parentOf(path)));
     const found = await inParallel([...paths], IN_FLIGHT, async (path) => {
       const parent = this.#parents.get(path);
       if (parent === undefined) return [];
@@ -31,6 +32,10 @@ export class NewParents {
       const expects = { czxid, aversion: 0, cversion: children, numChildren: children };
       return stat !== null && mismatch(expects, stat) === null ? [path] : [];
     });
-    return new Set(found.flat());
+    const untouched = new Set(found.flat());
+    const missing = new Set<string>();
+    for (const { path } of creates)
+      if (untouched.has(parentOf(path)) || missing.has(parentOf(path))) missing.add(path);
+    return missing;
   }
 }

@@ -122,10 +122,9 @@ export class StepRunner {
     await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<Live>>();
-    const untouched = await this.#newParents.untouched(steps, (path) => this.#maker.stat(path).then(orNull));
+    const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
     const judged = steps.map(async (step): Promise<Judged> => {
-      const isMissing = step.op === 'create' && untouched.has(parentOf(step.path));
-      const now = isMissing ? null : await this.#maker.read(step);
+      const now = missing.has(step.path) ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
       if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
         return { step, now, verdict };
