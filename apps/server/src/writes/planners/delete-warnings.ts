@@ -83,7 +83,7 @@ export async function judgeDeletes(
       deleted.has(parentOf(path)) ? null : of,
     );
     const isRecorded = made.kind !== 'ephemeral' && !hidden.has(path);
-    const undo = isRecorded ? { ...create, raisesCounter: counted.has(path) } : undefined;
+    const undo = isRecorded ? Object.assign(create, { raisesCounter: counted.has(path) }) : undefined;
     return { path, perms: Perms.delete, of, nodes: -1, bytes: -bytes, undo };
   };
   const warnings = new Map<string, PlanWarning[]>();

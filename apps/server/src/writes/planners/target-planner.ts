@@ -153,8 +153,8 @@ export class TargetPlanner {
     const isOpener = parent.bound === null || isWider(acl, parent.bound);
     const of = parent.expects === undefined ? null : parent.acl;
     const undo = toUndoCreate(acl, parent.possibleAcls ?? [parent.acl]);
-    const needs = { path, perms: Perms.create, of, acl, nodes: 1, bytes: data?.length ?? 0 };
-    const warnings: PlanWarning[] = (await checks?.warningsOf({ ...needs, undo })) ?? [];
+    const needs = { path, perms: Perms.create, of, acl, nodes: 1, bytes: data?.length ?? 0, undo };
+    const warnings: PlanWarning[] = (await checks?.warningsOf(needs)) ?? [];
     if (isOpener) warnings.unshift('widerThanParent');
     if (ttlMs !== null && this.#options.isForeign) warnings.push('ttlUnverified');
     const isMissingParent = node.isImplied && node.isFromFolder !== true;

@@ -51,7 +51,8 @@ export class EmptiedParents {
     const doubted = new Set<Parent>();
     return deletes.map((write) => {
       const { path } = write.intent;
-      if (write.back(0) === null || !this.#parents.has(parentOf(path))) return write;
+      const parent = this.#parents.get(parentOf(path));
+      if (parent === undefined || this.#carried.has(parent) || write.back(0) === null) return write;
       const above = this.#take(path, planned);
       return {
         ...write,
