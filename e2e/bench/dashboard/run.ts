@@ -18,6 +18,7 @@ import { measureSessions } from './sessions-case.ts';
 import { launchChromium, Stage } from './stage.ts';
 import { measureClone, measureStart } from './start-cases.ts';
 import { measureStatus } from './status-case.ts';
+import { measureSubtree } from './subtree-case.ts';
 import { measureTable } from './table-case.ts';
 import { measureTap } from './tap-case.ts';
 import { measureTeam } from './team-case.ts';
@@ -83,6 +84,7 @@ const ALL_CASES = [
   'import',
   'verdict',
   'status',
+  'subtree',
   'far',
   'following',
   'first-rows',
@@ -122,6 +124,7 @@ export async function measureDashboard(
     if (wanted('import')) await measureImports(sizes.repetitions, outcomes);
     if (wanted('verdict')) await measureVerdict(sizes, outcomes);
     if (wanted('status')) await measureStatus(comparison);
+    if (wanted('subtree')) await measureSubtree(comparison);
     if (wanted('far')) await measureFar(browser, sizes.repetitions, against, outcomes);
     if (wanted('following')) await measureFollowing(browser, against, outcomes);
     await measureApplications(sizes, wanted, outcomes);
