@@ -1,5 +1,4 @@
-// Starts the large demo, stages an edit, a failover, a storm of reads and an outage of Solr, and writes the pictures
-// in docs/images.
+// Writes the pictures in docs/images. Arguments name the scenes to take; by default all.
 
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +17,7 @@ const PATIENCE_MS = 180_000;
 /** Time for lazy parts, fonts and the first live figures of a page. */
 const SETTLE_MS = 4_000;
 /** Running time after which the charts of Metrics are filled. */
-const RECORDED_MS = 270_000;
+const RECORDED_MS = 210_000;
 const DESKTOP = { width: 1440, height: 900 };
 const STORM_READS = 150;
 const STORM_PAUSE_MS = 100;
@@ -60,7 +59,44 @@ async function takeEdit(page: Page, origin: string): Promise<void> {
   await page.getByRole('button', { name: 'Undo' }).first().waitFor();
 }
 
-async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
+/** Searches the settings of some services for a host, selects two matches, and plans to replace the host in them. */
+async function takeSearch(page: Page, vivarium: Vivarium): Promise<void> {
+  const client = new ZooKeeper(vivarium.members.join(','));
+  for (const name of ['billing', 'catalog', 'orders', 'payments', 'shipping'])
+    await client.create(`/shop/${name}/db.url`, `jdbc:mysql://db-old:3306/${name}`, { parents: true });
+  await client.close();
+  await page.goto(`${vivarium.origin}/c/local/tree?path=/shop`);
+  const field = page.getByLabel('Search names, values or a path');
+  await field.fill('db-old');
+  await field.press('Enter');
+  for (const name of [/orders/, /payments/])
+    await page.getByRole('row', { name }).getByRole('checkbox').click();
+  await capture(page, 'search');
+  await page.getByRole('button', { name: 'Replace…' }).click();
+  await page.getByLabel('Replace with').fill('db-new');
+  await page.getByRole('button', { name: 'Replace in 2 values' }).waitFor();
+  await capture(page, 'plan');
+}
+
+/** Takes the pictures of the demo that `npm start` shows. */
+async function takeDemo(browser: Browser, vivarium: Vivarium): Promise<void> {
+  const page = await newPage(browser, vivarium, 'en-US');
+  await branchAt(page, '/demo/kafka').waitFor();
+  await page.setViewportSize(LAPTOP);
+  await takeEdit(page, vivarium.origin);
+  await filmFailover(page, vivarium.origin);
+  for (const [name, locale] of Object.entries({ overview: 'en-US', 'overview.zh': 'zh-CN' })) {
+    const overview = await newPage(browser, vivarium, locale);
+    await branchAt(overview, '/demo/kafka').waitFor();
+    await capture(overview, name);
+    await overview.close();
+  }
+  await takeSearch(page, vivarium);
+}
+
+/** Stages a storm of reads, an outage of Solr and a damaged log in the large demo. */
+async function takeIncidents(browser: Browser, vivarium: Vivarium): Promise<void> {
+  const recorded = delay(RECORDED_MS);
   const page = await newPage(browser, vivarium, 'en-US');
   const show = async (name: string, address = name, heading?: RegExp): Promise<void> => {
     await page.goto(`${vivarium.origin}/c/local/${address}`);
@@ -70,19 +106,8 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
   // The demo registers its brokers only after it has created the topics.
   await page.getByText('12 brokers are online').first().waitFor();
 
-  // The README shows these two side by side, so they have one size.
-  await page.setViewportSize(LAPTOP);
-  await takeEdit(page, vivarium.origin);
-  await filmFailover(page, vivarium.origin);
-  await page.setViewportSize(DESKTOP);
-  await page.goto(`${vivarium.origin}/c/local`);
-  await branchAt(page, '/kafka').waitFor();
-  await capture(page, 'overview', /members serve/);
-  const chinese = await newPage(browser, vivarium, 'zh-CN');
-  await branchAt(chinese, '/kafka').waitFor();
-  await capture(chinese, 'overview.zh');
-  await chinese.close();
-
+  // This also keeps the election of the start out of the explanation of Solr's outage.
+  await recorded;
   const client = new ZooKeeper(vivarium.members.join(','));
   await client.connect();
   const stop = new AbortController();
@@ -97,13 +122,13 @@ async function takeAll(browser: Browser, vivarium: Vivarium): Promise<void> {
     await capture(page, 'health', /^\d+ problem/);
     await page.setViewportSize(DESKTOP);
     await show('applications', 'applications?app=solr:/demo/solr', /no working replica/);
-    await delay(Math.max(0, RECORDED_MS - performance.now()));
     await show('metrics');
   } finally {
     stop.abort();
     await reading;
     await client.close();
   }
+  await takeFiles(browser, vivarium);
 }
 
 /** Stops the ensemble, damages the newest log of one member, and opens the members' folders. */
@@ -124,26 +149,31 @@ async function takeFiles(browser: Browser, vivarium: Vivarium): Promise<void> {
   }
 }
 
-// The pages show this path.
-const dataDir = join(tmpdir(), 'vivarium');
-mkdirSync(dataDir);
-const vivarium = await Vivarium.on(0, dataDir, [
-  '--demo',
-  'large',
-  '--backup-every',
-  '1m',
-  '--set',
-  'snapCount=1000',
-]);
-const browser = await startChromium();
-try {
-  await takeAll(browser, vivarium);
-  await takeFiles(browser, vivarium);
-  await takeOnApache(
-    await browser.newPage({ locale: 'en-US', viewport: LAPTOP, timezoneId: 'UTC' }),
-    capture,
-  );
-} finally {
-  await browser.close();
-  await vivarium.discard();
+async function withDemo(browser: Browser, take: typeof takeDemo, ...flags: string[]): Promise<void> {
+  // The pages show this path.
+  const dataDir = join(tmpdir(), 'vivarium');
+  mkdirSync(dataDir);
+  const vivarium = await Vivarium.on(0, dataDir, flags);
+  try {
+    await take(browser, vivarium);
+  } finally {
+    await vivarium.discard();
+  }
+}
+
+const SCENES: Readonly<Record<string, (browser: Browser) => Promise<void>>> = {
+  demo: (browser) => withDemo(browser, takeDemo, '--demo', 'small'),
+  incidents: (browser) =>
+    withDemo(browser, takeIncidents, '--demo', 'large', '--backup-every', '1m', '--set', 'snapCount=1000'),
+  apache: async (browser) =>
+    takeOnApache(await browser.newPage({ locale: 'en-US', viewport: LAPTOP, timezoneId: 'UTC' }), capture),
+};
+
+const named = process.argv.slice(2);
+for (const name of named.length > 0 ? named : Object.keys(SCENES)) {
+  const take = SCENES[name];
+  if (take === undefined) throw new Error(`${name}: must be one of ${Object.keys(SCENES).join(', ')}`);
+  // Hinting rounds the width of each glyph to whole pixels, which nearly removes the spaces.
+  const browser = await startChromium('--font-render-hinting=none');
+  await take(browser).finally(() => browser.close());
 }

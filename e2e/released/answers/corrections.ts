@@ -2,7 +2,7 @@ import type { Correction } from './differences.ts';
 
 /**
  * The answers of b4e6905 that have changed. Only correcting a wrong result may change one. Copy the difference that the
- * test prints, name the wrong result, and add the case to docs/guide/upgrading.md.
+ * test prints, name the wrong result, and add the case to docs/reference/upgrading.md.
  */
 export const CORRECTIONS: readonly Correction[] = [
   {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { APPLICATIONS, type Application, type Names, productOf, secretsOf } from '../src/index.ts';
+import { APPLICATIONS, type Application, productOf, secretsOf } from '../src/index.ts';
 
 const ELECTOR = '`ActiveStandbyElectorLock` or `ActiveBreadCrumb`';
 
@@ -28,39 +28,19 @@ const SIGNS: Readonly<Record<string, string>> = {
 
 const INTRO = `# Application reference
 
-This page lists the applications that Vivarium recognises, what their znodes mean, and which of them hold secrets.
-It is generated from the code. [Applications](../guide/applications.md) explains how to use the page, and how to declare your own application.
+This page says how Vivarium recognises each [application](../guide/applications.md), and which of its znodes hold known secrets. It is generated from the code.
+In a path, \`*\` stands for any characters, and \`**\` for any number of levels.
 
-Paths are relative to the application's root. A name in capitals stands for any one name, \`*\` for any characters, and \`**\` for a znode
-and everything below it. The first row that matches applies. The risk is that of deleting the znode: \`harmful\` damages the application,
-\`rebuilt\` means that the application creates it again, and \`safe\` marks a leftover.
+To learn what a znode means, select it in **Tree**. The dialog of a delete or a change says what the application would do.
 `;
 
-const CAPITALS: Names = new Proxy({}, { get: (_, name) => String(name).toUpperCase() });
-const code = (text: string): string => `\`${text}\``;
-const cell = (text: string): string => text.replace(/[|*<]/g, '\\$&');
-
 function sectionOf(application: Application): string {
-  const firstPaths = new Map<string, string>();
-  const rows = Object.entries(application.znodes).map(([id, { path, risk }]) => {
-    const { is = '', ifDeleted = '' } = application.words.en.znodes[id]?.(CAPITALS) ?? {};
-    const shown = path === '' ? 'the root' : code(path.replace(/:(\w+)/g, (_, name) => name.toUpperCase()));
-    const meaning = `${cell(`It is ${is}`)} | ${risk} | ${cell(ifDeleted)}`;
-    const first = firstPaths.get(meaning);
-    if (first !== undefined) return `| ${shown} | See ${first}. | ${risk} | |\n`;
-    firstPaths.set(meaning, shown);
-    return `| ${shown} | ${meaning} |\n`;
-  });
-  const secrets = [...new Set(secretsOf(application))].map(code).join(', ');
+  const secrets = [...new Set(secretsOf(application))].map((path) => `\`${path}\``).join(', ');
   return `
 ## ${productOf(application).en}
 
 Vivarium recognises it by a znode that has ${SIGNS[application.kind]}.
-${secrets === '' ? 'Vivarium knows of no secrets in its znodes.' : `These paths hold secrets, which \`maskSecrets\` hides: ${secrets}.`}
-
-| Path | Meaning | Risk | If it is deleted |
-|---|---|---|---|
-${rows.join('')}`;
+${secrets === '' ? '' : `These paths hold secrets, which \`maskSecrets\` hides: ${secrets}.\n`}`;
 }
 
 it('says how each application is recognised', () => {

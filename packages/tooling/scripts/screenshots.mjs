@@ -2,9 +2,9 @@
 import { requireBrowser, testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { ensureInstalled } from './steps/install.mjs';
-import { node } from './steps/run.mjs';
+import { FROM_SOURCE, node } from './steps/run.mjs';
 
 await ensureInstalled();
 await ensureBuilt();
 requireBrowser(await testBrowser());
-process.exit(await node(['--conditions=@vivarium/source', '--import', 'tsx', 'e2e/screenshots/run.ts']));
+process.exit(await node([...FROM_SOURCE, 'e2e/screenshots/run.ts', ...process.argv.slice(2)]));

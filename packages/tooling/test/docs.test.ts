@@ -60,11 +60,14 @@ describe('the manual', () => {
     },
   );
 
-  it('has a guide of at most 30,000 words', () => {
+  it.each([
+    ['the guide', 30_000, /^docs\/guide\//],
+    ['all English pages', 70_000, /^(README|docs\/(?!zh\/))/],
+  ])('keeps %s within %i words', (_, wordsMax, pattern) => {
     const words = pages
-      .filter((page) => page.startsWith('docs/guide/'))
+      .filter((page) => pattern.test(page))
       .flatMap((page) => text(page).match(/\S+/g) ?? []);
-    expect(words.length).toBeLessThanOrEqual(30_000);
+    expect(words.length).toBeLessThanOrEqual(wordsMax);
   });
 
   it('names only source files that exist', () => {

@@ -4,21 +4,21 @@ import { expect, it } from 'vitest';
 import { root, text } from './sources.ts';
 
 const PAGE = 'docs/reference/error-codes.md';
-const HEADING = '| Code | Meaning | What to do |\n|---|---|---|\n';
+const HEADING = '| Code | Meaning |\n|---|---|\n';
 
 /** Creates the table, sorted by code so that readers can look one up. */
 function faultTable(texts: Readonly<Record<string, FaultText>>): string {
   const cell = (value: string): string => value.replaceAll('|', '\\|').replaceAll('{about}', '`{about}`');
   const rows = Object.entries(texts)
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([code, { meaning, next }]) => `| \`${code}\` | ${cell(meaning)} | ${cell(next)} |\n`);
+    .map(([code, { meaning }]) => `| \`${code}\` | ${cell(meaning)} |\n`);
   return HEADING + rows.join('');
 }
 
 /** Replaces the table in the page. */
 function withTable(page: string, table: string): string {
   const start = page.indexOf(HEADING);
-  expect(start, `${PAGE} has no table with the columns Code, Meaning, What to do`).toBeGreaterThan(0);
+  expect(start, `${PAGE} has no table with the columns Code and Meaning`).toBeGreaterThan(0);
   const after = page.slice(start).replace(/^(?:\|.*\n)+/, '');
   return page.slice(0, start) + table + after;
 }

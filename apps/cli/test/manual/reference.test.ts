@@ -88,10 +88,6 @@ it('lists the commands in docs/reference/commands.md; renew it with --update', a
   const commands = Object.entries(COMMANDS);
   const page = [
     INTRO,
-    table(
-      ['Command', 'Use it to'],
-      commands.map(([name, { summary }]) => [`[\`vivarium ${name}\`](#vivarium-${name})`, summary]),
-    ),
     ...commands.map(([name, { help }]) => {
       const further = FURTHER_OPTIONS[name];
       return `\n## vivarium ${name}\n${block(help)}${further ? `\nFurther details:\n${block(further)}` : ''}`;

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { alertOf } from '../../src/health/rule-settings.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
 
-const COSTS = { none: 'nothing', commands: 'commands', reads: 'reads' };
 const after = (ms = 0): string => (ms === 0 ? 'at once' : span(ms, 'en'));
 
 it('gives each rule its own names', () => {
@@ -22,17 +21,13 @@ it('lists the rules in docs/reference/health-rules.md; renew it with --update', 
       rule.limit ?? '',
       after(rule.holdMs),
       name === rule.id ? alert : `${alert}, as \`${name}\``,
-      Object.values(rule.needs)
-        .map((collector) => collector.name)
-        .join(', '),
-      COSTS[rule.cost],
     ];
   });
-  const head = ['Rule', 'Level', 'Reports when', 'Limit', 'Finding after', 'Alert after', 'Needs', 'Costs'];
+  const head = ['Rule', 'Level', 'Reports when', 'Limit', 'Finding after', 'Alert after'];
   const table = [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   const intro =
     'This table is generated from the rules. A finding can have another level than its rule, as when a limit is reached.\n' +
-    '[Health](../guide/health.md) explains the levels, the sources and their cost.';
+    '[Health](../guide/health.md) explains the levels. If a rule lacks a data source, the page names it under **Could not be checked**.';
   await expect(`# Health rules\n\n${intro}\n\n${table}`).toMatchFileSnapshot(
     '../../../../docs/reference/health-rules.md',
   );

@@ -250,7 +250,7 @@ export const zh = {
   'failover.gap.about': ({ took }) => `约 ${took}`,
   'failover.gap.atLeast': ({ took }) => `至少 ${took}`,
   'failover.gap.atMost': ({ took }) => `最多 ${took}`,
-  'failover.by.canary': '由 Vivarium 的探测会话测得',
+  'failover.by.canary': '由 Vivarium 的金丝雀会话测得',
   'failover.by.commit': '根据提交时间估算',
   'failover.by.tap': '根据 tap 的数据估算',
   'failover.by.probe': '通过轮询选举端口估算',
