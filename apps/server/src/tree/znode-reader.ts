@@ -41,6 +41,7 @@ interface NameList {
   readonly czxid: number;
   readonly pzxid: number;
   readonly names: readonly string[];
+  readonly isDescending: boolean;
 }
 
 /** A node as the page shows it (`view`), and its kind, such as container or TTL node (`made`). */
@@ -233,8 +234,7 @@ export class ZnodeReader {
     // would wait for a connection, whereas the tree fails at once.
     if (observer?.watching === 'one-shot' && observer.isConnected)
       return this.#fromObserver(observer, path, after, isDescending);
-    const { names: sorted, stat } = await this.#names(path, after !== undefined);
-    const names = isDescending ? sorted.toReversed() : sorted;
+    const { names, stat } = await this.#names(path, isDescending, after !== undefined);
     const from = after === undefined ? 0 : indexAfterName(names, after, isDescending);
     const page = names.slice(from, from + PAGE_ROWS);
     const rows = await inParallel(page, STATS_IN_FLIGHT, (name) => this.#row(path, name));
@@ -289,19 +289,25 @@ export class ZnodeReader {
   }
 
   /** Returns the sorted child names. Later pages reuse the first page's list while the children are unchanged. */
-  async #names(path: string, mayReuse: boolean): Promise<{ names: readonly string[]; stat: Stat }> {
+  async #names(
+    path: string,
+    isDescending: boolean,
+    mayReuse: boolean,
+  ): Promise<{ names: readonly string[]; stat: Stat }> {
     const { tree } = this.#deps;
     const kept = this.#lists.get(path);
-    if (mayReuse && kept !== undefined) {
+    if (mayReuse && kept?.isDescending === isDescending) {
       const stat = unlessMissing(await tree.stat(path));
       if (stat !== null && isSame(stat, kept)) return { names: kept.names, stat };
     }
     const { children, stat } = orThrow(await tree.children(path));
     const names = sortByName(children);
+    if (isDescending) names.reverse();
     this.#lists.delete(path);
     const oldest = this.#lists.keys().next().value;
     if (this.#lists.size >= LISTS_MAX && oldest !== undefined) this.#lists.delete(oldest);
-    if (names.length > PAGE_ROWS) this.#lists.set(path, { czxid: stat.czxid, pzxid: stat.pzxid, names });
+    if (names.length > PAGE_ROWS)
+      this.#lists.set(path, { czxid: stat.czxid, pzxid: stat.pzxid, names, isDescending });
     return { names, stat };
   }
 }

@@ -18,21 +18,6 @@ const TOPIC_NAMES = SUBJECTS.flatMap((subject) =>
   REGIONS.flatMap((region) => STAGES.map((stage) => `${subject}.${region}.${stage}`)),
 ).slice(0, TOPICS);
 
-interface Partition {
-  readonly topic: string;
-  /** The topic's index. */
-  readonly at: number;
-  readonly partition: number;
-}
-
-function partitionsLedBy(broker: number): Partition[] {
-  return TOPIC_NAMES.flatMap((topic, at) =>
-    numbers(PARTITIONS)
-      .filter((partition) => replicaOf(at, partition, 0) === broker)
-      .map((partition) => ({ topic, at, partition })),
-  );
-}
-
 /**
  * Simulates Kafka with 12 brokers and 288 topics. Paths and data as in core/src/main/scala/kafka/zk/ZkData.scala of
  * Kafka 3.9.
@@ -40,8 +25,6 @@ function partitionsLedBy(broker: number): Partition[] {
 export function largeKafka(): DemoActor {
   const tree = new LargeTree(ROOT, nodes);
   const roles = numbers(BROKERS, 1).map((id) => {
-    // Every dashboard of embedded members creates this actor, and few of them start it.
-    let led: readonly Partition[] | undefined;
     const actor = serviceClient(tree, {
       owns: [[`/brokers/ids/${id}`, brokerData(id)]],
       role: ['/controller', JSON.stringify({ version: 2, brokerid: id, timestamp: '1733000000200' })],
@@ -49,8 +32,9 @@ export function largeKafka(): DemoActor {
       // Simulate a replica that falls behind and catches up: shrink and restore the in-sync replicas, and notify the
       // controller. Use one transaction, so that a broker crash cannot leave the replica out of sync.
       write(transaction, root, count) {
-        led ??= partitionsLedBy(id);
-        const { topic, at, partition } = led[count % led.length] as Partition;
+        const at = count % TOPICS;
+        const topic = TOPIC_NAMES[at] as string;
+        const partition = numbers(PARTITIONS).findIndex((each) => replicaOf(at, each, 0) === id);
         const replicas = replicasOf(at, partition);
         for (const isr of [replicas.slice(0, REPLICAS - 1), replicas])
           transaction.setData(`${root}${statePath(topic, partition)}`, stateData(isr));
