@@ -81,7 +81,7 @@ it('fetches the applications again when brokers are drawn, but not when a lock c
     await act(() => vi.advanceTimersByTimeAsync(2_000));
     return fetched.mock.calls.length;
   };
-  await fetchesAfter(0, 1);
+  expect(await fetchesAfter(0, 1)).toBe(1);
   expect(await fetchesAfter(0, 2)).toBe(0);
   expect(await fetchesAfter(3, 2)).toBe(1);
 });
