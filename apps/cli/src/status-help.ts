@@ -9,6 +9,7 @@ if the other members can be reached from here. The clients include this command'
                                a proxy in "vivarium up --help" apply too
   --kube NAMESPACE/NAME        in place of --connect: the pods of a Service or StatefulSet
   --ssh USER@HOST              reaches the servers through this jump host
+  --admin-port 8080            port of the servers' AdminServer; 0 turns it off
   --json                       prints JSON instead of a table
 
 Exit codes: 0 every member serves, 1 the ensemble serves but a member does not, is not observed or may be unknown,
