@@ -5,7 +5,7 @@ import { FURTHER_OPTIONS, flagsIn, flagsOf } from './flags.ts';
 
 /** The files in apps/cli/src that declare the flags of each command. */
 const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
-  up: ['up', 'route-flags', 'serve-page', 'kerberos-flags', 'backup-flags'],
+  up: ['up-flags', 'route-flags', 'serve-page', 'kerberos-flags', 'backup-flags'],
   doctor: ['doctor'],
   open: ['open', 'serve-page', 'check-files', 'source-flags'],
   backup: ['backup'],
