@@ -115,17 +115,8 @@ export class EnsembleClients {
 
   /** The servers of the connect string, with the TLS options that a four-letter command to them needs. */
   get targets(): Where[] {
-    return this.#secured(this.servers);
-  }
-
-  /** Like `targets`, for the pods that Kubernetes listed last; empty on other routes. */
-  get pods(): Where[] {
-    return this.#secured(this.tunnel?.servers ?? []);
-  }
-
-  #secured(servers: readonly Endpoint[]): Where[] {
     const { tls } = this.login;
-    return servers.map((server) => (tls === undefined ? server : { ...server, tls }));
+    return this.servers.map((server) => (tls === undefined ? server : { ...server, tls }));
   }
 
   /** Returns clients without login or chroot for a member that these clients may not connect to. */

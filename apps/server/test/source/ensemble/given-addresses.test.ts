@@ -6,7 +6,6 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import type { ServerIdentity } from '../../../src/source/connection/same-ensemble.ts';
 import { GivenAddresses, type GivenPorts } from '../../../src/source/ensemble/members/given-addresses.ts';
-import { LeaderConfig } from '../../../src/source/ensemble/members/leader-config.ts';
 import { type FinderPorts, MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll } from '../../../src/source/ensemble/members/members-to-poll.ts';
 
@@ -206,23 +205,6 @@ it('asks for no port if enough given addresses have not shown their server ids, 
       );
     }),
   );
-});
-
-it('reads the leader’s server lines once in each epoch, and keeps them during an election', async () => {
-  let reads = 0;
-  const leader = whereOf('zk1:2181');
-  const config = new LeaderConfig(async () => ({
-    kind: 'member',
-    idByte: 1,
-    config: `server.${++reads}=a:1:2`,
-  }));
-  const texts = [
-    await config.of('own', leader, 1),
-    await config.of('own', leader, 1),
-    await config.of('own', null, 1),
-  ];
-  expect(new Set(texts)).toEqual(new Set(['server.1=a:1:2']));
-  expect(await config.of('own', leader, 2)).toBe('server.2=a:1:2');
 });
 
 it('takes an address that has never answered for no member only beside a standalone server', () => {

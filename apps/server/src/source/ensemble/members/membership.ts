@@ -14,7 +14,6 @@ import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import type { ProvenMember } from '../../connection/members-file.ts';
 import { NO_MEMBERS, ProvenMembers } from '../../connection/proven-members.ts';
 import type { ServerIdentity } from '../../connection/same-ensemble.ts';
-import { AddedPods } from './added-pods.ts';
 import { GivenAddresses, isAt } from './given-addresses.ts';
 import { LeaderConfig } from './leader-config.ts';
 import { type FoundMembers, MemberFinder } from './member-finder.ts';
@@ -66,7 +65,6 @@ export class Membership {
   readonly #proven: ProvenMembers;
   readonly #abort = new AbortController();
   readonly #addresses: GivenAddresses;
-  readonly #addedPods = new AddedPods((where) => this.#identify(where));
   readonly #leaderConfig = new LeaderConfig((where) => this.#identify(where));
   /** Addresses at which several servers answered when they were last polled. */
   readonly #shared = new Set<string>();
@@ -200,7 +198,7 @@ export class Membership {
     if (this.#text === null && isListed) await this.#awaitFirstAnswers();
     if (isListed) this.#isDynamic = !isKeeper && !/^version=0$/m.test(read);
     const isStatic = isListed && follows && !isKeeper && !this.#isDynamic;
-    const decisive = isStatic ? await this.#addedPods.extend(await this.#ofLeader(read), clients.pods) : read;
+    const decisive = isStatic ? await this.#ofLeader(read) : read;
     const fresh = isListed ? decisive : this.#isFromZnode ? this.#text : this.#offered;
     if (fresh === null && read !== null) await this.#forget();
     const needsSaved = read === null && (this.#text !== null || this.#addresses.hasFailure);
@@ -225,12 +223,21 @@ export class Membership {
 
   async #ofLeader(own: string): Promise<string> {
     const { members, observer } = this.#options;
-    const [seen, rival] = observer.view.members.filter(
-      ({ mode, failure }) => mode === 'leader' && failure === null,
-    );
-    const leader = rival === undefined ? members.find(({ id }) => id === seen?.id) : undefined;
-    if (leader !== undefined && this.#session()?.peer?.address === formatEndpoint(leader)) return own;
-    return this.#leaderConfig.of(own, leader ?? null, observer.view.epoch);
+    const { view } = observer;
+    const inMode = (mode: MemberView['mode']) =>
+      members.flatMap((member) => {
+        const seen = view.members.find(({ id }) => id === member.id);
+        return seen?.mode === mode && seen.failure === null
+          ? { ...member, sinceMs: seen.condition.sinceMs }
+          : [];
+      });
+    const [leader = null, rival] = inMode('leader');
+    return this.#leaderConfig.of(own, {
+      epoch: view.epoch,
+      leader: rival === undefined ? leader : null,
+      followers: inMode('follower'),
+      sessionAt: this.#session()?.peer?.address,
+    });
   }
 
   async #follow(text: string, searches: boolean): Promise<void> {
