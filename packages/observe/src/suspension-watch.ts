@@ -6,8 +6,8 @@ const TICK_MS = 1_000;
 const SUSPENDED_MS = 30_000;
 /** Shortest reported sleep, ms. No load makes the two clocks differ. */
 const SLEPT_MS = 1_500;
-/** A change can be dated in spite of a shorter stall, ms. */
-const STALLED_MS = 3_000;
+/** A shorter time between two checks blurs a change little more than the interval of the reads does, ms. */
+const STALLED_MS = 1_500;
 /** A change that took place during a stall shows within this time after it, ms. */
 const SHOWN_MS = 2_500;
 /** Even this short a sleep would date a change too late, because ages are measured by the monotonic clock, ms. */

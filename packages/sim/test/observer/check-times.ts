@@ -12,8 +12,8 @@ import { liveBands, summaryOf } from './check-lanes.ts';
 import type { Report } from './invariants.ts';
 import type { TrueMember, Truth } from './truth.ts';
 
-/** The error of a single time or length: half of a read's interval and of a stall that is too short to count, ms. */
-const SLACK_MS = 2_000;
+/** The error of a single time or length, as in the suite of sentences, ms. */
+const SLACK_MS = 1_500;
 
 const IS_TRUE: Readonly<Record<string, (member: TrueMember) => boolean>> = {
   leader: ({ mode }) => mode === 'leader',

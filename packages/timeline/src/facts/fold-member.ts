@@ -102,9 +102,7 @@ function polled(member: MemberView, event: DatedEvent & { type: 'statusPolled' }
     ...(member.isShared === true ? NO_FIGURES : {}),
   };
   const isOwn = member.thread !== null && member.mode !== null;
-  // If a probe of the election port has just shown that the member is electing, ignore the older, polled mode.
-  const isLooking =
-    !isOwn && member.phase === 'election' && (event.askedAtMs ?? 0) <= (member.votedAtMs ?? 0);
+  const isLooking = !isOwn && mayPredateVote(member, event);
   const mode = isOwn || isLooking ? member.mode : status.mode;
   const phase = isOwn || isLooking || member.phase === null ? member.phase : 'broadcast';
   const zxid = isOwn ? Math.max(member.zxid ?? 0, status.zxid) : status.zxid;
@@ -112,6 +110,18 @@ function polled(member: MemberView, event: DatedEvent & { type: 'statusPolled' }
   const epoch = tellsEpoch ? epochOf(zxid) : member.epoch;
   const role = member.role ?? (mode === 'observer' ? ('observer' as const) : null);
   return { ...member, ...status, mode, phase, zxid, epoch, role, asOfMs: event.wallMs, failure: null };
+}
+
+/**
+ * Whether a status may be from before the election that the probe has shown while it was under way. It is not if the
+ * previous status showed that election, or if this one has a later epoch than the vote.
+ */
+function mayPredateVote(
+  { phase, failure, votedAtMs = 0, votedEpoch = 0 }: MemberView,
+  { askedAtMs = 0, status }: DatedEvent & { type: 'statusPolled' },
+): boolean {
+  const hasCrossed = phase === 'election' && askedAtMs <= votedAtMs;
+  return hasCrossed && failure?.kind !== 'not-serving' && epochOf(status.zxid) <= votedEpoch;
 }
 
 /** Whether the member's thread is killed or paused. Events that still arrive from it are stale. */

@@ -121,7 +121,7 @@ function beginningOf(event: DatedEvent, lastWriteAtMs: number | null): Gap {
 
 /**
  * Moves the start of an outage back to when the leader or its followers fell silent, because the others notice that much
- * later. The start is never before a time at which the ensemble could still commit.
+ * later. The start is never before a time at which the ensemble could still commit, or before the previous election.
  */
 export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: DatedEvent): Gap {
   if (view.evidence === undefined) return gap;
@@ -131,7 +131,9 @@ export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: DatedEven
   const noticedMs = ledUntilMs - gap.sinceMs <= READ_MS ? Math.max(gap.sinceMs, ledUntilMs) : gap.sinceMs;
   const silentMs = Math.min(leaderSilentMs ?? noticedMs, followersSilentMs(view, wallMs));
   const hasHung = noticedMs - silentMs <= HUNG_MS;
-  const sinceMs = clamp(hasHung ? Math.min(silentMs, noticedMs) : noticedMs, writableMs, wallMs);
+  const previous = view.failovers.findLast(({ gapMs, toEpoch }) => gapMs !== null && toEpoch !== null);
+  const earliestMs = Math.max(writableMs, (previous?.gapSinceMs ?? 0) + (previous?.gapMs ?? 0));
+  const sinceMs = clamp(hasHung ? Math.min(silentMs, noticedMs) : noticedMs, earliestMs, wallMs);
   return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
 }
 

@@ -100,9 +100,11 @@ function memberChanges(record: LaneRecord, lane: RecordedLane, draw: Draw): Chan
     tMs: band.fromTMs,
     state: bandState(record, lane, band, draw),
   }));
-  const hasLed = lane.member === fromLeader && !isUnobserved;
+  const leader = isUnobserved ? null : fromLeader;
+  // A lane can begin with the last moment of an earlier leader.
+  const first = changes.find(({ state }) => state !== 'leader' || leader === null);
   const all: Change[] = [
-    { tMs: BEFORE, state: hasLed ? 'leader' : (changes[0]?.state ?? 'unknown') },
+    { tMs: BEFORE, state: lane.member === leader ? 'leader' : (first?.state ?? 'unknown') },
     ...changes,
   ];
   return cause.kind === 'isolated' && cause.member === lane.member
