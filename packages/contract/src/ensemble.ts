@@ -286,6 +286,10 @@ export const standingView = Type.Object(
     gapSinceMs: orNull(wallMs),
     /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
     unobserved: Type.Optional(Type.Array(unobservedSpan)),
+    /** Addresses that did not serve before the members behind them were found; absent if there are none. */
+    formerAddresses: Type.Optional(
+      Type.Array(Type.Object({ address: Type.String(), changes: Type.Array(stateChange) }, closed)),
+    ),
     /** Absent if every address of the connect string is a member. */
     spareAddresses: Type.Optional(Type.Array(spareAddress)),
     /** The host of members that are not observed because they share it, and their client ports are unknown. */

@@ -38,6 +38,7 @@ export const stateReason = Type.Enum([
   'noWitness',
   'countedByLeader',
   'neededByOthers',
+  'mayBeReplaced',
   'notAsked',
   'notPolled',
   'statusBlocked',

@@ -4,7 +4,7 @@ export { lacksWrites } from './facts/fold-round.ts';
 export { isPodName, isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
 export { SPANS_KEPT } from './history/fold-unobserved.ts';
-export { CHANGES_KEPT, changesOf } from './history/state-changes.ts';
+export { CHANGES_KEPT, changesOf, formerAddressesOf } from './history/state-changes.ts';
 export { isOneOfUnknown, judgeStop, type StopSafety, votersInSync } from './judgement/stop-safety.ts';
 export { verdictOf } from './judgement/verdict.ts';
 export { answersOf, hasWitness } from './judgement/witnesses.ts';

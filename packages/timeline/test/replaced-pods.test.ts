@@ -1,16 +1,18 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runs } from '../../../e2e/harness/runs.ts';
-import { because, changesOf, isPodName, type Mode } from '../src/index.ts';
+import { because, changesOf, formerAddressesOf, isPodName, type Mode } from '../src/index.ts';
 import { THREE, Watched, zxidIn } from './watched.ts';
 
 const POD = (id: number): string => `zookeeper-${id - 1}.zookeeper-headless:2181`;
 const CLOSED = because({ code: 'nothingListens', at: 'localhost' });
-type Seen = Mode | 'closed' | 'refused' | 'timeout';
+const DROPPED = because({ code: 'closedUnanswered', at: 'localhost' });
+type Seen = Mode | 'closed' | 'dropped' | 'refused' | 'timeout';
 
 /** Three members, of which the second leads. */
 class Rollout extends Watched {
   readonly verdicts = new Set<string>();
+  readonly liveCauses = new Set<string>();
 
   constructor(nameOf = POD) {
     super(THREE, [1, 2, 3]);
@@ -30,10 +32,13 @@ class Rollout extends Watched {
 
   #poll(id: number, seen: Seen, epoch: number): void {
     if (seen === 'closed') this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...CLOSED });
+    else if (seen === 'dropped')
+      this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...DROPPED });
     else if (seen === 'refused' || seen === 'timeout') this.fails(id, seen);
     else if (seen === 'looking') this.fails(id, 'not-serving');
     else this.says(id, seen, zxidIn(epoch, 0));
     this.verdicts.add(this.view.verdict.kind);
+    for (const cause of this.causes) this.liveCauses.add(cause);
   }
 
   get states(): string[] {
@@ -91,12 +96,68 @@ it.each([
   expect(rollout.causes).toEqual([cause]);
 });
 
+it('reports a lost quorum among pods, live and in the record, only if the missing pod refuses or stays away', () => {
+  const absence = fc.constantFrom<Seen>('refused', 'timeout');
+  const cases = fc.record({
+    apart: fc.integer({ min: 3, max: 20 }),
+    election: fc.constantFrom(2, 3, 5, 10, 15),
+    pod: absence,
+    leader: absence,
+  });
+  fc.assert(
+    fc.property(cases, ({ apart, election, pod, leader }) => {
+      const rollout = new Rollout()
+        .lasts(1, ['follower', 'leader', 'refused'])
+        .lasts(apart, ['follower', 'leader', 'timeout'])
+        .lasts(1, ['looking', 'refused', 'timeout'])
+        .lasts(election - 1, ['looking', leader, pod])
+        .lasts(8, ['follower', leader, 'leader'], 2);
+      const isLost = pod === 'refused' || election > 12;
+      expect(rollout.causes).toEqual([isLost ? 'quorumLost' : 'leaderLost']);
+      expect([rollout.verdicts.has('noQuorum'), rollout.liveCauses.has('quorumLost')]).toEqual([
+        isLost,
+        isLost,
+      ]);
+      expect(changesOf(rollout.view, 3).at(-2)?.state).toBe('down');
+      expect(rollout.view.unobserved ?? []).toEqual([]);
+    }),
+    { numRuns: runs(30) },
+  );
+});
+
+it('does not blame a follower whose route drops connections for a moment of an election', () => {
+  const seconds = fc.integer({ min: 0, max: 8 });
+  fc.assert(
+    fc.property(seconds, fc.constantFrom(0.5, 1.5, 2), seconds, (before, blip, after) => {
+      const { view, verdicts } = new Rollout()
+        .lasts(before, ['looking', 'refused', 'looking'])
+        .lasts(blip, ['looking', 'refused', 'dropped'])
+        .lasts(after, ['looking', 'refused', 'looking'])
+        .lasts(6, ['leader', 'refused', 'follower'], 2);
+      expect(view.failovers).toMatchObject([{ cause: { kind: 'leaderLost', absent: [{ member: 2 }] } }]);
+      expect(verdicts).not.toContain('noQuorum');
+    }),
+    { numRuns: runs(20) },
+  );
+});
+
 it('keeps the past of a pod with the pod when its address passes to another', () => {
   const rollout = new Rollout();
   const before = changesOf(rollout.view, 2);
   rollout.fold(1, { type: 'memberListed', name: POD(1), address: 'zk9:2181' });
   rollout.fold(2, { type: 'memberListed', name: POD(2), address: 'zk1:2181' });
   expect(changesOf(rollout.view, 2)).toEqual(before);
+});
+
+it.each([
+  [60_000, ['unknown', 'notServing', 'serving', 'unknown']],
+  [500, undefined],
+])('keeps of a service address that did not serve for %i ms the states %j', (ms, states) => {
+  const watched = new Watched(null, [1]).fails(1, 'not-serving').wait(ms).says(1, 'follower');
+  expect(formerAddressesOf(watched.view)).toEqual([]);
+  for (const id of [1, 2, 3]) watched.fold(id, { type: 'memberListed', name: POD(id), address: POD(id) });
+  const [service] = formerAddressesOf(watched.says(2, 'leader').view);
+  expect(service?.changes.map(({ state }) => state)).toEqual(states);
 });
 
 it('recognises the names of pods', () => {

@@ -113,7 +113,7 @@ function contactAfter(
     if (known.said === said) return { ...known, askedMs };
     const isTurn = said === 'nothing' || known.said === 'nothing';
     return {
-      ...(isTurn ? { steadyMs: wallMs, ledUntilMs: known.ledUntilMs } : known),
+      ...(isTurn ? { steadyMs: wallMs, ledUntilMs: known.ledUntilMs, refusedMs: known.refusedMs } : known),
       said,
       sinceMs: wallMs,
       askedMs,
@@ -149,6 +149,7 @@ function contactAfter(
         ...(isClosedPort(event) && known?.said === 'nothing' && known.wasClosed !== true
           ? { closedMs: wallMs }
           : {}),
+        ...(kind === 'refused' ? { refusedMs: askedMs } : {}),
         ...(known?.said === 'leader' ? { wasLeader: true } : {}),
       };
     }

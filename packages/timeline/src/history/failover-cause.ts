@@ -5,10 +5,12 @@ import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { AbsentVoter, FailoverCause, FailoverRecord, LanePhase } from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
+import type { StateChange } from '../model/state-change.ts';
 import { hasQuorum } from '../model/verdict.ts';
 import {
   BLIP_MS,
   HUNG_MS,
+  IN_FLIGHT_MS,
   PROMPT_MS,
   REQUEST_MS,
   RESIGNED_MS,
@@ -152,6 +154,8 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
       // A member may answer late while it leaves its role, on a busy machine for seconds.
       const endedMs = changes[at + 1]?.sinceMs ?? sinceMs;
       if (reason === 'late' && (endedMs - sinceMs < STALL_MS || (hasLeaderEnded && at > 0))) return [];
+      if (member !== record.fromLeader && !isEmbedded(view) && isBlip(changes[at], changes[at + 1]))
+        return [];
       const isUnheard = changes.slice(0, at).every((each) => each.state === 'unknown' || isMute(each.state));
       const isFirst = state !== 'notServing' || changes[at - 1]?.state === 'unknown';
       if (cause.kind === 'beforeStart' && at > 0 && isUnheard && isFirst)
@@ -171,12 +175,19 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
   return absences.sort((a, b) => a.tMs - b.tMs);
 }
 
+/** Whether a silence ended too soon for the other members to notice it. A route that drops a connection looks the same. */
+function isBlip(change: StateChange | undefined, next: StateChange | undefined): boolean {
+  if (change === undefined || next === undefined || isMute(next.state)) return false;
+  return stateName(change) === 'silent' && next.sinceMs - change.sinceMs < STALL_MS;
+}
+
 /** Whether a pod may have been back before the outage. Its successor shows only when its new address is asked. */
 function mayHaveReturned(
   { member, state, tMs, toTMs }: Absence,
   record: FailoverRecord,
-  { members }: EnsembleView,
+  { members, round }: EnsembleView,
 ): boolean {
+  if ((round?.contacts[member]?.refusedMs ?? 0) > record.startedMs + IN_FLIGHT_MS) return false;
   const isNeeded = !new Quorum(members).holds(members.filter((each) => !isSilent(each)));
   const backTMs = isNeeded ? Math.min(toTMs, outageEndTMs(record)) : toTMs;
   const mayHaveWon = (record.toLeader ?? member) === member;

@@ -11,11 +11,9 @@ import type { LaneFigures } from '../model/figures.ts';
 import type { StateChange } from '../model/state-change.ts';
 import { IN_FLIGHT_MS } from '../model/waiting-times.ts';
 import { addMark } from './failover-marks.ts';
-import { CHANGES_KEPT, changesOf } from './state-changes.ts';
+import { CHANGES_KEPT, changesOf, UNOBSERVED } from './state-changes.ts';
 
 type TimedChange = StateChange & { readonly tMs: number };
-
-const UNOBSERVED = { state: 'unknown', reason: 'notAsked', phase: 'unobserved' } as const;
 
 /** Returns the state in which a member was when a record began, and its changes since. */
 export function changesIn(record: FailoverRecord, view: EnsembleView, id: number): TimedChange[] {

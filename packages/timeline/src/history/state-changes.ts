@@ -5,13 +5,15 @@ import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { LanePhase } from '../model/failover.ts';
 import type { PhasedState, StateChange } from '../model/state-change.ts';
-import { TIMED_OUT_MS } from '../model/waiting-times.ts';
+import { ELECTION_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
 import { timeOf, withinFacts } from './change-time.ts';
 
 /** Number of changes that are kept for each member. */
 export const CHANGES_KEPT = 200;
 /** Number of former addresses whose changes are kept, in case they are listed again under another id. */
 const UNLISTED_KEPT = 16;
+
+export const UNOBSERVED = { state: 'unknown', reason: 'notAsked', phase: 'unobserved' } as const;
 
 /**
  * The id of an external member changes once its server id is known, so its changes are kept by its address. A pod's
@@ -26,6 +28,25 @@ function keyOf({ id, name, address, thread }: MemberView): string {
 export function changesOf({ members, changes }: EnsembleView, id: number): readonly StateChange[] {
   const member = members.find((each) => each.id === id);
   return (member && changes?.[keyOf(member)]) ?? [];
+}
+
+/**
+ * Returns the addresses that did not serve for a while before any present member was polled, such as that of a service.
+ * It is unknown which member answered there, so their changes belong to none. They end when the members were found.
+ */
+export function formerAddressesOf(view: EnsembleView): { address: string; changes: StateChange[] }[] {
+  const [found] = view.members
+    .flatMap(({ id }) => changesOf(view, id).find(({ state }) => state !== 'unknown') ?? [])
+    .sort((a, b) => a.sinceMs - b.sinceMs);
+  if (found === undefined) return [];
+  const { mode: _mode, ...end } = found;
+  return Object.entries(view.changes ?? {}).flatMap(([address, all]) => {
+    const earlier = all.filter(({ sinceMs }) => sinceMs < end.sinceMs);
+    const wasOut = earlier.some(
+      ({ state, sinceMs }) => state === 'notServing' && end.sinceMs - sinceMs >= ELECTION_MS,
+    );
+    return wasOut ? { address, changes: [...earlier, { ...end, ...UNOBSERVED }] } : [];
+  });
 }
 
 /** Hands the changes that were seen at an address to the pod that has turned out to answer there. */
@@ -100,8 +121,8 @@ function withState(
   };
   if (last === undefined) return [change];
   // A port that was closed, and opens while no leader is known, shows a restart.
-  const isRestart =
-    wasMute && wasClosed && !isMute(state.state) && (state.state === 'notServing' || before.gap !== null);
+  const isInElection = state.state === 'notServing' || before.gap !== null || last.reason === 'mayBeReplaced';
+  const isRestart = wasMute && wasClosed && !isMute(state.state) && isInElection;
   const ended: StateChange = isRestart ? { ...last, state: 'down', reason: 'refused', phase: 'down' } : last;
   return [...known.slice(1 - CHANGES_KEPT, -1), ended, change];
 }

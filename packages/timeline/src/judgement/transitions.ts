@@ -1,7 +1,7 @@
 import { isUnanswered, isUnobserved } from '../facts/member-facts.ts';
 import { type Judgement, type MemberState, type StateReason, stateName } from '../model/condition.ts';
 import type { MemberView } from '../model/ensemble-view.ts';
-import { mayBeReplaced } from './ended-forward.ts';
+import { mayBeReplaced, mayOutliveForward } from './replaced-pods.ts';
 import {
   type Answers,
   hasClosedConnections,
@@ -67,7 +67,8 @@ const TRANSITIONS: readonly Transition[] = [
   // It does not answer, so the others are the witnesses.
   { when: isCountedByLeader, to: { state: 'unreachable', reason: 'countedByLeader' } },
   { from: 'neededByOthers', when: mayBeNeeded, to: NEEDED },
-  { when: mayBeReplaced, to: { state: 'unreachable', reason: 'noWitness' } },
+  { when: mayOutliveForward, to: { state: 'unreachable', reason: 'noWitness' } },
+  { when: mayBeReplaced, to: { state: 'unreachable', reason: 'mayBeReplaced' } },
   { from: 'down', when: all(mayBeNeeded, isNeeded), to: NEEDED },
   { when: all(mayBeNeeded, looksDown, isNeeded), to: NEEDED },
   { when: failed('refused'), to: down('refused') },

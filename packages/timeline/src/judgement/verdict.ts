@@ -9,7 +9,13 @@ import { NOTICED_MS } from '../model/waiting-times.ts';
 import { isOneOfUnknown, knownMarginOf, votersInSync } from './stop-safety.ts';
 
 /** The reasons that rest on answers which others gave while the member was silent. */
-const WITNESSED: readonly StateReason[] = ['noAnswer', 'leftOut', 'closed', 'countedByLeader'];
+const WITNESSED: readonly StateReason[] = [
+  'noAnswer',
+  'leftOut',
+  'closed',
+  'countedByLeader',
+  'mayBeReplaced',
+];
 
 export function verdictOf(members: readonly MemberView[], cuts: readonly CutLink[] = []): Verdict {
   const heard = members.filter((member) => member.mode !== null || member.failure !== null);

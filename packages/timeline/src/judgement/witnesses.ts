@@ -153,11 +153,13 @@ export function isStalled(member: MemberView, { view }: Answers): boolean {
 
 /** Whether the members that answer have waited in vain for the silent ones, without which they are no quorum. */
 function isStranded(member: Silent, { view, quorum, answering, serving, silent }: Answers): boolean {
+  const { sinceMs, askedMs } = member.contact;
+  // A route can drop connections for a moment.
+  if (member.failure.reason.code === 'closedUnanswered' && askedMs - sinceMs < ELECTION_MS) return false;
   const others = view.members.filter(({ id }) => !silent.some((each) => each.id === id));
   // A member that fell silent long before them may be behind a firewall, and take part in a slow election.
   const hasWaited = ({ contact }: Asked): boolean =>
-    contact.askedMs >=
-    contact.sinceMs + (contact.sinceMs - member.contact.sinceMs > HUNG_MS ? NOTICED_MS : ELECTION_MS);
+    contact.askedMs >= contact.sinceMs + (contact.sinceMs - sinceMs > HUNG_MS ? NOTICED_MS : ELECTION_MS);
   return serving.length === 0 && answering.some(hasWaited) && !quorum.holds(others);
 }
 

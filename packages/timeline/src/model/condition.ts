@@ -13,7 +13,7 @@ interface Reasons {
    */
   down: 'refused' | 'closed' | 'notBack' | 'leftOut' | 'stillOut' | 'killed' | 'diskFailed' | 'notZooKeeper';
   /** It does not answer, and the fault may be on our way to it. */
-  unreachable: 'noWitness' | 'countedByLeader' | 'neededByOthers';
+  unreachable: 'noWitness' | 'countedByLeader' | 'neededByOthers' | 'mayBeReplaced';
   unknown: 'notAsked' | 'notPolled' | 'statusBlocked';
 }
 
@@ -66,6 +66,7 @@ const MEANINGS: Readonly<Record<StateReason, Meaning>> = {
   noWitness: { name: 'unreachable', answers: false },
   countedByLeader: { name: 'unreachable', answers: false },
   neededByOthers: { name: 'unreachable', answers: false },
+  mayBeReplaced: { name: 'unreachable', answers: false },
   notAsked: { name: 'unknown', answers: null },
   notPolled: { name: 'unknown', answers: null },
   statusBlocked: { name: 'unknown', answers: true },

@@ -14,6 +14,8 @@ export interface Contact {
   readonly wasClosed?: true;
   /** When its port was first found closed, if it had stopped answering before. */
   readonly closedMs?: number;
+  /** When the latest request was sent that its own port refused, also if it has answered since. */
+  readonly refusedMs?: number | undefined;
   /** Set if it does not answer, and its last answer was that it leads. */
   readonly wasLeader?: true;
   /** Set if our connection was closed while it led, and it has not served since: its last sign of life before that. */

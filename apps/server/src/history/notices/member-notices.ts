@@ -162,6 +162,8 @@ export class MemberNotices {
       this.#seen.add(member);
       this.#note(key, null, atMs);
     } else if (condition !== undefined && this.#seen.has(member)) {
+      // The doubt whether a pod is back does not take back its end.
+      if (condition.reason === 'mayBeReplaced') return;
       this.#sinceMs.set(key, sinceMs);
       const unseen = stateName(condition) === 'unreachable' ? ({ isUnobserved: true } as const) : {};
       const facts = {

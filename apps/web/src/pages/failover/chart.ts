@@ -54,7 +54,7 @@ export interface Absence {
 export interface Lane {
   readonly id: number;
   readonly name: string;
-  /** Undefined if the member has left the ensemble. */
+  /** Undefined if the member has left the ensemble, and for a former address. */
   readonly member: MemberView | undefined;
   /** The state at the position of the replay, or else the latest one. */
   readonly state: DrawnState;
@@ -127,7 +127,9 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
  */
 export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): Chart {
   const drawn = lanesUntil(ensemble, nowMs, lostAtMs);
-  const live = liveAxis(drawn, startOf(ensemble, drawn, nowMs), nowMs);
+  const former = formerLanes(ensemble.standing, nowMs);
+  const all = { ...drawn, members: [...drawn.members, ...former] };
+  const live = liveAxis(all, startOf(ensemble, all, nowMs), nowMs);
   const placed = <State>(changes: readonly LaneChange<State>[]): Band<State>[] =>
     joined(
       changes.map(({ state, tMs }, at) => {
@@ -152,6 +154,17 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       clientCount: counts.at(-1)?.state ?? null,
     };
   });
+  for (const { id, name, changes } of former)
+    lanes.push({
+      id,
+      name,
+      member: undefined,
+      state: 'unknown',
+      bands: placed(changes),
+      absences: [],
+      clients: [],
+      clientCount: null,
+    });
   const writes = ensemble.failovers.reduce((bands, record) => {
     const { gapSinceMs, gapMs } = record;
     return gapSinceMs === null || gapMs === null
@@ -159,6 +172,17 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       : withRecord(bands, record, live.placeOf(gapSinceMs), live.placeOf(gapSinceMs + gapMs));
   }, placed(drawn.writes));
   return { lanes, writes, writeState: stateAt(drawn.writes, Number.POSITIVE_INFINITY), live };
+}
+
+/** Returns the lanes of the addresses that stood for the members in the last minutes. Their ids are those of no member. */
+function formerLanes({ formerAddresses = [] }: StandingView, nowMs: number) {
+  return formerAddresses
+    .filter(({ changes }) => changes.some(({ sinceMs }) => sinceMs > nowMs - WINDOW_MS))
+    .map(({ address, changes }, at) => ({
+      id: -1 - at,
+      name: address,
+      changes: changes.map((each) => ({ tMs: each.sinceMs, state: drawnState(each) })),
+    }));
 }
 
 /** Returns the absences that have ended. One that was partly out of sight has no known length. */
@@ -228,8 +252,10 @@ function writeStateOf({ verdict, gapSinceMs }: StandingView): WriteState {
 }
 
 /** The first election of members that Vivarium starts is no outage, so the lanes begin after it. */
-function startOf({ members, failovers }: EnsembleView, drawn: DrawnLanes, nowMs: number): number {
-  const known = members.flatMap(({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? []);
+function startOf({ members, standing, failovers }: EnsembleView, drawn: DrawnLanes, nowMs: number): number {
+  const known = [...members, ...(standing.formerAddresses ?? [])].flatMap(
+    ({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? [],
+  );
   const firstMs = Math.min(...known.map(({ sinceMs }) => sinceMs + FIRST_ANSWERS_MS));
   const startedMs = failovers.findLast(({ cause }) => cause.kind === 'started')?.endedAtMs ?? 0;
   const joinedMs = drawn.members.map(

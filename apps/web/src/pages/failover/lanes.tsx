@@ -67,7 +67,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
         >
           <p className={css.who}>
             <Glyph kind={lane.state} size={18} />
-            <b className="mono cut" title={lane.member?.name}>
+            <b className="mono cut" title={lane.member?.name ?? lane.name}>
               {lane.name}
             </b>
             <small>{wordFor(lane, lane.state)}</small>
@@ -109,7 +109,10 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
       {hasClients && lanes.length > 1 ? (
         <p className={`${css.clients} ${css.total}`} data-testid="client-total">
           <span className="label">{ft('clients.total')} </span>
-          <ClientFigure lanes={lanes} isLive={isLive} />
+          <ClientFigure
+            lanes={isLive ? lanes.filter(({ member }) => member !== undefined) : lanes}
+            isLive={isLive}
+          />
         </p>
       ) : null}
       {children}

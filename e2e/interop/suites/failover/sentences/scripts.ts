@@ -118,10 +118,13 @@ async function freezeLeader(stage: Stage): Promise<void> {
   // Until it is replaced, the heading must say that the silent member leads.
   visitor.never.push('^zk\\d does not answer\\. 2 of 3 members serve\\.$');
   await members.freeze(leader);
-  await Promise.all([
-    visitor.read('Failover', visitor.heading, says(`^zk${leader.sid} does not answer.* leads`)),
-    delay(15_000),
-  ]);
+  const thaw = delay(15_000);
+  for (const heading of [
+    `^The leader zk${leader.sid} does not answer\\. 2 of 3 members serve\\.$`,
+    `^zk${leader.sid} does not answer\\. 2 of 3 members serve, zk[^${leader.sid}] leads\\.$`,
+  ])
+    await visitor.read('Failover', visitor.heading, says(heading));
+  await thaw;
   const thawedMs = Date.now();
   await mend(stage);
   await visitor.read('top bar', visitor.page.getByTestId('verdict'), says(WHOLE.source));
@@ -171,6 +174,13 @@ async function startWithoutQuorum(stage: Stage): Promise<void> {
   visitor.grade('Connect', servers, says(...members.set.pods.map(({ name }) => name)));
   await visitor.page.goBack();
   await mend(stage);
+  await visitor.read('top bar', visitor.page.getByTestId('verdict'), says(WHOLE.source));
+  await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 0$'));
+  await visitor.read(
+    'its lane',
+    visitor.page.getByTestId(`lane-${stage.link.connect}`),
+    says('[Nn]ot serving'),
+  );
 }
 
 /** The witness is the health check: it sends `srvr` to each member four times a second. */
