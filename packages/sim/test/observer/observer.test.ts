@@ -12,6 +12,7 @@ const PINNED_INCIDENTS = new Map<number, IncidentCase>([
   [112, ['wrongAddress', 'external']],
   [120, ['twoKills', 'external']],
   [194, ['startInOutage', 'external']],
+  [213, ['twoKills', 'external']],
   [236, ['startInOutage', 'external']],
   [241, ['pausedFollowers', 'external']],
   [259, ['stuckMember', 'embedded']],
@@ -31,7 +32,7 @@ describe('the observer in the simulator', { timeout: 300_000 }, () => {
     },
   );
 
-  it.each([1, 4, 21, 75, 79, 104, 121, 190])(
+  it.each([1, 4, 21, 75, 79, 104, 121, 190, 317])(
     'dates the failover around the suspension of seed %i truly',
     async (seed) => {
       expect([...(await simulateSuspension(seed)).violations]).toEqual([]);

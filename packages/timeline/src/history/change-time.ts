@@ -3,7 +3,7 @@ import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import { clamp, type DatedEvent } from '../model/event-times.ts';
 import type { Contact } from '../model/round.ts';
 import type { ChangeTime, PhasedState, StateChange } from '../model/state-change.ts';
-import { PAUSE_MS, READ_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, READ_MS } from '../model/waiting-times.ts';
 
 /** Estimates when a member entered its state, from the event that showed it. */
 export function timeOf(
@@ -32,7 +32,7 @@ export function timeOf(
   const wasUnseen = thread === null && (last?.state === 'unknown' || (isMute(last?.state) && !wasRefusing));
   // A paused member answers the waiting request when it resumes. A standalone server's pause has no witness.
   const mayHavePaused =
-    wallMs - askedMs >= PAUSE_MS ||
+    wallMs - askedMs >= BLIP_MS ||
     (last !== undefined && stateName(last) === 'silent') ||
     (isMute(last?.state) && condition.state === 'standalone');
   if (wasUnseen && mayHavePaused && !isMute(condition.state)) return at(wallMs, wallMs - askedMs);

@@ -12,7 +12,7 @@ import {
 } from '../truth.ts';
 import type { Link } from '../ways.ts';
 import type { Strike } from '../witnessed.ts';
-import { type Check, says, type Visitor } from './visitor.ts';
+import { type Check, says, spans, type Visitor } from './visitor.ts';
 
 /** How far a told length may be from the witness's, which polls four times a second on a busy machine. */
 const ERROR_MS = 1_500;
@@ -91,9 +91,13 @@ export async function readRecord(told: Case, outage: Outage): Promise<void> {
   const causes = looksLikeTunnel(told) ? [] : victims.map((sid) => `${nameOf(sid)}${AND_OTHERS} ${verb}`);
   const result =
     winner === null ? 'nothing was committed' : `${nameOf(winner)}(\\S* became leader|.* was elected)`;
-  const length = fits(outage, looksLikeTunnel(told));
+  const isUnobserved = (text: string): boolean => looksLikeTunnel(told) && text.includes('was not observed');
+  const containsElection = await spans(visitor, told.sinceMs + outage.maxMs - POLL_MS);
+  // An election that was not observed has two times instead of a length.
+  const length: Check = (text) =>
+    (isUnobserved(text) ? containsElection : fits(outage, looksLikeTunnel(told)))(text);
   await visitor.read('Failover', visitor.heading, (text) => [
-    ...says(looksLikeTunnel(told) ? '^(At|Between) \\d' : '^At \\d\\d:', ...causes, result)(text),
+    ...says(isUnobserved(text) ? '^Between \\d' : '^At \\d\\d:', ...causes, result)(text),
     ...length(text),
   ]);
   const wait = winner === null || endsProcess(how) ? [] : ['syncLimit'];
@@ -109,8 +113,6 @@ export async function readRecord(told: Case, outage: Outage): Promise<void> {
 /** A bound must be true, and is right only if it is close too. */
 function fits({ minMs, maxMs }: Outage, mayBeVague: boolean): Check {
   return (text) => {
-    // An election that was not observed has no length.
-    if (mayBeVague && text.includes('was not observed')) return says('[Bb]etween \\d')(text);
     const [, kind, minutes = 0, amount, unit] =
       /(about|at least|at most) (?:(\d+) min )?([\d.]+) (m?s)/.exec(text) ?? [];
     const ms = 60_000 * Number(minutes) + Number(amount) * (unit === 's' ? 1_000 : 1);

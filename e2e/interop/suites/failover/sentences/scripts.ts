@@ -10,7 +10,7 @@ import type { Cluster, Deployment } from '../cluster.ts';
 import { commandOver } from '../dashboard.ts';
 import { CHART, VMS } from '../set-ups.ts';
 import type { Link, Way } from '../ways.ts';
-import { type Check, says, type Visitor } from './visitor.ts';
+import { type Check, says, spans, type Visitor } from './visitor.ts';
 
 export interface Stage {
   readonly members: Cluster;
@@ -90,13 +90,8 @@ async function electInSleep(stage: Stage): Promise<void> {
     await members.stop(members.leader);
     await mend(stage);
   });
-  const electedMs = members.terms.at(-1)?.sinceMs;
-  const elected = await page.evaluate<string>(`new Date(${electedMs}).toTimeString().slice(0, 8)`);
-  const isBetween: Check = (text) => {
-    const [, from = '', to = ''] = /(\d\d:\d\d:\d\d)(?: and |– ?)(?:\S+ )??(\d\d:\d\d:\d\d)/.exec(text) ?? [];
-    const contains = from <= to ? from <= elected && elected <= to : from <= elected || elected <= to;
-    return [...says(`zk${members.leader.sid}`)(text), ...(contains ? [] : [`does not contain ${elected}`])];
-  };
+  const containsElection = await spans(visitor, members.terms.at(-1)?.sinceMs ?? 0);
+  const isBetween: Check = (text) => [...says(`zk${members.leader.sid}`)(text), ...containsElection(text)];
   visitor.never.push('at most');
   await visitor.read('Failover', visitor.heading, isBetween);
   await visitor.read('Elections', page.getByRole('row', { name: /was elected/ }), isBetween);

@@ -16,6 +16,16 @@ export const says =
   (text) =>
     patterns.filter((each) => !new RegExp(each, 'm').test(text)).map((each) => `lacks /${each}/`);
 
+/** Returns a check that a text names two times of day, between which `atMs` lies. */
+export async function spans({ page }: Visitor, atMs: number): Promise<Check> {
+  const time = await page.evaluate<string>(`new Date(${atMs}).toTimeString().slice(0, 8)`);
+  return (text) => {
+    const [, from = '', to = ''] = /(\d\d:\d\d:\d\d)(?: and |– ?)(?:\S+ )??(\d\d:\d\d:\d\d)/.exec(text) ?? [];
+    const contains = from <= to ? from <= time && time <= to : from <= time || time <= to;
+    return contains ? [] : [`does not contain ${time}`];
+  };
+}
+
 /** Somebody who goes from page to page during one cell, and notes each text and its flaws. */
 export class Visitor {
   readonly page: Page;
