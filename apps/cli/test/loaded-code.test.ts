@@ -1,5 +1,8 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { STATUS_HELP } from '../src/status-help.ts';
 
 /** Returns the code that importing a file of the bundle loads at once. */
 function loadedBy(entry: string): string {
@@ -25,4 +28,10 @@ it.each(['main.js', 'status-main.js', 'cli-command.js', 'server-command.js'])(
 
 it('the bundle of vivarium up has the parts that other commands must not load', () => {
   expect(largePartsIn(loadedBy('up.js'))).toEqual(LARGE_PARTS);
+});
+
+it('the separate entry of status prints the help of that command', () => {
+  const launcher = join(import.meta.dirname, '../bin/vivarium.js');
+  const printed = execFileSync(process.execPath, [launcher, 'status', '--help'], { encoding: 'utf8' });
+  expect(printed.trim()).toBe(STATUS_HELP.trim());
 });
