@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
-import { showsNoQuorum } from '../shared/stores/live.ts';
+import { live, showsNoQuorum } from '../shared/stores/live.ts';
 import { useShorten } from '../shared/stores/member-names.ts';
 import { titleNews } from '../shared/ui/page-title.ts';
 import { notify } from './notifications.ts';
@@ -23,16 +23,17 @@ export function useLeaderNews(verdict: VerdictView | undefined): void {
   const news = useStore(titleNews, (now) => now);
   useEffect(() => {
     if (verdict === undefined || verdict.kind === 'unknown') return;
+    const epoch = live.get().ensemble?.standing.epoch;
     const isLost = showsNoQuorum(verdict);
     if (isLost && !wasLost.current && leader.current !== null)
-      notify(t('title.noQuorum'), verdictSentence(verdict, t));
+      notify(`no quorum ${epoch}`, t('title.noQuorum'), verdictSentence(verdict, t));
     wasLost.current = isLost;
     if (verdict.kind !== 'led') return;
     const { leaderName } = verdict;
     if (leader.current !== null && leader.current !== leaderName) {
       const text = t('title.newLeader', { name: shorten(leaderName) });
       titleNews.set(text);
-      notify(text, verdictSentence(verdict, t));
+      notify(`leader ${leaderName} ${epoch}`, text, verdictSentence(verdict, t));
     }
     leader.current = leaderName;
   }, [verdict, t, shorten]);

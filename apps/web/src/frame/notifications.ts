@@ -7,8 +7,8 @@ const STORED = 'vivarium.notifications';
 /** Whether the browser shows a notification when the leader changes or the quorum is lost. */
 const wanted = createStore(lastingStorage.get(STORED) === 'true' && isAllowed());
 
-/** Whether the browser has the Notification API. Mobile browsers may still refuse to let a page use it. */
-export const canNotify = typeof Notification !== 'undefined';
+/** Whether the browser offers notifications, which needs HTTPS or localhost. Mobile browsers may still refuse them. */
+export const canNotify = typeof Notification !== 'undefined' && globalThis.isSecureContext;
 
 export function useNotifications(): boolean {
   return useStore(wanted, (now) => now);
@@ -22,13 +22,16 @@ export async function switchNotifications(on: boolean): Promise<boolean> {
   return isGranted;
 }
 
-/** Shows a notification if the user has enabled them. It appears only once, even if several tabs are open. */
-export function notify(title: string, body: string): void {
+/**
+ * Shows a notification if the user has enabled them.
+ * @param event the same in all tabs, and different for each event: a notification silently replaces one with its tag
+ */
+export function notify(event: string, title: string, body: string): void {
   if (!wanted.get() || !isAllowed()) return;
   try {
     const note = new Notification(title, {
       body,
-      tag: `vivarium ${location.host} ${here}`,
+      tag: `vivarium ${location.host} ${here} ${event}`,
       icon: `${base}favicon.svg`,
     });
     note.onclick = () => window.focus();

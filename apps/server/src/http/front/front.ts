@@ -169,4 +169,5 @@ function refuseUpgrade(socket: Duplex, why: Unavailable): void {
   socket.end(`HTTP/1.1 503 Service Unavailable\r\n${lines.join('')}\r\n${body}`, () => socket.destroy());
 }
 
-const KEEP_ALIVE_MS = 72_000;
+/** Outlasts a proxy's idle connections, or it would answer 502 now and then. Google's load balancer keeps them for 600 s. */
+const KEEP_ALIVE_MS = 620_000;
