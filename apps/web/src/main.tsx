@@ -7,6 +7,7 @@ import './shared/styles/tokens.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './frame/app.tsx';
+import { readTreeAhead } from './frame/read-tree-ahead.ts';
 import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
@@ -22,6 +23,7 @@ const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.
 if (!isHome) tree.session.start();
 if (location.pathname === pageAddress(`/c/${here}`) && location.search === '') readOverviewAhead(queries);
+if (location.pathname === pageAddress(`/c/${here}/tree`)) readTreeAhead(queries, tree);
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void speak(languageAtStart(), false).then(() =>
   createRoot(root).render(

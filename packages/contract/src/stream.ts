@@ -40,7 +40,13 @@ export type Since = Static<typeof since>;
 
 /** First message of a page on its WebSocket: the single-use ticket, and the stream position to resume from. */
 export const helloMessage = Type.Object(
-  { type: Type.Literal('hello'), ticket: Type.String({ maxLength: 128 }), since: Type.Optional(since) },
+  {
+    type: Type.Literal('hello'),
+    ticket: Type.String({ maxLength: 128 }),
+    since: Type.Optional(since),
+    /** Position at which the page's document was served. Asks for `missed` in the first reset. */
+    servedAt: Type.Optional(since),
+  },
   closed,
 );
 
@@ -194,6 +200,8 @@ export const resetMessage = Type.Object(
     health: Type.Optional(healthState),
     /** Stored files of this ensemble or of the whole server that could not be read whole. */
     fileProblems: Type.Optional(Type.Array(fileProblem)),
+    /** The changes since `servedAt` that need no `look`, if all are known. The page's earlier reads stay valid then. */
+    missed: Type.Optional(Type.Array(change)),
   },
   closed,
 );

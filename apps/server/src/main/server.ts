@@ -95,6 +95,7 @@ export class DashboardServer {
         added: () => server.added,
         visibleNames: (principal) => server.#names.filter((name) => shared.may(principal, 'view', name)),
         browserScopeOf: (name, principal) => server.#browserScopeOf(name, principal),
+        streamPositionOf: (name) => server.#servedAs(name)?.deps.hub,
         prepareOverview: (name) => server.#running.get(name)?.deps.onOverviewAsked(),
         firstCopy: options.firstCopy,
       });
@@ -197,10 +198,14 @@ export class DashboardServer {
     return this.#stack.close();
   }
 
-  #browserScopeOf(name: string, principal: Principal): string | undefined {
+  #servedAs(name: string): ServedEnsemble | undefined {
     const names = this.#names;
     const isAlias = name === EMBEDDED_NAME && !names.includes(name);
-    const served = this.#running.get(isAlias ? (names[0] ?? name) : name);
+    return this.#running.get(isAlias ? (names[0] ?? name) : name);
+  }
+
+  #browserScopeOf(name: string, principal: Principal): string | undefined {
+    const served = this.#servedAs(name);
     if (!served?.deps.may(principal, 'view')) return undefined;
     // A team's names are fixed by its configuration, and outlast a data folder that is not on a volume.
     return this.shared.team === null ? served.deps.browserScope : served.name;

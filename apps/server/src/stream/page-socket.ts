@@ -11,6 +11,7 @@ import {
   QUEUE_BYTES_MAX,
   type Right,
   type ServerMessage,
+  type Since,
 } from '@vivarium/contract';
 import type { WebSocket } from 'ws';
 import { faultOf } from '../base/faults.ts';
@@ -235,10 +236,9 @@ export class PageSocket implements Subscriber {
     clearTimeout(this.#hello);
     this.#isAdmitted = true;
     hub.add(this);
-    const { since } = message;
-    const missed = since?.stream === hub.stream ? hub.since(since.seq) : null;
+    const missed = this.#changesSince(message.since);
     if (missed === null) {
-      this.#reset();
+      this.#reset(message.servedAt);
       return;
     }
     // Send all missed znode changes: the server does not know which znodes the page showed before it reconnected.
@@ -248,7 +248,12 @@ export class PageSocket implements Subscriber {
     );
   }
 
-  #reset(): void {
+  #changesSince(position: Since | undefined): readonly Change[] | null {
+    const { hub } = this.#options;
+    return position?.stream === hub.stream ? hub.since(position.seq) : null;
+  }
+
+  #reset(servedAt?: Since): void {
     const { hub, state, shown, socket } = this.#options;
     this.#held = null;
     if (socket.bufferedAmount > 0) {
@@ -265,6 +270,8 @@ export class PageSocket implements Subscriber {
     const own = shown({ kind: 'guard', guard: message.guard });
     if (own.kind === 'guard') message.guard = own.guard;
     message.jobs = message.jobs.filter(this.#options.seesJob).map(this.#options.shownJob);
+    const missed = this.#changesSince(servedAt)?.filter((change) => this.#concerns(change));
+    if (missed !== undefined) message.missed = this.#asShown(missed);
     this.#seq = message.seq;
     this.#throttle.sent(message.nowMs);
     this.#send(message);
@@ -275,16 +282,21 @@ export class PageSocket implements Subscriber {
   }
 
   #sendBatch(changes: readonly Change[]): void {
-    const { hub, hide, shown, shownJob, socket } = this.#options;
+    const { hub, hide, socket } = this.#options;
     if (socket.bufferedAmount > 0 || this.#held !== null) {
       this.#hold(changes);
       return;
     }
-    const mine = changes.map((change) =>
-      change.kind === 'job' ? { ...change, job: shownJob(change.job) } : shown(change),
-    );
+    const mine = this.#asShown(changes);
     if (hide() === null) this.#sendText(batchBytes(this.#seq, hub.nowMs, mine));
     else this.#send({ type: 'batch', seq: this.#seq, nowMs: hub.nowMs, changes: mine });
+  }
+
+  #asShown(changes: readonly Change[]): Change[] {
+    const { shown, shownJob } = this.#options;
+    return changes.map((change) =>
+      change.kind === 'job' ? { ...change, job: shownJob(change.job) } : shown(change),
+    );
   }
 
   #hold(changes: readonly Change[]): void {

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import fastifyStatic from '@fastify/static';
-import { FILES_CAPABILITIES, LIVE_CAPABILITIES } from '@vivarium/contract';
+import { FILES_CAPABILITIES, LIVE_CAPABILITIES, type Since } from '@vivarium/contract';
 import type { FastifyPluginAsync } from 'fastify';
 import { basePathOf, type Served } from '../../auth/public-address.ts';
 import type { Principal } from '../../base/principal.ts';
@@ -30,6 +30,8 @@ interface PageRouteDeps extends Served {
   readonly firstCopy?: (() => Promise<string>) | undefined;
   /** Returns the key of the browser's storage for the ensemble at `/c/NAME`; undefined if this user sees none there. */
   readonly browserScopeOf?: (name: string, principal: Principal) => string | undefined;
+  /** Returns the present position of an ensemble's stream. */
+  readonly streamPositionOf?: (name: string) => Since | undefined;
   /** Begins to read what the Overview of an ensemble shows. */
   readonly prepareOverview?: (name: string) => void;
 }
@@ -84,10 +86,12 @@ export const pageRoutes =
         const scope = url === '/c/*' ? deps.browserScopeOf?.(name, principal) : undefined;
         if (scope !== undefined && params['*'] === name) deps.prepareOverview?.(name);
         const ofEnsemble = scope === undefined ? '' : ` data-scope="${scope}"`;
+        const position = scope === undefined ? undefined : deps.streamPositionOf?.(name);
+        const ofStream = position ? ` data-stream="${position.stream}" data-seq="${position.seq}"` : '';
         // The page chooses its frame, its menu and its storage by these, before its first request.
         const document = built.replace(
           '<html',
-          `<html data-capabilities="${capabilities.join(' ')}"${ofEnsemble}`,
+          `<html data-capabilities="${capabilities.join(' ')}"${ofEnsemble}${ofStream}`,
         );
         return reply
           .header('cache-control', 'no-store')

@@ -7,9 +7,20 @@ export const meQuery = queryOptions({ queryKey: ['me'], queryFn: () => get('/api
 export const signOutMutation = mutationOptions({ mutationFn: () => post('/api/leave', {}) });
 
 /** Fetches a single-use ticket, which authenticates a request that cannot send the key header. */
-export async function fetchTicket(): Promise<string> {
-  return (await post('/api/ticket', {})).ticket;
+export async function fetchTicket(signal?: AbortSignal): Promise<string> {
+  return (await post('/api/ticket', {}, signal)).ticket;
 }
+
+/** Browsers keep this many connections to one host. */
+const CONNECTIONS_MAX = 6;
+const PROBE_MS = 2_000;
+
+/**
+ * Fetches a ticket after the network may have dropped the browser's idle connections without notice. It sends a request
+ * on each of them, and aborts the unanswered ones, which closes their connections.
+ */
+export const probeForTicket = (): Promise<string> =>
+  Promise.any(Array.from({ length: CONNECTIONS_MAX }, () => fetchTicket(AbortSignal.timeout(PROBE_MS))));
 
 /** Returns the URL of the WebSocket, whose first message must contain a ticket. */
 export function streamAddress(): string {

@@ -50,10 +50,6 @@ export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<re
     () => [],
   );
 
-/** Fetches the data of several znodes in one request. */
-export const fetchData = (paths: string[], at: string | null) =>
-  post('/api/tree/data', at === null ? { paths } : { paths, at });
-
 /** Repeats a search for the given znodes. */
 export const fetchMatches = (body: MatchesBody, signal?: AbortSignal) =>
   post('/api/tree/matches', body, signal);
@@ -113,7 +109,9 @@ export const invalidateNode = (queries: QueryClient, path: string) =>
   queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey });
 
 /** Reads a znode again, also what is shown of it if its data may not be read. Rejects if that fails. */
-export function refetchNode(queries: QueryClient, path: string): Promise<void> {
+export async function refetchNode(queries: QueryClient, path: string): Promise<void> {
+  // Invalidating alone keeps a first request that is still on its way.
+  await queries.cancelQueries({ queryKey: nodeQuery(path).queryKey });
   void queries.invalidateQueries({ queryKey: nodeAccessQuery(path).queryKey });
   return queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey }, { throwOnError: true });
 }

@@ -1,6 +1,6 @@
 import type { PageMessage, ServerMessage, Since } from '@vivarium/contract';
 import { HEARTBEAT_MS } from '@vivarium/contract';
-import { fetchTicket, streamAddress } from '../api/sign-in.ts';
+import { fetchTicket, probeForTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { foldMessage, live } from './live.ts';
@@ -17,6 +17,8 @@ const LOOK_MS = 80;
 const PING_MS = 2_000;
 /** The page is not live once it may lack changes that are older than this, ms. */
 const BEHIND_MS = 2 * HEARTBEAT_MS;
+/** A socket or a request for a ticket counts as dead after this much silence, ms. */
+const DEAD_MS = 3 * HEARTBEAT_MS;
 
 /** What the page shows besides znodes. */
 type Topics = Pick<Look, 'recipes' | 'outline'>;
@@ -31,6 +33,8 @@ type Topics = Pick<Look, 'recipes' | 'outline'>;
 export class Session {
   #socket: WebSocket | null = null;
   #since: Since | null = null;
+  /** A position that precedes all reads of the page. Only the first attempt uses it: reads may have failed with that. */
+  #servedAt: Since | null = null;
   #stream = '';
   #failures = 0;
   /** Attempts in a row that got a ticket, but whose socket did not open. */
@@ -51,6 +55,8 @@ export class Session {
   #unsubscribe: (() => void)[] = [];
 
   start(): void {
+    const { stream, seq } = document.documentElement.dataset;
+    this.#servedAt = stream === undefined ? null : { stream, seq: Number(seq) };
     this.#closed = false;
     this.#entered = new BroadcastChannel('vivarium-entered');
     this.#entered.onmessage = () => {
@@ -60,7 +66,7 @@ export class Session {
     document.addEventListener('visibilitychange', this.#woken);
     this.#unsubscribe = [onMotion(this.#lookSoon), shownByView.subscribe(this.#lookSoon)];
     // The server has just served the page, so the socket need not wait until the ticket shows that it is reachable.
-    void this.#connect(new WebSocket(streamAddress()));
+    void this.#connect(fetchTicket(AbortSignal.timeout(DEAD_MS)), new WebSocket(streamAddress()));
   }
 
   stop(): void {
@@ -96,12 +102,17 @@ export class Session {
     return this.#socket === null && !this.#closed;
   }
 
-  async #connect(early?: WebSocket): Promise<void> {
+  get #seq(): number | undefined {
+    return (this.#since ?? this.#servedAt)?.seq;
+  }
+
+  async #connect(request = fetchTicket(AbortSignal.timeout(DEAD_MS)), early?: WebSocket): Promise<void> {
     let ticket: string;
     try {
-      ticket = await fetchTicket();
+      ticket = await request;
     } catch (error) {
       early?.close();
+      this.#servedAt = null;
       if (!this.#needsSocket) return;
       this.#unopened = 0;
       if (!(error instanceof ApiFault)) return this.#lost();
@@ -114,11 +125,18 @@ export class Session {
       early !== undefined && early.readyState <= WebSocket.OPEN ? early : new WebSocket(streamAddress());
     this.#socket = socket;
     this.#unopened += 1;
+    // Closing a socket that has not opened needs no handshake.
+    this.#watchdog = setTimeout(() => socket.close(), DEAD_MS);
     const greet = (): void => {
       this.#unopened = 0;
-      this.#send({ type: 'hello', ticket, ...(this.#since ? { since: this.#since } : {}) });
+      this.#send({
+        type: 'hello',
+        ticket,
+        ...(this.#since && { since: this.#since }),
+        ...(this.#servedAt && { servedAt: this.#servedAt }),
+      });
       this.#currentAtMs = Date.now();
-      this.#untold ??= { seq: this.#since?.seq };
+      this.#untold ??= { seq: this.#seq };
       this.#sendLook();
       this.#watch();
     };
@@ -156,16 +174,16 @@ export class Session {
     }
     if (message.type === 'reset') this.#stream = message.stream;
     this.#since = { stream: this.#stream, seq: message.seq };
-    if (message.type === 'reset') {
-      this.#untold &&= { seq: message.seq };
-      changes.tell({ kind: 'reread' });
-    }
-    if (message.type !== 'batch') return;
-    for (const change of message.changes) changes.tell(change);
+    this.#servedAt = null;
+    if (message.type === 'batch') for (const change of message.changes) changes.tell(change);
+    if (message.type !== 'reset') return;
+    if (message.missed === undefined) this.#untold &&= { seq: message.seq };
+    for (const change of message.missed ?? [{ kind: 'reread' }]) changes.tell(change);
   }
 
   #lost(isStarting = false): void {
     if (this.#closed) return;
+    this.#servedAt = null;
     const pauseMs = BACKOFF_MS[Math.min(this.#failures, BACKOFF_MS.length - 1)] ?? 16_000;
     this.#failures = isStarting ? 0 : this.#failures + 1;
     // Jitter keeps many pages from reconnecting at the same moment after a restart.
@@ -182,17 +200,27 @@ export class Session {
     this.#watchdog = setTimeout(
       () => {
         live.set({ ...live.get(), link: { state: 'stale' }, heardAtMs: this.#currentAtMs });
-        // A socket that is silent for this long is probably dead, so reconnect.
-        const leftMs = Math.max(HEARTBEAT_MS, heardAtMs + 3 * HEARTBEAT_MS - Date.now());
-        this.#watchdog = setTimeout(() => this.#socket?.close(), leftMs);
+        const leftMs = Math.max(HEARTBEAT_MS, heardAtMs + DEAD_MS - Date.now());
+        this.#watchdog = setTimeout(() => this.#replaceSocket(), leftMs);
       },
       this.#currentAtMs + BEHIND_MS - heardAtMs,
     );
   }
 
+  /** Does not wait for the socket's `close` event, which Chromium delays by 60 s if the server does not answer. */
+  #replaceSocket(): void {
+    const silent = this.#socket;
+    this.#socket = null;
+    silent?.close();
+    // Requests may hang too. Without a position, the server sends a reset, which restarts them.
+    this.#since = null;
+    this.#servedAt = null;
+    void this.#connect(probeForTicket());
+  }
+
   /** Waits for the last ping's answer, so that messages cannot pile up in a stalled link and arrive all at once. */
   #lookSoon = (): void => {
-    this.#untold ??= { seq: this.#since?.seq };
+    this.#untold ??= { seq: this.#seq };
     this.#telling ??= setTimeout(
       () => {
         this.#telling = undefined;

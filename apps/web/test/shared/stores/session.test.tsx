@@ -106,6 +106,24 @@ it('is stale without an answer to its ping, even if messages arrive, and replace
   expect(sockets).toHaveLength(2);
 });
 
+it.each([0, 3, 6])('replaces a silent socket within 20 s, with %i dead HTTP connections', async (dead) => {
+  vi.spyOn(sockets[0] as FakeSocket, 'close').mockReturnValue();
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), ms);
+    return controller.signal;
+  });
+  onTestFinished(() => timeout.mockRestore());
+  const network = vi.fn(fetch);
+  for (let at = 0; at < dead; at += 1)
+    network.mockImplementationOnce(
+      (_url, init) => new Promise((_, reject) => init?.signal?.addEventListener('abort', reject)),
+    );
+  vi.stubGlobal('fetch', network);
+  await vi.advanceTimersByTimeAsync(19_000);
+  expect(sockets[1]?.sent[0]).toEqual({ type: 'hello', ticket: 't' });
+});
+
 const FAILURES: Readonly<Record<string, () => Promise<Response>>> = {
   'a network error': () => Promise.reject(new TypeError('Failed to fetch')),
   'a gateway timeout': async () => new Response('', { status: 504 }),
