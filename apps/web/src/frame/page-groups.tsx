@@ -47,7 +47,7 @@ export function PageGroups({
 
 /** Returns the entry of the menu that the address belongs to. */
 export function useCurrentEntry(): MenuEntry | undefined {
-  return entryOf(pageAt(useLocation()));
+  return useLocation({ select: (place) => entryOf(pageAt(place)) });
 }
 
 interface EntryLinkProps {
@@ -61,8 +61,8 @@ interface EntryLinkProps {
 export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
   const name = t(nameOfEntry(entry));
-  const place = useStore(lastTreePlace, (now) => now);
   const [page] = entry.pages;
+  const place = useStore(lastTreePlace, (now) => (page.to === '/c/$conn/tree' ? now : undefined));
   return (
     <Link
       {...linkBack(page, place)}

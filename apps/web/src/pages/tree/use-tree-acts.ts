@@ -1,6 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
+import { nodeQuery } from '../../shared/api/tree.ts';
 import type { Row } from '../../shared/stores/known.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
@@ -33,6 +34,7 @@ export function useTreeActs(
   const pick = (path: string): void => {
     const { dataLength = 0, numChildren = 0 } = statOf(path) ?? {};
     const showsChildren = (search.tab ?? 'data') === 'data' ? dataLength === 0 : search.tab === 'children';
+    if (path !== cursor) void queries.prefetchQuery(nodeQuery(path));
     // Read a small folder together with its znode, instead of after it.
     if (showsChildren && path !== cursor && numChildren > 0 && numChildren <= LISTING_PAGE)
       void queries.prefetchQuery(listingQuery(path, numChildren));

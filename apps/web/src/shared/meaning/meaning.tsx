@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
+import { useDeferredValue } from 'react';
 import { meaningQuery } from '../api/application-page.ts';
 import { Copyable, useLocalText } from '../health/finding-parts.tsx';
 import { visible } from '../path.ts';
@@ -18,15 +19,17 @@ const EFFECTS_MAX = 3;
 export function MeaningLine({ path }: { readonly path: string }) {
   const t = useMeaningTexts();
   const local = useLocalText();
+  // The znode itself is requested and drawn first.
+  const askedPath = useDeferredValue(path);
   const { data, isPlaceholderData } = useQuery({
-    ...meaningQuery(path, usePastMoment()?.at ?? null),
+    ...meaningQuery(askedPath, usePastMoment()?.at ?? null),
     // The last line keeps its room, so that the tabs below it do not jump at each step through the tree.
     placeholderData: keepPreviousData,
   });
   const own = data?.own ?? null;
   if (own === null) return null;
   return (
-    <p className={css.line} data-testid="meaning" data-stale={isPlaceholderData}>
+    <p className={css.line} data-testid="meaning" data-stale={isPlaceholderData || askedPath !== path}>
       {local(own.text)}{' '}
       {own.id === null ? null : (
         <Link to="/c/$conn/applications" params={{ conn: here }} search={{ app: own.id }}>

@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
-import type { NodeView } from '@vivarium/contract';
 import { Plus } from 'lucide-react';
-import { useMemo, useRef } from 'react';
+import { useMemo } from 'react';
 import { nodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import { useLive } from '../../../shared/stores/live.ts';
+import { useStreamedNode } from '../../../shared/stores/streamed-node.ts';
 import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -29,17 +29,17 @@ export interface NodePaneProps {
 
 export function NodePane({ onCreate }: NodePaneProps) {
   const nt = useNodeTexts();
-  const { path, go } = usePlace();
+  const { path, search, go } = usePlace();
   const query = useQuery(nodeQuery(path));
   const block = useWriteBlock('edit', path);
   const canWrite = block === null;
-  const last = useLast(path, query.data);
-  const node = query.data ?? last;
-  const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && last !== undefined;
+  const needsRead = search.tab === 'acl' || search.tab === 'stat';
+  const node = useStreamedNode(query.isPending && !needsRead ? path : null) ?? query.data;
+  const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && node !== undefined;
   const isAway =
     isGone || (node === undefined && query.error !== null && faultOf(query.error).code !== 'NOAUTH');
   const isEphemeral = node !== undefined && ownerKind(node.stat.ephemeralOwner) === 'session';
-  const template = useMemo(() => (isGone ? templateOf(last) : null), [isGone, last]);
+  const template = useMemo(() => (isGone ? templateOf(node) : null), [isGone, node]);
   return (
     <Pane
       title={nt('pane.node')}
@@ -92,15 +92,6 @@ export function NodePane({ onCreate }: NodePaneProps) {
       ) : null}
     </Pane>
   );
-}
-
-/**
- * Returns the last known state of this path, so that the data and the draft of a deleted node stay visible.
- */
-function useLast(path: string, node: NodeView | undefined): NodeView | undefined {
-  const last = useRef<NodeView | undefined>(undefined);
-  if (node !== undefined) last.current = node;
-  return last.current?.path === path ? last.current : undefined;
 }
 
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */

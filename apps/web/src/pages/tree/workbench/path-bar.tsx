@@ -80,7 +80,7 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
   const [isScrolled, setScrolled] = useState(false);
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs for each path and width.
   useLayoutEffect(() => {
-    box.current?.scrollTo({ left: box.current.scrollWidth });
+    requestAnimationFrame(() => box.current?.scrollTo({ left: box.current.scrollWidth }));
   }, [box, path, width]);
   return (
     // biome-ignore lint/a11y: the keyboard has the button beside it.

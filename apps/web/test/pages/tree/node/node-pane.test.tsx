@@ -13,7 +13,9 @@ import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
 import { templateOf } from '../../../../src/pages/tree/node/template.ts';
 import { rememberView } from '../../../../src/pages/tree/node/value/chosen-views.ts';
 import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api/tree.ts';
+import { changes } from '../../../../src/shared/stores/changes.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
+import { type ZnodeNews, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
 import {
   button,
@@ -89,7 +91,62 @@ async function expectUndo(sent: object = guard): Promise<void> {
   expect([bench.posts.at(-1), toast.get()?.text]).toEqual([['/undo', { ...undo, guard: sent }], 'Undone']);
 }
 
+describe('a znode whose value a table has shown', () => {
+  const { stat } = nodeOf('listed');
+  const rows = new ZnodeView(() => ({}));
+  const send = (news: Partial<ZnodeNews>): void =>
+    changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat, ...news });
+
+  /** Opens it after `meanwhile`. Its own read stays unanswered. */
+  async function openAfter(meanwhile: () => void, tab = 'data'): Promise<void> {
+    onTestFinished(() => rows.hide());
+    await bench.show(<NodePane onCreate={ignore} />);
+    rows.show({ stats: ['/a'] });
+    send({ text: 'listed' });
+    meanwhile();
+    await settle();
+    rows.show({ focus: '/a' });
+    await bench.go(`tree?path=/a&tab=${tab}`);
+  }
+
+  it('appears before it is read, follows changes, and is saved against the version shown', async () => {
+    await openAfter(() => send({}));
+    expect(shown()).toBe('listed');
+    send({ stat: nodeOf('later', 4).stat, text: 'later' });
+    await settle();
+    expect(shown()).toBe('later');
+    type('mine');
+    await save();
+    expect(bench.posts).toMatchObject([['/tree/set', { path: '/a', version: 4 }]]);
+  });
+
+  it.each<[string, () => void, string?]>([
+    ['it has changed', () => send({ stat: { ...stat, mzxid: '0xff' } })],
+    ['its ACL has changed', () => send({ stat: { ...stat, aversion: 9 } })],
+    ['it was deleted', () => send({ change: 'deleted', stat: null })],
+    ['it is denied', () => send({ isDenied: true })],
+    ['it is masked', () => send({ text: null, isMasked: true })],
+    ['the value was cut', () => send({ text: 'list' })],
+    ['its row has left the view', () => rows.hide()],
+    ['changes were missed', () => changes.tell({ kind: 'reread' })],
+    ['the page is behind', () => report({ link: { state: 'stale' }, heardAtMs: 1 })],
+    ['its ACL is asked for', ignore, 'acl'],
+  ])('waits for its read if %s', async (_, meanwhile, tab) => {
+    await openAfter(meanwhile, tab);
+    expect(screen.queryByRole('tablist')).toBeNull();
+  });
+});
+
 describe('the editor of a znode', () => {
+  it('serves the next znode too, without the undo history of the last', async () => {
+    await open('old');
+    const first = editor();
+    type('mine');
+    bench.answers['/tree/node'] = () => ({ ...nodeOf('mine'), path: '/b' });
+    await bench.go('tree?path=/b');
+    expect([editor() === first, undoTyping(editor()), drafts.get('/b')]).toEqual([true, false, undefined]);
+  });
+
   it('reviews the write, sends exactly the typed bytes, and offers an undo', async () => {
     const text = ' 配置\r\nb \r\n';
     bench.answers['/tree/set'] = () => ({ stat: nodeOf(text, 4).stat, undo });

@@ -1,7 +1,7 @@
 import { history, historyField } from '@codemirror/commands';
 import { bracketMatching, indentUnit } from '@codemirror/language';
 import { highlightSelectionMatches, openSearchPanel, search } from '@codemirror/search';
-import { Annotation, Compartment, EditorState, type Extension, type Text } from '@codemirror/state';
+import { Annotation, Compartment, EditorState, type Extension, Text } from '@codemirror/state';
 import {
   drawSelection,
   EditorView,
@@ -23,13 +23,16 @@ import { editorCommands } from './commands.ts';
 import { hexMargins } from './hex-margins.ts';
 import { jsonFolding, toggleFolds } from './json-folding.ts';
 import { KEY_BINDINGS, passingTab } from './key-bindings.ts';
-import { grammarOf, jsonByLine } from './languages.ts';
+import { grammarOf, jsonByLine, jsonGrammar } from './languages.ts';
 import { codeLook } from './theme.ts';
 
 /** Longest text that is passed on at every key. Joining, patching and storing 1 MB would delay each key by 150 ms. */
 const EAGER_MAX = 65_536;
 /** Pause in typing after which a longer text is passed on. */
 const PAUSE_MS = 2_000;
+const NO_GRAMMAR: Extension = [];
+const grammar = new Compartment();
+const readOnly = new Compartment();
 
 /** Texts of CodeMirror's search panel. */
 const PHRASES = [
@@ -118,18 +121,18 @@ export function CodeArea(props: CodeAreaProps) {
   );
 }
 
-/** Adds the editor's styles to the document ahead of the first value, because that restyles the whole page. */
-export function mountStyles(): void {
-  const extensions = [jsonFolding(String), editing(), codeLook()];
-  new EditorView({ doc: '{\n}', extensions }).destroy();
+/** An editor that is not in use. The next value gets it with a new state, which costs less than a new editor. */
+let spareEditor: EditorView | undefined;
+
+/** Lays an editor out ahead of the first value. The first one restyles the whole page, and looks for its fonts. */
+export function prepareEditor(): void {
+  const extensions = [lineNumbers(), jsonFolding(String), jsonGrammar, EDITING, codeLook()];
+  spareEditor ??= new EditorView({ doc: '{\n"a": ["b", 1]\n}', extensions, parent: document.body });
+  spareEditor.coordsAtPos(0);
+  spareEditor.dom.remove();
 }
 
-const editing = (): Extension => [
-  drawSelection(),
-  bracketMatching(),
-  highlightSelectionMatches(),
-  search({ top: true }),
-];
+const EDITING = [drawSelection(), bracketMatching(), highlightSelectionMatches(), search({ top: true })];
 
 /** Takes Ctrl F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
 function useFindKey(view: RefObject<EditorView | null>): void {
@@ -151,7 +154,7 @@ function useFindKey(view: RefObject<EditorView | null>): void {
 function useEditor(props: CodeAreaProps, translated: () => Extension) {
   const { text, lineBreak, language, isReadOnly, folds, label, hint, caret } = props;
   const isHex = language === 'hex';
-  const isByLine = folds && text.length > EAGER_MAX;
+  const jsonColours = folds && text.length > EAGER_MAX ? jsonByLine : jsonGrammar;
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
   const latest = useRef(props);
@@ -159,49 +162,51 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   /** The last text that the editor received or passed on. */
   const known = useRef(text);
   const received = useRef(text);
-  const parts = useRef({ grammar: new Compartment(), readOnly: new Compartment() });
   // Use a layout effect, so that no key is lost when this editor replaces the plain one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: changes of `isReadOnly` are dispatched below.
   useLayoutEffect(() => {
-    const { grammar, readOnly } = parts.current;
     known.current = latest.current.text;
     const { extension, flush } = passingOn(latest, known);
     const doc = linesOf(known.current, lineBreak);
-    const editor = new EditorView({
-      ...(host.current === null ? {} : { parent: host.current }),
-      state: EditorState.create({
-        doc,
-        extensions: [
-          EditorState.lineSeparator.of(lineBreak),
-          EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
-          isHex ? hexMargins : lineNumbers(),
-          translated(),
-          highlightSpecialChars(),
-          isHex ? [] : highlightTrailingWhitespace(),
-          highlightActiveLine(),
-          history(),
-          keptHistory(caret, doc),
-          editing(),
-          EditorView.lineWrapping,
-          placeholder(hint),
-          keymap.of(KEY_BINDINGS),
-          passingTab(),
-          indentUnit.of(indentUnitOf(known.current)),
-          EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
-          grammar.of(isByLine ? jsonByLine : []),
-          readOnly.of(EditorState.readOnly.of(isReadOnly)),
-          codeLook(),
-          extension,
-        ],
-      }),
+    const state = EditorState.create({
+      doc,
+      extensions: [
+        EditorState.lineSeparator.of(lineBreak),
+        EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
+        isHex ? hexMargins : lineNumbers(),
+        translated(),
+        highlightSpecialChars(),
+        isHex ? [] : highlightTrailingWhitespace(),
+        highlightActiveLine(),
+        history(),
+        keptHistory(caret, doc),
+        EDITING,
+        EditorView.lineWrapping,
+        placeholder(hint),
+        keymap.of(KEY_BINDINGS),
+        passingTab(),
+        indentUnit.of(indentUnitOf(known.current)),
+        EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
+        grammar.of(language === 'json' ? jsonColours : NO_GRAMMAR),
+        readOnly.of(EditorState.readOnly.of(isReadOnly)),
+        codeLook(),
+        extension,
+      ],
     });
+    spareEditor?.setState(state);
+    const editor = spareEditor ?? new EditorView({ state });
+    spareEditor = undefined;
+    host.current?.append(editor.dom);
     view.current = editor;
     return () => {
       view.current = null;
       flush();
       if (editor.hasFocus) caret.current = editor.state.selection.main;
       LEFT_STATES.set(caret, editor.state);
-      editor.destroy();
+      // An editor with the focus may still hold input, such as that of an input method.
+      if (editor.hasFocus || spareEditor !== undefined) return editor.destroy();
+      editor.dom.remove();
+      spareEditor = editor;
     };
   }, [lineBreak, folds, isHex, label, hint, caret]);
   useLayoutEffect(() => {
@@ -217,25 +222,23 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
     caret.current = null;
   });
   useEffect(() => {
-    const { readOnly } = parts.current;
     if (view.current?.state.readOnly === isReadOnly) return;
     view.current?.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) });
   }, [isReadOnly]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a change of line breaks needs a new editor.
   useEffect(() => {
     let isCurrent = true;
-    const { grammar } = parts.current;
-    const colour = async () => {
-      const extension =
-        language === null || language === 'hex' ? [] : isByLine ? jsonByLine : await grammarOf(language);
+    const colour = (extension: Extension): void => {
       if (isCurrent && view.current !== null && grammar.get(view.current.state) !== extension)
         view.current.dispatch({ effects: grammar.reconfigure(extension) });
     };
-    void colour();
+    if (language === null || language === 'hex') colour(NO_GRAMMAR);
+    else if (language === 'json') colour(jsonColours);
+    else void grammarOf(language).then(colour);
     return () => {
       isCurrent = false;
     };
-  }, [language, lineBreak, folds, isByLine]);
+  }, [language, lineBreak, folds, jsonColours]);
   return { host, view };
 }
 
@@ -286,9 +289,7 @@ function takeOver(editor: EditorView, { anchor, head }: Caret): void {
   editor.focus();
 }
 
-function linesOf(text: string, lineBreak: string) {
-  return EditorState.create({ extensions: EditorState.lineSeparator.of(lineBreak) }).toText(text);
-}
+const linesOf = (text: string, lineBreak: string): Text => Text.of(text.split(lineBreak));
 
 /** Returns the change that leaves the equal ends of two texts alone, so that folds and the scroll position stay. */
 function changeTo(old: Text, next: Text) {

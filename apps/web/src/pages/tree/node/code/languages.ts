@@ -1,21 +1,18 @@
+import { json } from '@codemirror/lang-json';
 import { highlightingFor, indentService, StreamLanguage } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { Decoration, MatchDecorator, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import type { Language } from '@vivarium/values';
 
-/** Loads the grammar of a language on first use. */
-export async function grammarOf(language: Language): Promise<Extension> {
-  switch (language) {
-    case 'json':
-      return (await import('@codemirror/lang-json')).json();
-    case 'yaml':
-      return [(await import('@codemirror/lang-yaml')).yaml(), afterYamlComment];
-    case 'xml':
-      return (await import('@codemirror/lang-xml')).xml();
-    case 'properties':
-      return StreamLanguage.define((await import('@codemirror/legacy-modes/mode/properties')).properties);
-  }
+/** Loads with the editor, because most values with a syntax are JSON. */
+export const jsonGrammar: Extension = json();
+
+/** Loads the grammar of another language on first use. */
+export async function grammarOf(language: Exclude<Language, 'json'>): Promise<Extension> {
+  if (language === 'yaml') return [(await import('@codemirror/lang-yaml')).yaml(), afterYamlComment];
+  if (language === 'xml') return (await import('@codemirror/lang-xml')).xml();
+  return StreamLanguage.define((await import('@codemirror/legacy-modes/mode/properties')).properties);
 }
 
 /** Indents the line after a comment. The grammar ends a block before its last comment, and would go to column 1. */

@@ -3,8 +3,8 @@ import { lazyPart } from '../../../../shared/ui/lazy-part.tsx';
 import { untilLeft } from '../plain-area.tsx';
 
 export const CodeArea = lazyPart(async () => {
-  const { CodeArea, mountStyles } = await withWords(import('./code-area.tsx'));
-  mountStyles();
+  const { CodeArea, prepareEditor } = await withWords(import('./code-area.tsx'));
+  prepareEditor();
   await untilLeft();
   return CodeArea;
 });
