@@ -1,7 +1,7 @@
 import { Outlet } from '@tanstack/react-router';
 import { lacksOtherAddresses } from '@vivarium/timeline';
 import { Suspense } from 'react';
-import { useDemoFeed } from '../shared/demo/demo-store.ts';
+import { DemoFeed } from '../shared/demo/demo-store.ts';
 import { GuardButton } from '../shared/guard/guard-button.tsx';
 import {
   hasConnectionProblem,
@@ -60,7 +60,6 @@ export function Frame() {
   const at = useAt();
   const { isMoving } = useMotion();
   usePageKeys();
-  useDemoFeed();
   usePagesAhead();
   const page = (
     <>
@@ -95,6 +94,7 @@ export function Frame() {
         {isMissing ? <NoEnsemble /> : at === null ? page : <PastView at={at}>{page}</PastView>}
       </Shell>
       <ControlPrompt />
+      <DemoFeed />
     </>
   );
 }

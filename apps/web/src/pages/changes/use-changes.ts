@@ -1,12 +1,12 @@
-import { useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AUDIT_PAGE, type AuditQuery } from '@vivarium/contract';
 import { useEffect } from 'react';
 import type { Single } from '../../shared/activity/entry-line.ts';
 import { useLatest } from '../../shared/activity/use-latest.ts';
-import { auditQuery, auditRecordQuery, invalidateAudit } from '../../shared/api/audit.ts';
+import { auditQuery, auditRecordQuery } from '../../shared/api/audit.ts';
 import { useJob } from '../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { changes } from '../../shared/stores/changes.ts';
+import { useFollowedQuery } from '../../shared/stores/followed-query.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import type { AuditSearch } from '../../shared/url/page-search.ts';
 import {
@@ -18,31 +18,23 @@ import {
   wantsRecords,
   withEvents,
 } from './change-rows.ts';
-import { unhurried } from './unhurried.ts';
 
 const FOLLOW_MS = 10_000;
 
 /** Reads the changes that match a query, and keeps them current. Opened files have jobs, but no audit log. */
 export function useChanges(query: AuditQuery) {
-  const queries = useQueryClient();
+  const audit = auditQuery(wantsRecords(query) ? query : { ...query, actions: 'true' });
   const jobs = useLive((now) => now.jobs);
   const pages = useInfiniteQuery({
-    ...auditQuery(wantsRecords(query) ? query : { ...query, actions: 'true' }),
+    ...audit,
     enabled: sourceHas('writes'),
     // No message reports other people's single writes. Repeating a long search would cost too much.
     refetchInterval: ({ state }) => state.data?.pages.length === 1 && FOLLOW_MS,
   });
-  useEffect(() => {
-    const reread = unhurried(() => invalidateAudit(queries));
-    const stops = [
-      changes.on('guard', reread),
-      changes.on('job', ({ job }) => job.endedAtMs !== null && reread()),
-      changes.onMissed(reread),
-    ];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [queries]);
+  useFollowedQuery(audit, {
+    isOutdatedBy: (change) =>
+      change.kind === 'guard' || (change.kind === 'job' && change.job.endedAtMs !== null),
+  });
   const { data, hasNextPage, isFetching, isError, isLoading, fetchNextPage } = pages;
   const records = data?.pages.flatMap((page) => page.records) ?? [];
   const readTo = data?.pages.at(-1)?.readTo;

@@ -1,13 +1,11 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { OutlineView } from '@vivarium/contract';
 import { useEffect } from 'react';
+import { forgetEmptyOutline, outlineQuery } from '../../shared/api/outline.ts';
 import { pastOutlineQuery } from '../../shared/api/past.ts';
-import { createStore, useStore } from '../../shared/store.ts';
-import { changes } from '../../shared/stores/changes.ts';
+import { useFollowedQuery } from '../../shared/stores/followed-query.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-
-const outline = createStore<OutlineView | null>(null);
 
 /** Returns the tree summary for the past time that the page shows; null while loading and after an error. */
 export function usePastOutline(): { readonly outline: OutlineView | null; readonly error: Error | null } {
@@ -22,15 +20,17 @@ export function usePastOutline(): { readonly outline: OutlineView | null; readon
  */
 export function useOutline(): OutlineView | null {
   const { session } = useTree();
+  const queries = useQueryClient();
+  useFollowedQuery(outlineQuery, {
+    update: (change) => (change.kind === 'outline' ? change.outline : undefined),
+  });
   useEffect(() => {
-    const stop = changes.on('outline', (change) => outline.set(change.outline));
     session.look({ outline: true });
     return () => {
-      stop();
       session.look({ outline: false });
       // The next visit must not call the tree empty unless the server still does.
-      if (outline.get()?.applications.length === 0) outline.set(null);
+      forgetEmptyOutline(queries);
     };
-  }, [session]);
-  return useStore(outline, (now) => now);
+  }, [session, queries]);
+  return useQuery(outlineQuery).data ?? null;
 }

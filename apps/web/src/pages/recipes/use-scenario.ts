@@ -1,38 +1,22 @@
+import { useQuery } from '@tanstack/react-query';
 import type { ScenarioView } from '@vivarium/contract';
-import { useEffect } from 'react';
-import { fetchLastScenario, runScenarioMutation } from '../../shared/api/demo.ts';
+import { runScenarioMutation, scenarioQuery } from '../../shared/api/demo.ts';
+import { rereadQuery } from '../../shared/api/query-client.ts';
 import { type Submission, useSubmit } from '../../shared/api/use-submit.ts';
-import { createStore, useStore } from '../../shared/store.ts';
-import { changes } from '../../shared/stores/changes.ts';
-
-const run = createStore<ScenarioView | null>(null);
-
-function take(next: ScenarioView | null): void {
-  const before = run.get();
-  // Ignore an HTTP response that is older than the state already received over the WebSocket.
-  const isOlder =
-    next !== null && before !== null && before.id === next.id && next.facts.length < before.facts.length;
-  if (!isOlder) run.set(next);
-}
+import { useFollowedQuery } from '../../shared/stores/followed-query.ts';
 
 /** Returns the running or most recent demo scenario; null if none was run. */
 export function useScenario(): ScenarioView | null {
-  useEffect(() => {
-    const read = () =>
-      void fetchLastScenario().then(
-        (last) => take(last.run),
-        () => undefined,
-      );
-    read();
-    const stops = [changes.on('scenario', (change) => take(change.run)), changes.onMissed(read)];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, []);
-  return useStore(run, (now) => now);
+  useFollowedQuery(scenarioQuery, {
+    update: (change) => (change.kind === 'scenario' ? change.run : undefined),
+  });
+  return useQuery(scenarioQuery).data ?? null;
 }
 
-/** Starts demo scenarios, and shows their first state through `useScenario`. */
+/** Starts demo scenarios. It stays pending until `useScenario` has their state. */
 export function useRunScenario(): Submission<ScenarioView, ScenarioView['scenario']> {
-  return useSubmit({ ...runScenarioMutation, onSuccess: take });
+  return useSubmit({
+    ...runScenarioMutation,
+    onSuccess: (_run, _scenario, _, { client }) => rereadQuery(client, scenarioQuery),
+  });
 }

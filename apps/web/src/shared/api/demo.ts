@@ -1,12 +1,14 @@
-import { mutationOptions } from '@tanstack/react-query';
+import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { ScenarioId } from '@vivarium/contract';
 import { get, post, postMutation } from '../wire/call.ts';
 
-// The WebSocket updates the demo and its scenario, so both are in stores and not in the query cache.
+export const demoQuery = queryOptions({ queryKey: ['demo'], queryFn: () => get('/api/demo') });
 
-export const fetchDemo = () => get('/api/demo');
-
-export const fetchLastScenario = () => get('/api/demo/scenario');
+/** The running or most recent scenario; null if none was run. */
+export const scenarioQuery = queryOptions({
+  queryKey: ['scenario'],
+  queryFn: async () => (await get('/api/demo/scenario')).run,
+});
 
 export const switchDemoMutation = postMutation('/api/demo/switch');
 

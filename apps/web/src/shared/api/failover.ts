@@ -1,4 +1,4 @@
-import { type QueryClient, queryOptions, skipToken } from '@tanstack/react-query';
+import { queryOptions, skipToken } from '@tanstack/react-query';
 import { get } from '../wire/call.ts';
 import { ApiFault } from '../wire/fault.ts';
 
@@ -14,10 +14,3 @@ export const failoverQuery = (id: number | null) =>
     retry: (_failures, error) => error instanceof ApiFault && error.isPassing,
     retryDelay: RETRY_MS,
   });
-
-/** Fetches a record again. A running request ends first: it may be outdated, but cancelling could starve a slow link. */
-export async function invalidateFailover(queries: QueryClient, id: number): Promise<void> {
-  const { queryKey } = failoverQuery(id);
-  await queries.refetchQueries({ queryKey, fetchStatus: 'fetching' }, { cancelRefetch: false });
-  await queries.invalidateQueries({ queryKey }, { cancelRefetch: false });
-}

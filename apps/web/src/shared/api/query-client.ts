@@ -1,4 +1,4 @@
-import { hashKey, type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
+import { type DataTag, hashKey, type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
 
 /** Creates the cache of the page's queries. */
 export function createQueryClient(): QueryClient {
@@ -19,9 +19,22 @@ export interface KeyedQuery {
   readonly queryKey: QueryKey;
 }
 
+export interface QueryOf<Result> {
+  readonly queryKey: DataTag<QueryKey, Result, Error>;
+}
+
 export const hashOf = ({ queryKey }: KeyedQuery): string => hashKey(queryKey);
 
 /** Returns the cache's entry of a query. Its `fetch()` joins a request that is under way. */
 export function cachedQuery<T>(queries: QueryClient, { queryKey }: KeyedQuery): Query<T> | undefined {
   return queries.getQueryCache().find<T>({ queryKey });
+}
+
+export const cancelQuery = (queries: QueryClient, { queryKey }: KeyedQuery): Promise<void> =>
+  queries.cancelQueries({ queryKey });
+
+/** Reads a query again. A running request ends first: it may be outdated, but cancelling could starve a slow link. */
+export async function rereadQuery(queries: QueryClient, { queryKey }: KeyedQuery): Promise<void> {
+  await queries.refetchQueries({ queryKey, fetchStatus: 'fetching' }, { cancelRefetch: false });
+  await queries.invalidateQueries({ queryKey }, { cancelRefetch: false });
 }

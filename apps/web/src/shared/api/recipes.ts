@@ -6,9 +6,13 @@ import { get } from '../wire/call.ts';
 export const fetchFoundRecipes = (isAll: boolean) =>
   get('/api/recipes/found', { all: isAll ? 'true' : null });
 
-/** Fetches the recipe at a path, at the past time `at` or, if that is null, now. A null `as` detects its kind. */
-export const fetchRecipe = (path: string, as: RecipeKind | null, at: string | null, signal: AbortSignal) =>
-  get('/api/recipes', { path, as, at }, signal);
+/** The recipe at a path, at the past time `at` or, if that is null, now. A null `as` detects its kind. */
+export const shownRecipeQuery = (path: string | null, as: RecipeKind | null, at: string | null) =>
+  queryOptions({
+    queryKey: ['shown recipe', path, as, at],
+    queryFn: path === null ? skipToken : ({ signal }) => get('/api/recipes', { path, as, at }, signal),
+    gcTime: 0,
+  });
 
 export const pastRecipesQuery = (at: string | null) =>
   queryOptions({
@@ -20,6 +24,6 @@ export const pastRecipesQuery = (at: string | null) =>
 export const recipeQuery = (path: string) =>
   queryOptions({
     queryKey: ['recipe', path],
-    queryFn: ({ signal }) => fetchRecipe(path, null, null, signal),
+    queryFn: ({ signal }) => get('/api/recipes', { path }, signal),
     staleTime: 5_000,
   });

@@ -1,19 +1,12 @@
-import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect } from 'react';
-import { connectionQuery, invalidateConnection, updateConnection } from '../api/connection.ts';
-import { changes } from '../stores/changes.ts';
+import { useQuery } from '@tanstack/react-query';
+import { connectionQuery } from '../api/connection.ts';
+import { useFollowedQuery } from '../stores/followed-query.ts';
 
 /** Returns the ensemble's connection details and data sources, kept up to date over the WebSocket. */
 export function useConnection() {
-  const queries = useQueryClient();
-  useEffect(() => {
-    const stops = [
-      changes.on('means', ({ means }) => updateConnection(queries, { means })),
-      changes.onMissed(() => void invalidateConnection(queries)),
-    ];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [queries]);
+  useFollowedQuery(connectionQuery, {
+    update: (change, known) =>
+      change.kind === 'means' ? known && { ...known, means: change.means } : undefined,
+  });
   return useQuery(connectionQuery);
 }

@@ -1,12 +1,12 @@
-import type { UseMutationOptions } from '@tanstack/react-query';
+import { type UseMutationOptions, useQuery } from '@tanstack/react-query';
 import type { DemoView } from '@vivarium/contract';
 import { DEMO_ACTORS } from '@vivarium/contract';
 import { useCallback, useEffect } from 'react';
-import { fetchDemo, pauseDemoMutation, removeDemoMutation, switchDemoMutation } from '../api/demo.ts';
+import { demoQuery, pauseDemoMutation, removeDemoMutation, switchDemoMutation } from '../api/demo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { createStore, useStore } from '../store.ts';
 import { useCan } from '../stores/capabilities.ts';
-import { changes } from '../stores/changes.ts';
+import { useFollowedQuery } from '../stores/followed-query.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 
@@ -26,18 +26,12 @@ export function noteDemo(view: DemoView): void {
   demo.set({ view, wasSeen: demo.get().wasSeen || isRunning });
 }
 
-/** Keeps the state of the demo up to date. Called by only one component, in `frame/frame.tsx`. */
-export function useDemoFeed(): void {
-  const hasDemo = useCan('sandbox');
-  useEffect(() => {
-    if (!hasDemo) return;
-    const read = () => void fetchDemo().then(noteDemo, () => undefined);
-    read();
-    const stops = [changes.on('demo', (change) => noteDemo(change.demo)), changes.onMissed(read)];
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [hasDemo]);
+/** Keeps the state of the demo up to date. It is a component, so that a change does not render the whole frame. */
+export function DemoFeed(): null {
+  const { data } = useQuery({ ...demoQuery, enabled: useCan('sandbox') });
+  useFollowedQuery(demoQuery, { update: (change) => (change.kind === 'demo' ? change.demo : undefined) });
+  useEffect(() => data && noteDemo(data), [data]);
+  return null;
 }
 
 /** Returns the state of the demo; null if no demo client has run since the page was opened. */

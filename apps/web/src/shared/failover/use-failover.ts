@@ -1,31 +1,18 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { failoverQuery, invalidateFailover } from '../api/failover.ts';
-import { changes } from '../stores/changes.ts';
+import { failoverQuery } from '../api/failover.ts';
+import { rereadQuery } from '../api/query-client.ts';
+import { useFollowedQuery } from '../stores/followed-query.ts';
 import { useLive } from '../stores/live.ts';
 
-/** Minimum time between two fetches of an election's record while new events keep arriving, ms. */
-const REREAD_MS = 400;
-
-/** Fetches the record of an election. Refetches it when new events are recorded, at most every 400 ms. */
+/** Fetches the record of an election. Refetches it when new events are recorded. */
 export function useFailover(id: number | null) {
   const queries = useQueryClient();
   const summary = useLive((now) => now.ensemble?.failovers.find((each) => each.id === id));
   const query = useQuery(failoverQuery(id));
-  useEffect(() => {
-    let waiting: ReturnType<typeof setTimeout> | undefined;
-    const stop = changes.on('failoverMarks', (added) => {
-      if (added.id !== id || waiting !== undefined) return;
-      waiting = setTimeout(() => {
-        waiting = undefined;
-        void invalidateFailover(queries, id);
-      }, REREAD_MS);
-    });
-    return () => {
-      stop();
-      clearTimeout(waiting);
-    };
-  }, [queries, id]);
+  useFollowedQuery(failoverQuery(id), {
+    isOutdatedBy: (change) => change.kind === 'failoverMarks' && change.id === id,
+  });
   // A member's lane can change without a new event.
   const states = useLive(({ ensemble }) =>
     summary?.state === 'running'
@@ -35,7 +22,7 @@ export function useFailover(id: number | null) {
   const stamp = JSON.stringify({ ...summary, marks: 0, states });
   // biome-ignore lint/correctness/useExhaustiveDependencies: a changed summary means that the record has changed.
   useEffect(() => {
-    if (id !== null) void invalidateFailover(queries, id);
+    if (id !== null) void rereadQuery(queries, failoverQuery(id));
   }, [queries, id, stamp]);
   return query;
 }

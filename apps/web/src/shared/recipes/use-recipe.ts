@@ -1,7 +1,8 @@
+import { useQuery } from '@tanstack/react-query';
 import type { Fault, FollowedRecipe, RecipeKind, RecipeView } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
-import { fetchRecipe } from '../api/recipes.ts';
-import { changes } from '../stores/changes.ts';
+import { shownRecipeQuery } from '../api/recipes.ts';
+import { useFollowedQuery } from '../stores/followed-query.ts';
 import type { Session } from '../stores/session.ts';
 import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
@@ -29,8 +30,6 @@ function follow(session: Session, recipe: FollowedRecipe): () => void {
   };
 }
 
-const NOTHING: Followed = { view: null, fault: null, isGone: false };
-
 /**
  * Returns the state of the recipe at a path, live or at the past time that the page shows. Subscribes to live updates
  * while the component is mounted.
@@ -38,38 +37,19 @@ const NOTHING: Followed = { view: null, fault: null, isGone: false };
 export function useRecipe(path: string | null, as: RecipeKind | null): Followed {
   const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
-  const [state, setState] = useState(NOTHING);
-  useEffect(() => {
-    setState(NOTHING);
-    if (path === null) return;
-    const abort = new AbortController();
-    const take = (view: RecipeView) =>
-      setState((before) => {
-        const isGone =
-          view.facts.kind === 'none' && before.view !== null && before.view.facts.kind !== 'none';
-        return isGone ? { ...before, isGone: true } : { view, fault: null, isGone: false };
-      });
-    const read = () => {
-      fetchRecipe(path, as, at, abort.signal).then(take, (error: unknown) => {
-        if (!abort.signal.aborted) setState((before) => ({ ...before, fault: faultOf(error) }));
-      });
-    };
-    if (at !== null) {
-      read();
-      return () => abort.abort();
-    }
-    const stops = [
-      changes.on('recipe', ({ recipe }) => {
-        if (recipe.path === path && recipe.as === as) take(recipe);
-      }),
-      changes.onMissed(read),
-    ];
-    stops.push(follow(session, { path, as }));
-    read();
-    return () => {
-      abort.abort();
-      for (const stop of stops) stop();
-    };
-  }, [path, as, session, at]);
-  return state;
+  const query = shownRecipeQuery(path, as, at);
+  const { data = null, error } = useQuery(query);
+  const isLive = path !== null && at === null;
+  useFollowedQuery(query, {
+    update: (change) =>
+      isLive && change.kind === 'recipe' && change.recipe.path === path && change.recipe.as === as
+        ? change.recipe
+        : undefined,
+  });
+  useEffect(() => (isLive ? follow(session, { path, as }) : undefined), [isLive, session, path, as]);
+  const isEmpty = data?.facts.kind === 'none';
+  const [lastSeen, setLastSeen] = useState<RecipeView | null>(null);
+  if (!isEmpty && lastSeen !== data) setLastSeen(data);
+  const isGone = isEmpty && lastSeen !== null;
+  return { view: isGone ? lastSeen : data, fault: error && faultOf(error), isGone };
 }

@@ -4,6 +4,7 @@ type Kind = Change['kind'];
 type Of<K extends Kind> = Extract<Change, { kind: K }>;
 
 const listeners = new Map<Kind, Set<(change: Change) => void>>();
+const listenersOfAll = new Set<(change: Change) => void>();
 
 /**
  * Delivers changes from the WebSocket to components that draw them directly. The changes bypass React state, so that
@@ -12,6 +13,11 @@ const listeners = new Map<Kind, Set<(change: Change) => void>>();
 export const changes = {
   tell(change: Change): void {
     for (const listener of listeners.get(change.kind) ?? []) listener(change);
+    for (const listener of listenersOfAll) listener(change);
+  },
+  onAny(listener: (change: Change) => void): () => void {
+    listenersOfAll.add(listener);
+    return () => listenersOfAll.delete(listener);
   },
   /** Subscribes to changes of one kind. Returns a function that unsubscribes. */
   on<K extends Kind>(kind: K, listener: (change: Of<K>) => void): () => void {

@@ -1,0 +1,52 @@
+import { useQueryClient } from '@tanstack/react-query';
+import type { Change } from '@vivarium/contract';
+import { useEffect, useEffectEvent } from 'react';
+import { cancelQuery, hashOf, type QueryOf, rereadQuery } from '../api/query-client.ts';
+import { changes } from './changes.ts';
+import { useZnodeView } from './znode-view.ts';
+
+/** Shortest time between two reads of an outdated result, ms. */
+const PAUSE_MS = 400;
+
+/** The effect of the stream's changes on the result of a query. */
+interface QueryRules<Result> {
+  /** Returns the result after a change that carries it, or a part of it; undefined for any other change. */
+  readonly update?: (change: Change, known: Result | undefined) => Result | undefined;
+  /** Chooses the changes after which the result must be read again. */
+  readonly isOutdatedBy?: (change: Change) => boolean;
+}
+
+/**
+ * Keeps a query current through a view, while the component is mounted. A response may be older than a change that
+ * arrived during its request, so that change is applied to it again, or leads to another request.
+ */
+export function useFollowedQuery<Result>(
+  query: QueryOf<Result>,
+  { update, isOutdatedBy }: QueryRules<NoInfer<Result>>,
+): void {
+  const queries = useQueryClient();
+  const view = useZnodeView(
+    {},
+    {
+      pauseMs: PAUSE_MS,
+      read: () => rereadQuery(queries, query),
+      // The request of a lost connection may hang.
+      onMissed: () => void cancelQuery(queries, query).then(() => view.reload()),
+    },
+  );
+  const hash = hashOf(query);
+  const onChange = useEffectEvent((change: Change): void => {
+    if (isOutdatedBy?.(change)) void view.reload();
+    const cached = queries.getQueryCache().get<Result>(hash);
+    if (cached === undefined || update === undefined) return;
+    const apply = (): void => {
+      const next = update(change, cached.state.data);
+      if (next !== undefined) cached.setData(next, { manual: true });
+    };
+    apply();
+    if (cached.state.fetchStatus === 'fetching') cached.fetch().then(apply, apply);
+  });
+  useEffect(() => changes.onAny((change) => onChange(change)), []);
+  // The next reader must not take a result for current that nobody has followed.
+  useEffect(() => () => queries.getQueryCache().get(hash)?.invalidate(), [queries, hash]);
+}
