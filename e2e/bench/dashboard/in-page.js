@@ -35,13 +35,14 @@
 
     /**
      * Resolves with the time of the first paint in which an element matches the selector and, if `text` is given, its
-     * text or value starts with it.
+     * text or value starts with it. Line breaks of a value are ignored, because the editor's text has none.
      */
     painted: (selector, text) =>
       new Promise((resolve) => {
         const isThere = () => {
           for (const each of document.querySelectorAll(selector)) {
-            if (text === undefined || (each.value ?? each.textContent).startsWith(text)) return true;
+            if (text === undefined) return true;
+            if ((each.value?.replaceAll('\n', '') ?? each.textContent).startsWith(text)) return true;
           }
           return false;
         };

@@ -9,6 +9,7 @@ import { measureFar } from './far-case.ts';
 import { measureFirstRows, measureFollowing } from './following-cases.ts';
 import { measureImports } from './import-case.ts';
 import { measureOpenPage } from './open-page-case.ts';
+import { measureOpening } from './opening-case.ts';
 import { measureOutages } from './outage-cases.ts';
 import { Outcomes } from './outcome.ts';
 import { measurePast } from './past-case.ts';
@@ -76,6 +77,7 @@ const ALL_CASES = [
   'start',
   'visit',
   'latency',
+  'opening',
   'rest',
   'overview',
   'failover-cpu',
@@ -117,6 +119,7 @@ export async function measureDashboard(
     if (named.includes('clone')) await measureClone(comparison);
     if (wanted('visit')) await measureVisit(browser, comparison);
     if (wanted('latency')) await measureFarVisit(browser, comparison);
+    if (wanted('opening')) await measureOpening(browser, comparison);
     if (wanted('rest')) await measureRest(browser, sizes.restMs, outcomes);
     if (wanted('overview')) await measureOpenPage('Overview', 6 * sizes.restMs, comparison);
     if (wanted('failover-cpu')) await measureOpenPage('Failover', 6 * sizes.restMs, comparison);

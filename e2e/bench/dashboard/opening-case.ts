@@ -1,0 +1,132 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Browser, Page } from 'playwright';
+import { freshDirectory, installApacheVersion } from '../../harness/index.ts';
+import { Relay } from '../../harness/relay.ts';
+import { Vivarium } from '../../harness/vivarium-up.ts';
+import { DAILY_TREE, dailyTree } from '../daily-tree.ts';
+import { Site } from '../watching/site.ts';
+import type { ComparedCase, Comparison, Note } from './comparison.ts';
+import { clickToPaint, metered } from './stage.ts';
+import { rowOf } from './tree-cases.ts';
+
+const APACHE = '3.9.6';
+const ROUND_TRIP_MS = 150;
+const BYTES_PER_SECOND = 625_000;
+/** Time that the user looks at the tree, and at a value, ms. */
+const PAUSES_MS = { tree: 1_000, value: 250 };
+/** Repeat interval of a held key, ms. */
+const KEY_MS = 33;
+const { root: FOLDER, count: COUNT } = DAILY_TREE.config;
+const AWAY = `${ROUND_TRIP_MS} ms away`;
+
+const FIRST = { name: 'open the first znode', ratioMax: 0.45 };
+const NEXT = { name: 'open the next znode', ratioMax: 0.35 };
+const UNLISTED = { name: 'open the next znode, whose value no table has shown', ratioMax: null };
+const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
+const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: 0.4 };
+const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
+const FAR_UNLISTED = {
+  name: `open the first znode, whose value no table has shown, ${AWAY}`,
+  ratioMax: null,
+};
+
+/** Measures clicks on small znodes of a large tree on Apache's server, from a browser that is near and one that is far. */
+export async function measureOpening(browser: Browser, comparison: Comparison): Promise<void> {
+  await installApacheVersion(APACHE);
+  await Site.during(APACHE, 1, async ({ server, processes }) => {
+    await processes.fill(dailyTree());
+    // Background reads would fall into an arbitrary case.
+    const flags = ['--connect', server.address, '--admin-port', '0', '--no-background-reads'];
+    await comparison.inTurns(async (checkout, note) => {
+      const vivarium = await Vivarium.ofCheckout(freshDirectory('opening'), checkout, ...flags);
+      const port = Number(new URL(vivarium.url).port);
+      const network = await Relay.before(port, { bytesPerSecond: BYTES_PER_SECOND });
+      network.latencyMs = ROUND_TRIP_MS;
+      const context = await metered(browser);
+      try {
+        const page = await context.newPage();
+        await vivarium.open(page, '/favicon.svg');
+        await measureNear(new Visit(page, vivarium.origin, note));
+        await measureFar(new Visit(page, `http://${network.address}`, note));
+      } finally {
+        await context.close();
+        await Promise.all([network.close(), vivarium.discard()]);
+      }
+    });
+  });
+}
+
+async function measureNear(visit: Visit): Promise<void> {
+  await visit.openFolder();
+  await visit.click(FIRST, 0);
+  for (const at of [1, 2, 3]) await visit.click(NEXT, at);
+  await visit.load(pathOf(0));
+  await delay(PAUSES_MS.tree);
+  for (const at of [3, 2, 1]) await visit.click(UNLISTED, at);
+  await visit.holdArrowKey(HELD);
+}
+
+async function measureFar(visit: Visit): Promise<void> {
+  await visit.openFolder();
+  await visit.click(FAR_FIRST, 0);
+  await visit.load('/', FAR_RETURN);
+  await delay(PAUSES_MS.tree);
+  await visit.click(FAR_UNLISTED, 1);
+}
+
+const pathOf = (at: number): string => `${FOLDER}/service-${at}`;
+const nowMs = (): number => performance.timeOrigin + performance.now();
+
+/** Returns the selector and the beginning of a formatted value. A text area shows it until the editor has loaded. */
+const shownValue = (at: number): [string, string] => ['#editor', `{  "name": "service-${at}"`];
+
+/** One user's steps on the page Tree. */
+class Visit {
+  readonly #page: Page;
+  readonly #origin: string;
+  readonly #note: Note;
+
+  constructor(page: Page, origin: string, note: Note) {
+    this.#page = page;
+    this.#origin = origin;
+    this.#note = note;
+  }
+
+  async load(path: string, of?: ComparedCase): Promise<void> {
+    await this.#page.goto('about:blank');
+    const startedMs = nowMs();
+    await this.#page.goto(`${this.#origin}/c/local/tree?path=${path}`, { waitUntil: 'commit' });
+    const paintedMs = await this.#painted(rowOf('/app'));
+    if (of !== undefined) this.#note(of, paintedMs - startedMs);
+  }
+
+  /** Opens the address of the folder, which shows its table, and expands its row. */
+  async openFolder(): Promise<void> {
+    await this.load(FOLDER);
+    await this.#page.locator(`${rowOf(FOLDER)} [data-open]`).click();
+    await this.#painted(rowOf(pathOf(0)));
+    await delay(PAUSES_MS.tree);
+  }
+
+  async click(of: ComparedCase, at: number): Promise<void> {
+    this.#note(of, await clickToPaint(this.#page, this.#page.locator(rowOf(pathOf(at))), ...shownValue(at)));
+    await delay(PAUSES_MS.value);
+  }
+
+  /** Moves from the second znode to the last. Like a keyboard, it does not wait for the page. */
+  async holdArrowKey(of: ComparedCase): Promise<void> {
+    const painted = this.#painted(...shownValue(COUNT - 1));
+    const repeats: Promise<void>[] = [];
+    while (repeats.length < COUNT - 2) {
+      await delay(KEY_MS);
+      repeats.push(this.#page.keyboard.down('ArrowDown'));
+    }
+    const releasedMs = nowMs();
+    await Promise.all([...repeats, this.#page.keyboard.up('ArrowDown')]);
+    this.#note(of, (await painted) - releasedMs);
+  }
+
+  #painted(...selectorAndText: string[]): Promise<number> {
+    return this.#page.evaluate(`meter.painted(...${JSON.stringify(selectorAndText)})`);
+  }
+}
