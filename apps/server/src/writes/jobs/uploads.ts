@@ -10,8 +10,9 @@ import { diskFault } from '../../storage/files/disk-fault.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
 import type { UploadChoice } from '../transfer/found-node.ts';
-import { checkedHead, type UploadHead } from '../transfer/stored-upload.ts';
+import { checkedHead } from '../transfer/stored-upload.ts';
 import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
+import type { UploadHead } from '../transfer/upload-head.ts';
 import { newId } from './job-runner.ts';
 
 const UPLOADS_KEPT = 20;

@@ -17,9 +17,8 @@ import { Intake, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import { readerFor, recognise, START_BYTES } from './recognise.ts';
-import type { UploadHead } from './stored-upload.ts';
+import type { UploadHead } from './upload-head.ts';
 
-export const UPLOAD_VERSION = 1;
 const WINDOW_BYTES = 1_048_576;
 /** The first bytes of a ZIP archive: an entry, the end of an empty archive, or the mark of a split one. */
 const ZIP_STARTS = ['PK\x03\x04', 'PK\x05\x06', 'PK\x07\x08'];
@@ -151,7 +150,7 @@ async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promis
   const root = intake.top();
   const head: UploadHead = {
     format: 'vivarium-upload',
-    version: UPLOAD_VERSION,
+    version: 1,
     source,
     root,
     nodes: slices.size,
