@@ -76,6 +76,20 @@ it.each([
   expect(rollout.lasts(30, ['follower', 'leader', 'closed']).states[2]).toBe(later);
 });
 
+it.each([
+  ['dropped', 'closed'],
+  ['timeout', 'leftOut'],
+] as const)(
+  'gives containers whose ports all closed after requests ended as %s the reason %s',
+  (seen, reason) => {
+    const { view } = new Rollout((id) => `localhost:218${id}`)
+      .lasts(2, [seen, seen, seen])
+      .lasts(2, ['closed', 'closed', 'closed'])
+      .lasts(1, ['looking', 'dropped', 'dropped']);
+    expect(view.members[2]?.condition.reason).toBe(reason);
+  },
+);
+
 it('reports a lost quorum if the last pod waits in vain for those whose forwards have ended', () => {
   const rollout = new Rollout()
     .lasts(15, ['follower', 'leader', 'closed'])

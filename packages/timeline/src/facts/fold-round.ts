@@ -143,12 +143,12 @@ function contactAfter(
       const { wasClosed: _wasClosed, closedMs: _closedMs, ...open } = saying('nothing');
       const hasHung = !isClosedPort(event) && wallMs - askedMs > BLIP_MS;
       if (hasHung && wasTunnelClosed(event.member, view)) return open;
+      const wasSilent = known?.said === 'nothing' && known.isDropping !== true;
       return {
         ...saying('nothing'),
+        isDropping: !wasSilent && !hasHung && event.reason.code === 'closedUnanswered',
         ...(isClosedPort(event) ? { wasClosed: true } : {}),
-        ...(isClosedPort(event) && known?.said === 'nothing' && known.wasClosed !== true
-          ? { closedMs: wallMs }
-          : {}),
+        ...(isClosedPort(event) && wasSilent && known.wasClosed !== true ? { closedMs: wallMs } : {}),
         ...(kind === 'refused' ? { refusedMs: askedMs } : {}),
         ...(known?.said === 'leader' ? { wasLeader: true } : {}),
       };

@@ -12,7 +12,9 @@ export interface Contact {
   readonly askedMs: number;
   /** Set if its port was closed at some time since its last answer. */
   readonly wasClosed?: true;
-  /** When its port was first found closed, if it had stopped answering before. */
+  /** Whether each request since its last answer was dropped at once, as by the proxy of a container that stops. */
+  readonly isDropping?: boolean;
+  /** When its port was first found closed, if it had stopped answering in another way before. */
   readonly closedMs?: number;
   /** When the latest request was sent that its own port refused, also if it has answered since. */
   readonly refusedMs?: number | undefined;

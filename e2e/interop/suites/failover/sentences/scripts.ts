@@ -173,7 +173,7 @@ async function startWithoutQuorum(stage: Stage): Promise<void> {
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says(' 0$'));
   await visitor.read(
     'its lane',
-    visitor.page.getByTestId(`lane-${stage.link.connect}`),
+    visitor.page.getByTestId(`lane-${stage.link.connect}:${CLIENT_PORT}`),
     says('[Nn]ot serving'),
   );
 }
