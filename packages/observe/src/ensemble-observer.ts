@@ -315,7 +315,8 @@ function showsChange({ members, epoch }: EnsembleView, event: TimelineEvent): bo
     case 'statusUnavailable':
       return isAbsent(event.kind) && event.kind !== member.failure?.kind;
     case 'statusPolled':
-      return member.failure !== null || (epoch !== null && epochOf(event.status.zxid as Zxid) > epoch);
+      if (member.failure !== null || member.condition.state === 'silent') return true;
+      return epoch !== null && epochOf(event.status.zxid as Zxid) > epoch;
     case 'voteSeen':
       return member.stance !== null && (event.state === 'looking' || event.round !== member.stance.round);
     default:
@@ -326,7 +327,9 @@ function showsChange({ members, epoch }: EnsembleView, event: TimelineEvent): bo
 /** Whether an event rests on a request from before the latest suspension, and so cannot be dated. */
 function predatesSuspension({ suspension }: EnsembleView, event: TimelineEvent): boolean {
   const { type, atMs, askedAtMs, sinceAtMs = atMs, resolutionMs = 0 } = event;
-  const sentAtMs = type === 'sessionSilent' ? sinceAtMs - resolutionMs : askedAtMs;
+  // A vote can have waited in its socket until the election is over.
+  const isUnasked = type === 'sessionSilent' || (type === 'voteSeen' && event.state === 'looking');
+  const sentAtMs = isUnasked ? sinceAtMs - resolutionMs : askedAtMs;
   return suspension !== undefined && sentAtMs !== undefined && sentAtMs < suspension.untilAtMs;
 }
 

@@ -61,6 +61,8 @@ function withVote(member: MemberView, event: VoteSeen): MemberView {
   const isPolled =
     member.failure === null ? member.version !== null : member.failure.kind !== 'not-whitelisted';
   if (isPolled) {
+    // After a suspension there is no status yet that the vote could contradict.
+    if (member.mode === null && member.failure === null) return { ...member, stance };
     const isServing = member.failure === null && member.mode === mode && !isOnItsWay(member);
     return { ...member, phase: isServing ? 'broadcast' : 'synchronization', vote: null, stance };
   }
