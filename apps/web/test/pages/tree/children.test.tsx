@@ -235,12 +235,11 @@ it.each([
   expect(draft ? `${draft.baseText} → ${draft.text}` : 'one').toBe(shown);
 });
 
-it('the shortcuts of the page work in a table until a cell is edited', async () => {
+it('a letter begins the edit of a row, but a question mark still lists the shortcuts', async () => {
   await showTable();
   const reachesPage = (key: string): boolean => fireEvent.keyDown(screen.getByRole('grid'), { key });
   reachesPage('Home');
-  expect([...'?.gtx'].map(reachesPage)).toEqual([true, true, true, true, false]);
-  fireEvent.keyDown(screen.getByLabelText('Value of b'), { key: 'Escape' });
+  expect(reachesPage('?')).toBe(true);
   expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);
 });
 

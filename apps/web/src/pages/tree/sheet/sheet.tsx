@@ -6,7 +6,7 @@ import { live, useLive } from '../../../shared/stores/live.ts';
 import { draftOver } from '../../../shared/stores/row-edits.ts';
 import { treePlace } from '../../../shared/stores/tree-place.ts';
 import { writeBlockOf } from '../../../shared/stores/write-block.ts';
-import { useShortcutKeys } from '../../../shared/ui/letter-keys.ts';
+import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
@@ -53,7 +53,6 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const selection = usePicking(picking, table.isBusy === true, indexOf);
   const runKey = useActionKeys();
   const [cell, setCell] = useState<OpenCell | null>(null);
-  const isShortcut = useShortcutKeys(cell !== null);
   const [pointed, setPointed] = useState(-1);
   const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (now) => now?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
@@ -93,7 +92,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     const { key, shiftKey: shift } = event;
     const ctrl = event.ctrlKey || event.metaKey;
     const action = actionOfKey({ key, ctrl, shift });
-    const typed = !ctrl && key.length === 1 && !isShortcut(event) ? key : undefined;
+    const typed = !ctrl && key.length === 1 && !(key === '?' && takesLetters(event.target)) ? key : undefined;
     // The browser then pastes into the cell, or composes there.
     if ((ctrl && key === 'v') || key === 'Process') begin(row);
     if (action !== undefined) runKey(action, row.path);
