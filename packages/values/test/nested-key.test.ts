@@ -5,10 +5,14 @@ import { findNestedKey } from '../src/index.ts';
 
 const name = fc.constantFrom('a', 'b', 'ab', 'a.b');
 const { settings } = fc.letrec<{ settings: Record<string, unknown> }>((tie) => ({
-  settings: fc.dictionary(name, fc.oneof({ maxDepth: 3 }, fc.integer(), tie('settings')), {
-    minKeys: 1,
-    maxKeys: 2,
-  }),
+  settings: fc.dictionary(
+    fc.oneof(name, name, fc.constantFrom('缓存', '/api/**')),
+    fc.oneof({ maxDepth: 3 }, fc.integer(), tie('settings')),
+    {
+      minKeys: 1,
+      maxKeys: 2,
+    },
+  ),
 }));
 
 function propertyNames(value: unknown): string[] {
@@ -29,6 +33,7 @@ it('finds a dotted key in YAML exactly if the same settings as properties have i
 });
 
 it('points at the last name of a nested key, and ignores its case unless asked', () => {
+  expect(findNestedKey('db:\n  port: 1\n缓存:\n  host: x', 'db.host')).toBeNull();
   const text = 'spring:\n  mail:\n    host: m\n  redis:\n    Host: r\n';
   expect(findNestedKey(text, 'spring.redis.host')).toBe(text.indexOf('Host'));
   expect(findNestedKey(text, 'spring.redis.host', true)).toBeNull();

@@ -26,9 +26,13 @@ interface SearchMatcher {
   readonly excerptOf: (data: Uint8Array) => string | null;
 }
 
-export function searchMatcher(body: SearchBody): SearchMatcher {
+export function valueMatcher(body: SearchBody): Matcher {
   const literal = matcherOf(body);
-  const match: Matcher = (text) => literal(text) ?? nestedKeyIn(text, body);
+  return (text) => literal(text) ?? nestedKeyIn(text, body);
+}
+
+export function searchMatcher(body: SearchBody): SearchMatcher {
+  const match = valueMatcher(body);
   const { matches } = nameMatcher(body.query, body);
   const fits = body.byWords ? pathMatcher(body.query, body) : (path: string) => matches(nameOf(path));
   return {

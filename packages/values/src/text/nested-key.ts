@@ -1,5 +1,5 @@
-/** A line of YAML that begins with a key: its indentation and the key. */
-const KEY_LINE = /^( *)["']?([\w.-]+)["']?:(?=\s|$)/gm;
+/** A line of YAML that is neither blank nor a comment: its indentation, and its key if a property can have that name. */
+const LINE = /^( *)(?=[^\s#])(?:["']?([\w.-]+)["']?:(?=\s|$))?/gm;
 
 /** Whether a text has the form of a property's name, such as `spring.redis.host`. */
 export function isDottedKey(text: string): boolean {
@@ -14,7 +14,7 @@ export function findNestedKey(text: string, dotted: string, matchCase = false): 
   const fold = (key: string): string => (matchCase ? key : key.toLowerCase());
   const wanted = `.${fold(dotted)}.`;
   const parents: { readonly indent: number; readonly tail: string }[] = [];
-  for (const { 1: blanks = '', 2: key = '', index } of text.matchAll(KEY_LINE)) {
+  for (const { 1: blanks = '', 2: key = '', index } of text.matchAll(LINE)) {
     while ((parents.at(-1)?.indent ?? -1) >= blanks.length) parents.pop();
     const path = `${parents.at(-1)?.tail ?? '.'}${fold(key)}.`;
     if (path.includes(wanted)) return index + blanks.length;

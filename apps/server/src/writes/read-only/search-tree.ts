@@ -1,14 +1,15 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { SearchBody } from '@vivarium/contract';
-import { matcherOf, nameMatcher } from '@vivarium/jute';
+import { nameMatcher } from '@vivarium/jute';
 import { isEncoded } from '@vivarium/values';
 import type { Replica, TextHit } from '../../tree/replica.ts';
-import { decodedHit, LAID_OUT, searchMatcher } from '../../tree/search-matcher.ts';
+import { decodedHit, LAID_OUT, searchMatcher, valueMatcher } from '../../tree/search-matcher.ts';
 import type { Job } from '../jobs/job.ts';
 import { readSubtree, sizeOf, upToDate } from '../jobs/read-subtree.ts';
 import type { ReadingTools } from '../jobs/tools.ts';
 
 const HITS_MAX = 100_000;
+const LINE_FEED = 0x0a;
 
 /** Searches names and data of a subtree, and reports each match immediately. */
 export async function searchTree(job: Job<'search'>, tools: ReadingTools): Promise<void> {
@@ -48,8 +49,8 @@ export async function searchTree(job: Job<'search'>, tools: ReadingTools): Promi
  * Whether this search can run on the local copy of the tree. Such a search compares bytes, so it can ignore case only
  * if the query is ASCII.
  */
-function isForReplica({ as, matchCase, query, byWords, orNestedKey }: SearchBody): boolean {
-  if (byWords || orNestedKey || query.includes(LAID_OUT)) return false;
+function isForReplica({ as, matchCase, query, byWords }: SearchBody): boolean {
+  if (byWords || query.includes(LAID_OUT)) return false;
   return as === 'text' && (matchCase || [...query].every((char) => char <= '\u007f'));
 }
 
@@ -59,7 +60,7 @@ async function searchReplica(
   body: SearchBody,
   isHidden: (path: string) => boolean,
 ): Promise<void> {
-  const match = matcherOf(body);
+  const match = valueMatcher(body);
   const isInBoth = body.in.includes('name') && body.in.includes('data');
   const where = isInBoth ? 'both' : body.in.includes('name') ? 'names' : 'data';
   const wanted = {
@@ -71,7 +72,9 @@ async function searchReplica(
     limit: HITS_MAX,
     isMasked: isHidden,
     decoder: {
-      accepts: isEncoded,
+      // Only a value with several lines can nest a key.
+      accepts: (data: Uint8Array) =>
+        isEncoded(data) || (body.orNestedKey === true && data.includes(LINE_FEED)),
       find: (data: Uint8Array): Uint8Array | null => {
         const found = decodedHit(match, data);
         return found === null ? null : Buffer.from(found);
