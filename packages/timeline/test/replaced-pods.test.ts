@@ -115,13 +115,14 @@ it('reports a lost quorum among pods, live and in the record, only if the missin
   const cases = fc.record({
     apart: fc.integer({ min: 3, max: 20 }),
     election: fc.constantFrom(2, 3, 5, 10, 15),
+    end: absence,
     pod: absence,
     leader: absence,
   });
   fc.assert(
-    fc.property(cases, ({ apart, election, pod, leader }) => {
+    fc.property(cases, ({ apart, election, end, pod, leader }) => {
       const rollout = new Rollout()
-        .lasts(1, ['follower', 'leader', 'refused'])
+        .lasts(1, ['follower', 'leader', end])
         .lasts(apart, ['follower', 'leader', 'timeout'])
         .lasts(1, ['looking', 'refused', 'timeout'])
         .lasts(election - 1, ['looking', leader, pod])
@@ -132,7 +133,7 @@ it('reports a lost quorum among pods, live and in the record, only if the missin
         isLost,
         isLost,
       ]);
-      expect(changesOf(rollout.view, 3).at(-2)?.state).toBe('down');
+      expect(changesOf(rollout.view, 3).at(-2)?.state).toBe(isLost || end === 'refused' ? 'down' : 'silent');
       expect(rollout.view.unobserved ?? []).toEqual([]);
     }),
     { numRuns: runs(30) },

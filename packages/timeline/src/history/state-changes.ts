@@ -120,11 +120,18 @@ function withState(
     failure: member.failure,
   };
   if (last === undefined) return [change];
-  // A port that was closed, and opens while no leader is known, shows a restart.
-  const isInElection = state.state === 'notServing' || before.gap !== null || last.reason === 'mayBeReplaced';
-  const isRestart = wasMute && wasClosed && !isMute(state.state) && isInElection;
-  const ended: StateChange = isRestart ? { ...last, state: 'down', reason: 'refused', phase: 'down' } : last;
+  const isInElection = state.state === 'notServing' || before.gap !== null;
+  const ended = wasMute && !isMute(state.state) ? endedAbsence(last, wasClosed, isInElection) : last;
   return [...known.slice(1 - CHANGES_KEPT, -1), ended, change];
+}
+
+/** Settles an absence at the member's return. The doubt whether a pod was back does not outlast that. */
+function endedAbsence(absence: StateChange, wasClosed: boolean, isInElection: boolean): StateChange {
+  const wasDoubted = absence.reason === 'mayBeReplaced';
+  // A port that was closed, and opens while no leader is known, shows a restart.
+  if (wasClosed && (isInElection || wasDoubted))
+    return { ...absence, state: 'down', reason: 'refused', phase: 'down' };
+  return wasDoubted ? { ...absence, state: 'silent', reason: 'noAnswer' } : absence;
 }
 
 function isSameState(one: PhasedState, other: PhasedState): boolean {
