@@ -104,7 +104,7 @@ class Visit {
   async openFolder(): Promise<void> {
     await this.load(FOLDER);
     await this.#page.locator(`${rowOf(FOLDER)} [data-open]`).click();
-    await this.#painted(rowOf(pathOf(0)));
+    for (const selector of [rowOf(pathOf(0)), '[data-child]']) await this.#painted(selector);
     await delay(PAUSES_MS.tree);
   }
 

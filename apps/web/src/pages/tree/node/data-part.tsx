@@ -41,7 +41,6 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
   const { loaded, refusal, onFile, onRefuse } = useLoading(node);
   const shows = useShows(opened, show);
-  const { maximiser, onLeave } = useMaximising();
   const choose = (view: View | undefined): Promise<void> => {
     rememberView(node.path, view);
     return go({ as: view, show: undefined }, true).then(redraw);
@@ -73,8 +72,9 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
         />
         <div className={css.actions}>
           {show === 'decoded' ? null : <Button onClick={shows[0]?.run}>{shows[0]?.text}</Button>}
-          {maximiser}
+          <MaximiseButton key={`maximise ${node.path}`} />
           <ValueMenu
+            key={node.path}
             {...{ onFile, onRefuse, shows }}
             path={node.path}
             canLoad={canWrite && !isPast}
@@ -103,7 +103,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
       {mayBeNumber ? <Integer bytes={isHex ? shown.content : stored} className={css.notice} /> : null}
       {isEditing ? (
         <Editable
-          key={[shown.steps, isHex, loaded].join()}
+          key={[node.path, shown.steps, isHex, loaded].join()}
           {...{ node, stored, text, formats, canWrite, onLeave }}
           opened={shown}
           find={search.find ?? (search.values && search.q?.trim())}
@@ -111,9 +111,9 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
           onDraft={redraw}
         />
       ) : text === null || isHex ? (
-        <NoText path={node.path} stored={stored} opened={shown} />
+        <NoText key={node.path} path={node.path} stored={stored} opened={shown} />
       ) : (
-        <ReadOnlyText {...{ text, formats }} />
+        <ReadOnlyText key={node.path} {...{ text, formats }} />
       )}
     </div>
   );
@@ -142,7 +142,9 @@ function useLoading(node: NodeView) {
   const vt = useValueTexts();
   const { go } = usePlace();
   const [loaded, setLoaded] = useState(0);
-  const [refusal, onRefuse] = useState<string | null>(null);
+  const [refused, setRefused] = useState<{ path: string; text: string | null } | null>(null);
+  if (refused !== null && refused.path !== node.path) setRefused(null);
+  const onRefuse = (text: string | null): void => setRefused({ path: node.path, text });
   const onFile = async ({ name, bytes }: LoadedFile): Promise<void> => {
     const draft = replacingDraft(node, bytes, false);
     onRefuse(isEdited(draft) ? null : vt('file.same', { name }));
@@ -152,25 +154,22 @@ function useLoading(node: NodeView) {
     completeDrafts.add(draft);
     setLoaded(loaded + 1);
   };
-  return { loaded, refusal, onFile, onRefuse };
+  return { loaded, refusal: refused?.text ?? null, onFile, onRefuse };
 }
 
-/** Returns the button that gives the value the whole page, which the style sheet of `Workbench` carries out. */
-function useMaximising() {
+/** Gives the value the whole page, which the style sheet of `Workbench` carries out. */
+function MaximiseButton() {
   const label = useValueTexts()('maximise');
   const isOn = useStore(isMaximised, (now) => now);
   useLayoutEffect(() => () => isMaximised.set(false), []);
   const Icon = isOn ? Minimize2 : Maximize2;
-  return {
-    maximiser: (
-      <IconButton icon={Icon} label={label} aria-pressed={isOn} onClick={() => isMaximised.set(!isOn)} />
-    ),
-    onLeave(): void {
-      // A hidden tree cannot take the focus.
-      flushSync(() => isMaximised.set(false));
-      document.getElementById('tree')?.focus();
-    },
-  };
+  return <IconButton icon={Icon} label={label} aria-pressed={isOn} onClick={() => isMaximised.set(!isOn)} />;
+}
+
+function onLeave(): void {
+  // A hidden tree cannot take the focus.
+  flushSync(() => isMaximised.set(false));
+  document.getElementById('tree')?.focus();
 }
 
 type Show = 'decoded' | 'raw' | 'hex';

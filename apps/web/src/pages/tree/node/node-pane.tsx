@@ -12,6 +12,7 @@ import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stor
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { useIsSkimmed } from '../../../shared/ui/use-is-skimmed.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
@@ -35,6 +36,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const canWrite = block === null;
   const needsRead = search.tab === 'acl' || search.tab === 'stat';
   const node = useStreamedNode(query.isPending && !needsRead ? path : null) ?? query.data;
+  const isSkimmed = useIsSkimmed(path);
   const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && node !== undefined;
   const isAway =
     isGone || (node === undefined && query.error !== null && faultOf(query.error).code !== 'NOAUTH');
@@ -58,7 +60,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
         </NodeHead>
       }
     >
-      {isAway && !isGone ? null : <MeaningLine path={path} />}
+      {isSkimmed || (isAway && !isGone) ? null : <MeaningLine path={path} />}
       <RoleNote path={path} />
       <AgedNote readAtMs={node?.readAtMs ?? null} />
       {query.error !== null && !isGone ? (
@@ -85,9 +87,9 @@ export function NodePane({ onCreate }: NodePaneProps) {
           <Button onClick={() => void go({ path: parentOf(path) })}>{nt('missing.parent')}</Button>
         </p>
       ) : null}
-      {node ? (
+      {node && !isSkimmed ? (
         <NodeTabs node={node} canWrite={canWrite && !isGone} isGone={isGone} />
-      ) : query.isPending ? (
+      ) : query.isPending || isSkimmed ? (
         <p className="note">{nt('node.loading')}</p>
       ) : null}
     </Pane>

@@ -29,11 +29,11 @@ export interface NodeTabProps {
   readonly isGone: boolean;
 }
 
-/** The content of each tab. It is mounted anew for each znode. */
+/** The content of each tab. It is mounted anew for each znode, except for the bar of `DataPart`. */
 const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
   data: (props) =>
     props.node.isMasked === true ? (
-      <MaskedPart {...props} />
+      <MaskedPart key={props.node.path} {...props} />
     ) : (
       <DataPart {...props} isPast={!sourceHas('writes')} />
     ),
@@ -85,7 +85,7 @@ export function NodeTabs(props: NodeTabProps) {
         )
       }
     >
-      <Content key={props.node.path} {...props} />
+      <Content key={tab === 'data' ? tab : props.node.path} {...props} />
     </Tabs>
   );
 }

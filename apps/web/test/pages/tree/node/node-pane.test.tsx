@@ -142,9 +142,20 @@ describe('the editor of a znode', () => {
     await open('old');
     const first = editor();
     type('mine');
-    bench.answers['/tree/node'] = () => ({ ...nodeOf('mine'), path: '/b' });
+    cacheNode(bench.queries, '/b', { ...nodeOf('mine'), path: '/b' });
+    onTestFinished(new QueryObserver(bench.queries, nodeQuery('/b')).subscribe(ignore));
     await bench.go('tree?path=/b');
     expect([editor() === first, undoTyping(editor()), drafts.get('/b')]).toEqual([true, false, undefined]);
+  });
+
+  it('stays while an arrow key is held, but is not drawn for the znodes that the key passes', async () => {
+    await open('old');
+    fireEvent.keyDown(document.body, { key: 'ArrowDown', repeat: true });
+    expect(shown()).toBe('old');
+    await bench.go('tree?path=/b');
+    expect(screen.queryByRole('tablist')).toBeNull();
+    fireEvent.keyUp(document.body, { key: 'ArrowDown' });
+    expect(shown()).toBe('old');
   });
 
   it('reviews the write, sends exactly the typed bytes, and offers an undo', async () => {
