@@ -21,14 +21,15 @@ const AWAY = `${ROUND_TRIP_MS} ms away`;
 
 const FIRST = { name: 'open the first znode', ratioMax: 0.45 };
 const NEXT = { name: 'open the next znode', ratioMax: 0.35 };
-const UNLISTED = { name: 'open the next znode, whose value no table has shown', ratioMax: null };
-const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
 const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: 0.4 };
 const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
-const FAR_UNLISTED = {
-  name: `open the first znode, whose value no table has shown, ${AWAY}`,
-  ratioMax: null,
-};
+const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
+
+const listed = (of: ComparedCase): ComparedCase => ({
+  ...of,
+  name: `${of.name}, after a table has shown its value`,
+});
+const LISTED = { first: listed(FIRST), next: listed(NEXT), farFirst: listed(FAR_FIRST) };
 
 /** Measures clicks on small znodes of a large tree on Apache's server, from a browser that is near and one that is far. */
 export async function measureOpening(browser: Browser, comparison: Comparison): Promise<void> {
@@ -58,20 +59,21 @@ export async function measureOpening(browser: Browser, comparison: Comparison): 
 
 async function measureNear(visit: Visit): Promise<void> {
   await visit.openFolder();
-  await visit.click(FIRST, 0);
-  for (const at of [1, 2, 3]) await visit.click(NEXT, at);
-  await visit.load(pathOf(0));
+  await visit.click(LISTED.first, 0);
+  for (const at of [1, 2, 3]) await visit.click(LISTED.next, at);
+  await visit.load('/');
   await delay(PAUSES_MS.tree);
-  for (const at of [3, 2, 1]) await visit.click(UNLISTED, at);
+  await visit.click(FIRST, 4);
+  for (const at of [3, 2, 1]) await visit.click(NEXT, at);
   await visit.holdArrowKey(HELD);
 }
 
 async function measureFar(visit: Visit): Promise<void> {
   await visit.openFolder();
-  await visit.click(FAR_FIRST, 0);
+  await visit.click(LISTED.farFirst, 0);
   await visit.load('/', FAR_RETURN);
   await delay(PAUSES_MS.tree);
-  await visit.click(FAR_UNLISTED, 1);
+  await visit.click(FAR_FIRST, 1);
 }
 
 const pathOf = (at: number): string => `${FOLDER}/service-${at}`;

@@ -32,6 +32,7 @@ export function useChanges(query: AuditQuery) {
     refetchInterval: ({ state }) => state.data?.pages.length === 1 && FOLLOW_MS,
   });
   useFollowedQuery(audit, {
+    pauseFactor: 4,
     isOutdatedBy: (change) =>
       change.kind === 'guard' || (change.kind === 'job' && change.job.endedAtMs !== null),
   });

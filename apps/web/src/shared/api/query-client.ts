@@ -30,9 +30,6 @@ export function cachedQuery<T>(queries: QueryClient, { queryKey }: KeyedQuery): 
   return queries.getQueryCache().find<T>({ queryKey });
 }
 
-export const cancelQuery = (queries: QueryClient, { queryKey }: KeyedQuery): Promise<void> =>
-  queries.cancelQueries({ queryKey });
-
 /** Reads a query again. A running request ends first: it may be outdated, but cancelling could starve a slow link. */
 export async function rereadQuery(queries: QueryClient, { queryKey }: KeyedQuery): Promise<void> {
   await queries.refetchQueries({ queryKey, fetchStatus: 'fetching' }, { cancelRefetch: false });

@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import { getAddress } from '../wire/address.ts';
-import { get, post } from '../wire/call.ts';
+import { abortReads, get, post } from '../wire/call.ts';
 
 export const meQuery = queryOptions({ queryKey: ['me'], queryFn: () => get('/api/server/me') });
 
@@ -19,8 +19,12 @@ const PROBE_MS = 2_000;
  * Fetches a ticket after the network may have dropped the browser's idle connections without notice. It sends a request
  * on each of them, and aborts the unanswered ones, which closes their connections.
  */
-export const probeForTicket = (): Promise<string> =>
-  Promise.any(Array.from({ length: CONNECTIONS_MAX }, () => fetchTicket(AbortSignal.timeout(PROBE_MS))));
+export function probeForTicket(): Promise<string> {
+  abortReads();
+  return Promise.any(
+    Array.from({ length: CONNECTIONS_MAX }, () => fetchTicket(AbortSignal.timeout(PROBE_MS))),
+  );
+}
 
 /** Returns the URL of the WebSocket, whose first message must contain a ticket. */
 export function streamAddress(): string {

@@ -109,9 +109,7 @@ export const invalidateNode = (queries: QueryClient, path: string) =>
   queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey });
 
 /** Reads a znode again, also what is shown of it if its data may not be read. Rejects if that fails. */
-export async function refetchNode(queries: QueryClient, path: string): Promise<void> {
-  // Invalidating alone keeps a first request that is still on its way.
-  await queries.cancelQueries({ queryKey: nodeQuery(path).queryKey });
+export function refetchNode(queries: QueryClient, path: string): Promise<void> {
   void queries.invalidateQueries({ queryKey: nodeAccessQuery(path).queryKey });
   return queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey }, { throwOnError: true });
 }

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { Change } from '@vivarium/contract';
 import { useEffect, useEffectEvent } from 'react';
-import { cancelQuery, hashOf, type QueryOf, rereadQuery } from '../api/query-client.ts';
+import { hashOf, type QueryOf, rereadQuery } from '../api/query-client.ts';
 import { changes } from './changes.ts';
 import { useZnodeView } from './znode-view.ts';
 
@@ -14,6 +14,8 @@ interface QueryRules<Result> {
   readonly update?: (change: Change, known: Result | undefined) => Result | undefined;
   /** Chooses the changes after which the result must be read again. */
   readonly isOutdatedBy?: (change: Change) => boolean;
+  /** Further pause after a costly read, as a multiple of its duration. */
+  readonly pauseFactor?: number;
 }
 
 /**
@@ -22,19 +24,23 @@ interface QueryRules<Result> {
  */
 export function useFollowedQuery<Result>(
   query: QueryOf<Result>,
-  { update, isOutdatedBy }: QueryRules<NoInfer<Result>>,
+  { update, isOutdatedBy, pauseFactor = 0 }: QueryRules<NoInfer<Result>>,
 ): void {
   const queries = useQueryClient();
+  const hash = hashOf(query);
   const view = useZnodeView(
     {},
     {
       pauseMs: PAUSE_MS,
-      read: () => rereadQuery(queries, query),
-      // The request of a lost connection may hang.
-      onMissed: () => void cancelQuery(queries, query).then(() => view.reload()),
+      async read() {
+        const startedMs = performance.now();
+        await rereadQuery(queries, query);
+        const error = queries.getQueryCache().get(hash)?.state.error;
+        if (error) throw error;
+        await new Promise((resolve) => setTimeout(resolve, pauseFactor * (performance.now() - startedMs)));
+      },
     },
   );
-  const hash = hashOf(query);
   const onChange = useEffectEvent((change: Change): void => {
     if (isOutdatedBy?.(change)) void view.reload();
     const cached = queries.getQueryCache().get<Result>(hash);

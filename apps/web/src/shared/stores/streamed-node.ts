@@ -1,15 +1,33 @@
+import type { UseQueryResult } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { createStore, useStore } from '../store.ts';
 import { base64OfBytes, bytesOfText } from '../wire/bytes.ts';
+import { faultOf } from '../wire/fault.ts';
 import { live, treeAsOfMs, useLive } from './live.ts';
 import { shownByView, useZnodeView, type ZnodeNews } from './znode-view.ts';
+
+/**
+ * Returns the result of a znode's read, and until then what the stream has sent. That stays beside the error of a failed
+ * read, because the user may be editing it. With a null `path`, only the read counts.
+ */
+export function useEarliestNode(
+  path: string | null,
+  { data, error }: UseQueryResult<NodeView>,
+): NodeView | undefined {
+  const isDenied = error !== null && faultOf(error).code === 'NOAUTH';
+  const awaitedPath = data === undefined && !isDenied ? path : null;
+  const streamed = useStreamedNode(awaitedPath);
+  const last = useRef(streamed);
+  if (streamed !== undefined || last.current?.path !== awaitedPath) last.current = streamed;
+  return data ?? (error === null ? streamed : last.current);
+}
 
 /**
  * Returns a znode whose whole value the stream has sent, as it does for the rows of a table. The value is kept only
  * while some view follows the znode, so it is as current as the rest of the page. The ACL is missing.
  */
-export function useStreamedNode(path: string | null): NodeView | undefined {
+function useStreamedNode(path: string | null): NodeView | undefined {
   const [nodes] = useState(() => createStore<ReadonlyMap<string, NodeView>>(new Map()));
   useZnodeView(
     {},

@@ -41,7 +41,22 @@ export function get<Path extends GetPath>(
   ...[query, signal, ensemble]: QueryArguments<Path, [signal: AbortSignal | undefined, ensemble: string]>
 ): Promise<RouteResponse<`GET ${Path}`>> {
   const address = getAddress(path, ...([query, ensemble] as QueryArguments<Path, [ensemble: string]>));
-  return call(address, { method: 'GET', signal: signal ?? null });
+  const read = new AbortController();
+  const abort = (): void => read.abort();
+  if (signal?.aborted) abort();
+  signal?.addEventListener('abort', abort);
+  runningReads.add(read);
+  return call<RouteResponse<`GET ${Path}`>>(address, { method: 'GET', signal: read.signal }).finally(() => {
+    runningReads.delete(read);
+    signal?.removeEventListener('abort', abort);
+  });
+}
+
+const runningReads = new Set<AbortController>();
+
+/** Fails all running GET requests. Those on dead connections would keep the browser from opening new ones. */
+export function abortReads(): void {
+  for (const read of runningReads) read.abort();
 }
 
 /** Fetches a document, such as a report, as text. Rejects with `ApiFault`. */

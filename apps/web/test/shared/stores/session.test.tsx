@@ -4,6 +4,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { live } from '../../../src/shared/stores/live.ts';
 import { Session } from '../../../src/shared/stores/session.ts';
 import { ZnodeView } from '../../../src/shared/stores/znode-view.ts';
+import { get } from '../../../src/shared/wire/call.ts';
 import { ensemble } from '../../pages/ensemble/members.ts';
 
 let sockets: FakeSocket[];
@@ -122,6 +123,21 @@ it.each([0, 3, 6])('replaces a silent socket within 20 s, with %i dead HTTP conn
   vi.stubGlobal('fetch', network);
   await vi.advanceTimersByTimeAsync(19_000);
   expect(sockets[1]?.sent[0]).toEqual({ type: 'hello', ticket: 't' });
+});
+
+it('fails the reads that hang together with a silent socket', async () => {
+  vi.stubGlobal(
+    'fetch',
+    vi
+      .fn(fetch)
+      .mockImplementationOnce(
+        (_url, init) => new Promise((_, reject) => init?.signal?.addEventListener('abort', reject)),
+      ),
+  );
+  const onFailure = vi.fn();
+  get('/api/demo').catch(onFailure);
+  await vi.advanceTimersByTimeAsync(3 * HEARTBEAT_MS);
+  expect(onFailure).toHaveBeenCalledOnce();
 });
 
 const FAILURES: Readonly<Record<string, () => Promise<Response>>> = {

@@ -7,7 +7,7 @@ import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import { useLive } from '../../../shared/stores/live.ts';
-import { useStreamedNode } from '../../../shared/stores/streamed-node.ts';
+import { useEarliestNode } from '../../../shared/stores/streamed-node.ts';
 import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -35,7 +35,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const block = useWriteBlock('edit', path);
   const canWrite = block === null;
   const needsRead = search.tab === 'acl' || search.tab === 'stat';
-  const node = useStreamedNode(query.isPending && !needsRead ? path : null) ?? query.data;
+  const node = useEarliestNode(needsRead ? null : path, query);
   const isSkimmed = useIsSkimmed(path);
   const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && node !== undefined;
   const isAway =

@@ -39,10 +39,11 @@ export function useLiveNode(path: string): void {
         if (!apply()) void view.reload('if outdated');
       },
       async read(part) {
-        if (part !== 'if outdated') return refetchNode(queries, path);
-        // A read that is under way may be older than the change.
-        await cached()?.promise?.catch(() => null);
-        if (!apply()) await refetchNode(queries, path);
+        // A read that is under way may be older than the change. `fetch()` returns its pending promise.
+        const pending = cached()?.state.fetchStatus === 'fetching' ? cached() : undefined;
+        if (part === 'if outdated' || pending?.state.data === undefined)
+          await pending?.fetch().catch(() => null);
+        if (part !== 'if outdated' || !apply()) await refetchNode(queries, path);
       },
     },
   );

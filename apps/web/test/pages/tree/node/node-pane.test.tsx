@@ -120,6 +120,16 @@ describe('a znode whose value a table has shown', () => {
     expect(bench.posts).toMatchObject([['/tree/set', { path: '/a', version: 4 }]]);
   });
 
+  it.each([
+    ['NONODE', true],
+    ['CONNECTIONLOSS', true],
+    ['NOAUTH', false],
+  ] as const)('stays after its read has failed with %s: %s', async (code, stays) => {
+    bench.answers['/tree/node'] = () => refusal(code);
+    await openAfter(ignore);
+    expect(document.getElementById('editor') !== null).toBe(stays);
+  });
+
   it.each<[string, () => void, string?]>([
     ['it has changed', () => send({ stat: { ...stat, mzxid: '0xff' } })],
     ['its ACL has changed', () => send({ stat: { ...stat, aversion: 9 } })],

@@ -197,14 +197,16 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
     const editor = spareEditor ?? new EditorView({ state });
     spareEditor = undefined;
     host.current?.append(editor.dom);
+    let wasScrolled = false;
+    editor.scrollDOM.onscroll = () => (wasScrolled = true);
     view.current = editor;
     return () => {
       view.current = null;
       flush();
       if (editor.hasFocus) caret.current = editor.state.selection.main;
       LEFT_STATES.set(caret, editor.state);
-      // An editor with the focus may still hold input, such as that of an input method.
-      if (editor.hasFocus || spareEditor !== undefined) return editor.destroy();
+      // A new state resets neither pending input nor the scroll position that the editor restores on focus.
+      if (editor.hasFocus || wasScrolled || spareEditor !== undefined) return editor.destroy();
       editor.dom.remove();
       spareEditor = editor;
     };
