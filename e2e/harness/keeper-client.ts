@@ -1,13 +1,18 @@
 import type { Socket } from 'node:net';
 import {
+  AddWatchMode,
+  addWatchRequest,
   ByteReader,
   ByteWriter,
   connectRequest,
   connectResponse,
+  EventType,
+  isWithin,
   NO_SESSION,
   OpCode,
   type SessionId,
   watchedRequest,
+  watcherEvent,
   type Zxid,
 } from '@vivarium/jute';
 import { encoded, type KeeperStorage, type Treatment, treat } from './keeper-storage.ts';
@@ -32,6 +37,7 @@ const NAMES = new Map<number, string>([
 
 /** Length of a reply's xid, zxid and error code. */
 const HEADER_BYTES = 16;
+const EVENT_XID = -1;
 
 export interface KeeperOfClient extends KeeperStorage {
   /** Is called for each request. Returns false if Keeper closes the connection over this operation. */
@@ -52,6 +58,7 @@ export class KeeperClient {
   readonly #keeper: KeeperOfClient;
   /** Treatments of the requests that have no reply yet, by xid. */
   readonly #waiting = new Map<number, Treatment>();
+  readonly #recursiveWatches = new Set<string>();
   #fromClient: Buffer = Buffer.alloc(0);
   #fromBackend: Buffer = Buffer.alloc(0);
   #isGreeted = false;
@@ -100,6 +107,7 @@ export class KeeperClient {
     }
     this.received += 1;
     this.lastOp = NAMES.get(op) ?? this.lastOp;
+    this.#noteWatch(op, new ByteReader(frame.subarray(8)));
     const treatment = treat(op, frame.subarray(8), this.#keeper);
     const header = Buffer.from(frame.subarray(0, 8));
     this.#waiting.set(header.readInt32BE(0), treatment);
@@ -108,6 +116,28 @@ export class KeeperClient {
     const body =
       'err' in treatment ? encoded(watchedRequest, { path: '/', watch: false }) : treatment.forward;
     this.#backend.write(framed(Buffer.concat([header, body])));
+  }
+
+  #noteWatch(op: number, request: ByteReader): void {
+    if (op === OpCode.removeWatches) this.#recursiveWatches.delete(request.string());
+    if (op !== OpCode.addWatch) return;
+    const { path, mode } = addWatchRequest.read(request);
+    if (mode === AddWatchMode.persistentRecursive) this.#recursiveWatches.add(path);
+  }
+
+  /**
+   * Returns Keeper's events for one of ZooKeeper. They have no zxid, and each recursive watch gets its own, with the path
+   * of the watch (`processWatchesImpl` in KeeperStorage.cpp). Keeper sends a further one if the session also watches the
+   * znode itself, which this mock does not.
+   */
+  #events(frame: Buffer): Buffer[] {
+    const header = Buffer.from(frame.subarray(0, HEADER_BYTES));
+    header.writeBigInt64BE(-1n, 4);
+    const event = watcherEvent.read(new ByteReader(frame.subarray(HEADER_BYTES)));
+    const watches = [...this.#recursiveWatches].filter((top) => isWithin(event.path, top));
+    const isRecursive = watches.length > 0 && event.type !== EventType.nodeChildrenChanged;
+    const paths = isRecursive ? watches : [event.path];
+    return paths.map((path) => Buffer.concat([header, encoded(watcherEvent, { ...event, path })]));
   }
 
   #treated(frame: Buffer): Buffer {
@@ -129,8 +159,9 @@ export class KeeperClient {
 
   #reply(frame: Buffer): void {
     if (this.session !== null) {
-      this.sent += 1;
-      this.#socket.write(framed(this.#treated(frame)));
+      const frames = frame.readInt32BE(0) === EVENT_XID ? this.#events(frame) : [this.#treated(frame)];
+      this.sent += frames.length;
+      for (const each of frames) this.#socket.write(framed(each));
       return;
     }
     const granted = connectResponse.read(new ByteReader(frame));

@@ -114,6 +114,11 @@ export class ZooKeeper {
     return this.driver.peer;
   }
 
+  /** Whether ClickHouse Keeper granted the session. Its recursive watches report their own path for every change. */
+  get isKeeper(): boolean {
+    return this.driver.machine.isKeeper;
+  }
+
   /** Number of requests without a reply. */
   get outstanding(): number {
     return this.driver.machine.outstanding;

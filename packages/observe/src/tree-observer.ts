@@ -78,9 +78,9 @@ export interface TreeObserverOptions {
 
 /**
  * Watches the tree for the dashboard: reports changed paths and lists pages of children with their stats. It keeps one
- * persistent recursive watch on the root. Servers before 3.6 do not support such watches, so on them each listing sets
- * one-shot watches. The observer also narrows to those while its client cannot keep up with the recursive watch. It
- * never loads the whole tree.
+ * persistent recursive watch on the root. Servers before 3.6 have no such watches, and those of ClickHouse Keeper do not
+ * name the changed znode, so there each listing sets one-shot watches. The observer also narrows to those while its
+ * client cannot keep up with the recursive watch. It never loads the whole tree.
  *
  * The watch and the reads share one session. A second session could report a change before the first one can read it.
  */
@@ -251,6 +251,7 @@ export class TreeObserver {
   }
 
   private async watch(client: ZooKeeper, cause: ResetCause): Promise<void> {
+    if (client.isKeeper) return this.useOneShots(cause);
     try {
       const stream = await client.addWatch('/', 'persistentRecursive', {
         deadlineMs: Number.POSITIVE_INFINITY,
@@ -263,10 +264,13 @@ export class TreeObserver {
       if (!(error instanceof ZooKeeperError)) throw error;
       if (error.code === ErrorCode.throttledOp) this.narrow();
       // Ignore connection and session loss: the state listener sets up the watch again after reconnecting.
-      if (error.code !== ErrorCode.unimplemented) return;
-      this.watchKind = 'one-shot';
-      this.reset(cause);
+      if (error.code === ErrorCode.unimplemented) this.useOneShots(cause);
     }
+  }
+
+  private useOneShots(cause: ResetCause): void {
+    this.watchKind = 'one-shot';
+    this.reset(cause);
   }
 
   private async read(client: ZooKeeper, stream: WatchStream): Promise<void> {

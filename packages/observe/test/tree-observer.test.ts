@@ -2,9 +2,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ZooKeeper } from '@vivarium/client';
+import { TreeCache, ZooKeeper } from '@vivarium/client';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Keeper } from '../../../e2e/harness/keeper.ts';
 import { Relay } from '../../../e2e/harness/relay.ts';
 import { systemClock } from '../src/clock.ts';
 import { type TreeChange, TreeObserver } from '../src/index.ts';
@@ -29,6 +30,7 @@ async function serverIn(name: string): Promise<RunningServer> {
     clientPort: '0',
     clientPortAddress: '127.0.0.1',
     tickTime: '500',
+    '4lw.commands.whitelist': '*',
   });
   const server = await startServer(config, { logger: lineLogger(() => undefined) });
   ends.push(() => server.stop());
@@ -233,4 +235,38 @@ it('narrows to what is read when it falls behind, asks for reloads, and widens w
   await write(busy);
   expect(await drainWhen((lines) => lines.length > 1)).toEqual(['data /open', `data ${busy}`]);
   expect([tree.watching, tree.isNarrowed, tree.session === session]).toEqual(['recursive', false, true]);
+});
+
+describe('ClickHouse Keeper with persistent watches', () => {
+  async function keeperClient(): Promise<() => ZooKeeper> {
+    const backend = (await serverIn('one')).clientPort as number;
+    const keeper = await Keeper.start({ backend, features: ['persistent_watches'] });
+    ends.push(() => keeper.close());
+    return () => new ZooKeeper(`127.0.0.1:${keeper.port}`);
+  }
+
+  it('is observed with watches that name the changed znode', async () => {
+    const paths: string[] = [];
+    const onChange = (change: TreeChange) => void ('path' in change && paths.push(change.path));
+    const tree = new TreeObserver({ open: await keeperClient(), onChange });
+    ends.push(() => tree.stop());
+    tree.start();
+    await vi.waitUntil(() => tree.watching !== 'unknown', 20_000);
+    await tree.session.create('/a');
+    await tree.list('/');
+    await tree.session.setData('/a', 'x');
+    await vi.waitUntil(() => paths.length > 0, 20_000);
+    expect(paths).toEqual(['/a']);
+  });
+
+  it('keeps a TreeCache current below its root', async () => {
+    const client = (await keeperClient())();
+    ends.push(() => client.close());
+    for (const path of ['/a', '/a/b', '/a/b/c']) await client.create(path);
+    const cache = new TreeCache(client, '/a');
+    ends.push(() => cache.close());
+    await cache.ready();
+    await client.setData('/a/b/c', 'x');
+    await expect.poll(() => cache.get('/a/b/c')?.stat.version, { timeout: 20_000 }).toBe(1);
+  });
 });

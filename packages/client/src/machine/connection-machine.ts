@@ -116,6 +116,10 @@ export class ConnectionMachine<R extends Request> {
     return this.talk.watches;
   }
 
+  get isKeeper(): boolean {
+    return this.talk.isKeeper;
+  }
+
   get lastZxidSeen(): Zxid {
     return this.talk.lastZxidSeen;
   }

@@ -155,28 +155,37 @@ export class TreeCache {
   }
 
   private async run(): Promise<void> {
-    const { client, root, term } = this;
+    const { term } = this;
     try {
-      const mode = this.maxDepth === 0 ? 'persistent' : 'persistentRecursive';
-      this.stream = await term.repeat((call) => client.addWatch(root, mode, call));
-      this.watchKind = 'recursive';
+      this.stream = await this.openStream();
+      this.watchKind = this.stream === null ? 'one-shot' : 'recursive';
       this.reload();
+      if (this.stream === null) return await term.until(new Promise<never>(() => {}));
       for await (const event of this.stream) {
         if (event.type === 'restored') this.reload();
         else if (event.type !== 'lost') this.take(event);
       }
       if (!this.ending.signal.aborted) throw term.reason ?? new SessionLostError('closed');
     } catch (error) {
-      if (!hasCode(error, ErrorCode.unimplemented)) {
-        this.fail(error);
-        return;
-      }
-      this.watchKind = 'one-shot';
-      this.reload();
-      await term.until(new Promise<never>(() => {})).catch((reason) => this.fail(reason));
+      this.fail(error);
     } finally {
       term.end();
     }
+  }
+
+  /** Sets the persistent watch. Returns null if the server has none that names the changed nodes. */
+  private async openStream(): Promise<WatchStream | null> {
+    const { client, root, term } = this;
+    const mode = this.maxDepth === 0 ? 'persistent' : 'persistentRecursive';
+    try {
+      const stream = await term.repeat((call) => client.addWatch(root, mode, call));
+      // The kind of server is known only now, because this request may have opened the connection.
+      if (mode === 'persistent' || !client.isKeeper) return stream;
+      await stream.return();
+    } catch (error) {
+      if (!hasCode(error, ErrorCode.unimplemented)) throw error;
+    }
+    return null;
   }
 
   private fail(error: unknown): void {
