@@ -38,6 +38,9 @@ export interface Subscriber {
   recipes?(): readonly FollowedRecipe[];
 }
 
+/** @param isRenewed whether pages get the complete state in place of this batch; see `Hub.renew` */
+type Follower = (changes: readonly Change[], isRenewed: boolean) => void;
+
 /** The parts of a page's complete state that the hub does not hold itself. */
 export type PageState = Pick<
   ResetMessage,
@@ -54,7 +57,8 @@ export class Hub {
   /** Cache for `isSeen`, cleared with each batch and when a page changes what it shows. */
   readonly #seen = new Map<string, boolean>();
   readonly #subscribers = new Set<Subscriber>();
-  readonly #followers = new Set<() => void>();
+  /** The changes that each follower has not received yet. */
+  readonly #followers = new Map<Follower, Change[]>();
   readonly #counters = new Set<(change: Change, zxid: number | null) => void>();
   #onShown: (paths: readonly string[]) => void = () => {};
   readonly #events: EventView[] = [];
@@ -63,6 +67,7 @@ export class Hub {
   /** The line that counts unlisted events, while no page can have received it. */
   #unsentLine: EventView | null = null;
   #batch: ReturnType<typeof setTimeout> | undefined;
+  #isRenewed = false;
   #flushedAtMs = 0;
   #hurriedAtMs = 0;
 
@@ -104,19 +109,11 @@ export class Hub {
     this.viewChanged();
   }
 
-  /**
-   * Calls `listener` with each new batch of changes, or with null if some were missed. Returns a function that
-   * unsubscribes.
-   */
-  follow(listener: (changes: readonly Change[] | null) => void): () => void {
-    let seen = this.seq;
-    const flush = (): void => {
-      const changes = this.since(seen);
-      seen = this.seq;
-      listener(changes);
-    };
-    this.#followers.add(flush);
-    return () => this.#followers.delete(flush);
+  /** Calls `listener` with each new batch. Unlike a page, it never misses a change. Returns a function that unsubscribes. */
+  follow(listener: Follower): () => void {
+    this.#settle();
+    this.#followers.set(listener, []);
+    return () => this.#followers.delete(listener);
   }
 
   /** Calls `listener` at once for each change. `follow` merges repeated writes to a znode, so it cannot count them. */
@@ -185,6 +182,7 @@ export class Hub {
   renew(): void {
     this.#settle();
     this.#ring.clear();
+    this.#isRenewed = true;
     this.#schedule();
   }
 
@@ -249,14 +247,22 @@ export class Hub {
     this.#batch = undefined;
     this.#flushedAtMs = performance.now();
     this.#seen.clear();
-    for (const flush of this.#followers) flush();
+    const isRenewed = this.#isRenewed;
+    this.#isRenewed = false;
+    for (const [follower, unread] of this.#followers) {
+      this.#settle();
+      follower(unread.splice(0), isRenewed);
+    }
     for (const subscriber of this.#subscribers) subscriber.flush();
   }
 
-  /** Moves the pending changes to the ring buffer, which assigns their sequence numbers. */
+  /** Moves the pending changes to the followers and to the ring buffer, which assigns their sequence numbers. */
   #settle(): void {
     this.#unsentLine = null;
-    for (const change of this.#pending.drain()) this.#ring.push(change);
+    for (const change of this.#pending.drain()) {
+      this.#ring.push(change);
+      for (const unread of this.#followers.values()) unread.push(change);
+    }
   }
 
   #thin(atMs: number): void {

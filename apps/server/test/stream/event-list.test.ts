@@ -15,3 +15,20 @@ it('the event list keeps events of members, however many znodes are written', ()
   expect(events.length).toBe(EVENTS_KEPT);
   expect([events[0]?.what, events.at(-1)?.path]).toEqual(['modeChanged', `/${3 * EVENTS_KEPT - 1}`]);
 });
+
+it.each([
+  { count: 3, renewedAt: 0 },
+  { count: 3, renewedAt: 2 },
+  { count: 12_000, renewedAt: null },
+])('a follower gets all of $count changes, with a renewal at $renewedAt', async ({ count, renewedAt }) => {
+  const hub = new Hub(() => 0);
+  const batch = new Promise<unknown[]>((resolve) => hub.follow((...told) => resolve(told)));
+  for (let at = 0; at < count; at += 1) {
+    hub.publish({ kind: 'znode', change: 'deleted', path: `/${at}`, stat: null });
+    if (at === renewedAt) hub.renew();
+  }
+  const [changes, isRenewed] = await batch;
+  expect(changes).toHaveLength(count);
+  expect(isRenewed).toBe(renewedAt !== null);
+  expect(hub.since(0)).toBeNull();
+});

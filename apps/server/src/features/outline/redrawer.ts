@@ -37,9 +37,9 @@ export class Redrawer<T> {
     const { index, kindOf, draw } = options;
     this.#options = options;
     this.#drawing = index.view((tree) => draw(new KnownNodes(tree, kindOf)), { keptMs: MAX_AGE_MS });
-    this.#unfollow = options.hub.follow((changes) => {
-      if (changes === null) this.#isDirty = true;
-      else for (const change of changes) this.#apply(change);
+    this.#unfollow = options.hub.follow((changes, isRenewed) => {
+      if (isRenewed) this.#isDirty = true;
+      for (const change of changes) this.#apply(change);
       this.#schedule();
     });
   }

@@ -56,7 +56,7 @@ export function watchEvents(
     () => states.close(),
     hub.follow((changes) => {
       states.update(viewModel.current);
-      for (const change of changes ?? []) {
+      for (const change of changes) {
         if (change.kind === 'client') noteOwn(change.client.session);
         if (change.kind === 'standing' || change.kind === 'member') noteLeader();
       }

@@ -79,10 +79,7 @@ export class MemberNotices {
       this.#suspended(viewModel.current.suspension);
       this.#sightReturned(viewModel.current);
       if (viewModel.current.otherTree?.sinceMs !== this.#otherTreeMs) this.#treeLost(viewModel.standing());
-      // A new list of members restarts the stream, which drops the first event of a renamed member.
-      if (changes === null)
-        for (const { name, mode } of viewModel.current.members) if (mode !== null) this.#seen.add(name);
-      for (const change of changes ?? []) this.#apply(change, hub.nowMs);
+      for (const change of changes) this.#apply(change, hub.nowMs);
       this.#behind(viewModel.current, hub.nowMs);
       this.#endRemoved(viewModel.current, hub.nowMs);
       this.#endServed(hub.nowMs);

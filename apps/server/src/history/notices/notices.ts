@@ -56,7 +56,7 @@ export class Notices {
         this.#show(facts, atMs);
       }),
       deps.hub.follow((changes) => {
-        for (const each of changes ?? []) {
+        for (const each of changes) {
           if (each.kind !== 'znode') continue;
           if (each.change === 'created') this.#subtrees.created(each.path);
           else if (each.change === 'deleted') this.#subtrees.deleted(each.path, deps.hub.nowMs);
