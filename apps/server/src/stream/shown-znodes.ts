@@ -43,6 +43,7 @@ export class ShownZnodes {
     return [...this.named].filter(
       (path) =>
         !(this.values.has(path) ? before.values : before.named).has(path) ||
+        (this.lists(path) && !before.lists(path)) ||
         (path === this.focus && path !== before.focus),
     );
   }

@@ -13,6 +13,7 @@ import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import { ProblemWatch } from '../../connection/problem-watch.ts';
 import type { EnsembleViewModel } from '../views/view-model.ts';
 import { TreeFeed } from './tree-feed.ts';
+import { UnreadableChildren } from './unreadable-children.ts';
 import { checkViews } from './view-check.ts';
 
 /** Also limits how long a server queues watch events for a dashboard that is suspended. */
@@ -76,12 +77,18 @@ export function watchTree(
     seenZxid: (): Zxid => Math.max(tree.session.lastZxid, feed.zxid ?? 0) as Zxid,
   });
   const readChanged = changedNodes(replica, ensembleTree, hides);
+  const unreadable = new UnreadableChildren({
+    client,
+    isOpen: (path) => hub.shown.some((page) => page.lists(path) || page.focus === path),
+    onMissed: (path): void => feed.add({ type: 'children', path, zxid: null }, false),
+  });
   const feed = new TreeFeed(hub, async (path, zxid, wanted) => {
     tree.watchNode(path);
     // A one-shot watch has missed the changes after `zxid`, and the replica may lack them too.
     const node = await readChanged(path, tree.watching === 'one-shot' ? null : zxid, wanted);
-    if (node.stat !== null && hub.shown.some(({ named }) => named.has(path)))
-      tree.watchChildren(path, node.stat);
+    if (node.stat === null || !hub.shown.some(({ named }) => named.has(path))) return node;
+    if (tree.watching === 'recursive') unreadable.watch(path, node.stat.numChildren);
+    else tree.watchChildren(path, node.stat);
     return node;
   });
   const stopChecks = checkViews(hub, feed, (sinceMs) => {
@@ -99,9 +106,12 @@ export function watchTree(
     }
     const isRecursive = tree.watching !== 'one-shot';
     if (change.type !== 'reset') {
+      if (change.type === 'created' || change.type === 'deleted')
+        unreadable.noteReported(change.path, change.type === 'created');
       feed.add(change, isRecursive);
       return;
     }
+    unreadable.reset();
     viewModel.setWatchKind(isRecursive ? 'recursive watch' : 'watches on what is open');
     if (tree.isNarrowed !== (viewModel.view().client.narrowedSinceMs !== undefined))
       hub.publish({ kind: 'client', client: viewModel.narrowed(tree.isNarrowed ? wallMs() : null) });
