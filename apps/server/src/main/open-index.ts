@@ -1,6 +1,8 @@
+import { ZooKeeperError } from '@vivarium/client';
 import { OpCode } from '@vivarium/jute';
 import { factsOf } from '@vivarium/observe';
 import { SideSession } from '../source/connection/side-session.ts';
+import type { Writer } from '../source/source.ts';
 import { TreeIndex } from '../tree/index/tree-index.ts';
 import { maskedTree } from '../tree/masked-tree.ts';
 import { preferReplica } from '../tree/replica-tree.ts';
@@ -25,6 +27,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
     // A snapshot from the leader replaces the replica's tree without any transaction.
     feed: () => (replica() && transactions.tree) ?? watch,
     connection: () => connectedAtMs,
+    zxid: () => (replica() === null ? zxidOf(writer) : null),
     readsFromMemory: () => replica() !== null,
     readsInBackground: source.readsInBackground ?? true,
     patienceMs: PATIENCE_MS,
@@ -67,4 +70,15 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
   });
   masks.onChange(() => index.forgetValues());
   return stack.use(index);
+}
+
+/** Returns the newest zxid that the session has seen. On ClickHouse Keeper it says nothing, because pings raise it too. */
+function zxidOf(writer: Writer): number | null {
+  try {
+    const { isKeeper, lastZxid } = writer.client();
+    return isKeeper || lastZxid === 0 ? null : lastZxid;
+  } catch (error) {
+    if (error instanceof ZooKeeperError) return null;
+    throw error;
+  }
 }

@@ -39,10 +39,12 @@ class World {
   readonly tree = new ModelTree();
   readonly wire: ((isLost: boolean) => void)[] = [];
   nowMs = 0;
+  seenZxid = 0;
   link: 'lost' | 'unwatched' | object = {};
   readonly index = new TreeIndex({
     tree: this.tree.reader(() => this.#reply()),
     feed: () => (typeof this.link === 'object' ? this.link : null),
+    zxid: () => this.seenZxid,
     readsFromMemory: () => false,
     clock: { waitedMs: () => 0, rest: async () => undefined },
     wallMs: () => this.nowMs,
@@ -108,9 +110,13 @@ class World {
   }
 
   #reply(): Promise<void> {
+    const { zxid } = this.tree;
     return new Promise((resolve, reject) => {
-      const deliver = (isLost: boolean) =>
-        isLost ? reject(new ZooKeeperError(ErrorCode.connectionLoss)) : resolve();
+      const deliver = (isLost: boolean) => {
+        if (isLost) return reject(new ZooKeeperError(ErrorCode.connectionLoss));
+        this.seenZxid = zxid;
+        resolve();
+      };
       if (this.link === 'lost') deliver(true);
       else this.wire.push(deliver);
     });
@@ -164,8 +170,10 @@ it.each(Array.from({ length: SEEDS }, (_, at) => at + 1))(
 
     world.relink('unwatched');
     await world.readAfter(0);
-    for (let write = 0; write < 10; write += 1) world.write();
-    expect(await world.readAfter(20_001)).toMatchObject(await answers('stale'));
+    for (const writes of [10, 0, 1, 1, 0, 3]) {
+      for (let write = 0; write < writes; write += 1) world.write();
+      expect(await world.readAfter(20_001)).toMatchObject(await answers('stale'));
+    }
 
     world.index.close();
     expect(world.index.size).toEqual({ znodes: 0, bytes: 0 });

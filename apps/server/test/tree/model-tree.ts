@@ -19,6 +19,10 @@ export class ModelTree {
     this.#add('/', '');
   }
 
+  get zxid(): number {
+    return this.#zxid;
+  }
+
   create(path: string, text = ''): boolean {
     if (this.#nodes.has(path) || !this.#nodes.has(parentOf(path))) return false;
     this.#add(path, text);
@@ -39,6 +43,7 @@ export class ModelTree {
   toggleAcl(path: string): boolean {
     return this.#change(path, (node) => {
       node.isDenied = !node.isDenied;
+      this.#zxid += 1;
       return { aversion: node.stat.aversion + 1 };
     });
   }

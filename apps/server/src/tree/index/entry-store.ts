@@ -3,13 +3,12 @@ import type { TreeReader } from '../tree-reader.ts';
 import { Entry, type EntryUser, type Facet, isList } from './entry.ts';
 import { type Priority, type Read, ReadQueue, type ReadQueueDeps } from './read-queue.ts';
 import { ReplySizes } from './reply-sizes.ts';
+import { SMALL_BYTES, ValueSizes } from './value-sizes.ts';
 
 const MEMORY_BYTES_MAX = 256 * 1024 * 1024;
 /** Shares of the memory at which no further part is begun, and at which sweeps fail. The rest is for what decides. */
 const PARTS_SHARE = 0.8;
 const SWEEPS_SHARE = 0.9;
-/** A value up to this size may be read in place of its stat. */
-const SMALL_BYTES = 512;
 /** A smaller step back of the clock only delays a poll, ms. */
 const CLOCK_STEP_MS = 5_000;
 
@@ -22,6 +21,8 @@ export interface EntryStoreDeps extends ReadQueueDeps {
   readonly feed?: () => object | null;
   /** Identifies the connection. Another one may have other permissions and another speed. */
   readonly connection?: () => unknown;
+  /** Returns the newest zxid in any reply to `tree`; null if it is unknown. While it stays the same, so do all znodes. */
+  readonly zxid?: () => number | null;
   readonly memoryBytesMax?: number;
 }
 
@@ -41,11 +42,14 @@ export class EntryStore {
   readonly #refused = new Set<Entry>();
   readonly #masked = new Set<Entry>();
   readonly #sizes = new ReplySizes();
+  readonly #values = new ValueSizes(this.#entries);
   readonly #bytesMax: number;
   #bytes = 0;
   #feed: object | null | undefined;
   #feedSeenAtMs = 0;
   #connection: unknown;
+  /** When the last answered check was sent. `zxid` includes every transaction up to then. */
+  #zxidAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(deps: EntryStoreDeps) {
     this.wallMs = deps.wallMs;
@@ -150,18 +154,34 @@ export class EntryStore {
         await entry.pending.done;
         continue;
       }
+      this.#confirmByZxid(entry);
       const isDoubtful = !isChecked && entry.isDoubtful(fromMs);
       if (entry.has(facet) && !isDoubtful) return;
       if (isDoubtful || typeof entry.stat !== 'object') {
         isChecked = true;
-        await this.#load(entry, this.#checkOf(entry, facet, priority), priority);
+        await this.#check(entry, facet, priority);
       } else if (isList(facet) && entry.names === undefined && entry.stat.numChildren === 0) entry.names = [];
-      else await this.#load(entry, facet, priority);
+      else await this.#load(entry, () => facet, priority);
     }
   }
 
+  /** Renews an entry without a request if the ensemble has had no transaction since it was read. */
+  #confirmByZxid(entry: Entry): void {
+    if (entry.isDue || entry.readAtZxid === null || entry.readAtZxid !== this.#deps.zxid?.()) return;
+    entry.readAtMs = Math.max(entry.readAtMs, this.#zxidAtMs);
+    entry.staleSinceMs = entry.readAtMs;
+  }
+
+  #check(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
+    const done = this.#load(entry, () => this.#checkOf(entry, facet, priority), priority);
+    return isFirstStat(entry, facet) ? done.finally(() => this.#values.note(entry)) : done;
+  }
+
   /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
-  #checkOf({ stat, data, names }: Entry, facet: Facet, priority: Priority): Facet {
+  #checkOf(entry: Entry, facet: Facet, priority: Priority): Facet {
+    const { path, stat, data, names } = entry;
+    if (facet === 'acl' && stat === undefined) return facet;
+    if (isFirstStat(entry, facet) && !this.#queue.isSlow && this.#values.isProbablySmall(path)) return 'data';
     if (!this.#queue.isFast || stat === 'NOAUTH' || data === 'NOAUTH') return 'stat';
     if (facet === 'data' && data === undefined) return facet;
     if (facet === 'names' && stat === undefined && names === undefined) return facet;
@@ -169,11 +189,13 @@ export class EntryStore {
     return isSmall && (data !== undefined || priority === 'sweep') ? 'data' : 'stat';
   }
 
-  #load(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
+  /** Queues a read. Its facet is chosen when it is sent, because the reads before it show the link's speed and sizes. */
+  #load(entry: Entry, choose: () => Facet, priority: Priority): Promise<void> {
     const share = priority === 'sweep' ? SWEEPS_SHARE : 1;
     let send!: Read['send'];
     const done = new Promise<void>((resolve, reject) => {
       send = async (tree) => {
+        const facet = choose();
         try {
           resolve(await this.#read(entry, facet, tree, share));
           return this.#sizes.note(entry, facet);
@@ -183,7 +205,7 @@ export class EntryStore {
         }
       };
     });
-    entry.pending = { done, send, expectedBytes: () => this.#sizes.expected(entry, facet) };
+    entry.pending = { done, send, expectedBytes: () => this.#sizes.expected(entry, choose()) };
     this.#queue.add(entry.pending, priority);
     return done;
   }
@@ -192,6 +214,7 @@ export class EntryStore {
     const { revision, readAtMs } = entry;
     const nowMs = this.wallMs();
     const isCheck = facet === 'stat' || facet === 'data' || entry.stat === undefined;
+    const zxid = this.isFollowed ? null : (this.#deps.zxid?.() ?? null);
     // An event that arrives during the read makes the entry due again.
     if (isCheck) entry.isDue = false;
     try {
@@ -206,6 +229,8 @@ export class EntryStore {
       else this.#masked.delete(entry);
       if (!isCheck) return;
       entry.readAtMs = nowMs;
+      entry.readAtZxid = zxid;
+      if (zxid !== null && tree !== this.#deps.aside) this.#zxidAtMs = nowMs;
       entry.staleSinceMs = entry.isDue || !this.isFollowed ? nowMs : null;
     } catch (error) {
       entry.isDue = true;
@@ -223,4 +248,9 @@ export class EntryStore {
     this.#bytes += growth;
     entry.countedBytes += growth;
   }
+}
+
+/** Whether a read needs the stat of an unread znode, but not its value. */
+function isFirstStat({ stat }: Entry, facet: Facet): boolean {
+  return stat === undefined && facet !== 'data' && facet !== 'names';
 }

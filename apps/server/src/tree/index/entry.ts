@@ -1,5 +1,5 @@
 import type { AclRead } from '@vivarium/client';
-import type { Stat } from '@vivarium/jute';
+import { Perms, type Stat } from '@vivarium/jute';
 import { dataOrStat, namesOf, type Refusal, type TreeReader } from '../tree-reader.ts';
 import type { Read } from './read-queue.ts';
 
@@ -27,6 +27,8 @@ export class Entry {
   revision = 0;
   /** When the stat was last requested. */
   readAtMs = Number.NEGATIVE_INFINITY;
+  /** The ensemble's zxid before that request; null if it is unknown, or if changes were reported then. */
+  readAtZxid: number | null = null;
   staleSinceMs: number | null = null;
   /** Whether the stat must be read before the entry is used again. */
   isDue = true;
@@ -83,10 +85,8 @@ export class Entry {
       if (read !== 'NOAUTH') this.#setStat(read === 'NONODE' ? read : read.stat);
       this.names = typeof read === 'string' ? read : read.children;
       this.#areNamesNewer = false;
-    } else if (facet === 'acl') {
-      const read = await tree.acl(this.path);
-      this.acl = typeof read === 'string' ? read : read.acl;
-    } else {
+    } else if (facet === 'acl') await this.#readAcl(tree);
+    else {
       const before = typeof this.stat === 'object' ? this.stat : null;
       const read = await dataOrStat(tree, this.path);
       this.#setStat(typeof read === 'string' ? read : read.stat);
@@ -105,6 +105,16 @@ export class Entry {
       this[facet] = undefined;
       this.revision += 1;
     }
+  }
+
+  /** Reads the ACL. The reply also supplies a missing stat, unless a request for the stat might be refused. */
+  async #readAcl(tree: TreeReader): Promise<void> {
+    const read = await tree.acl(this.path);
+    if (this.stat === undefined) {
+      if (typeof read === 'string' || read.acl.some(isAdminWithoutRead)) return this.read('stat', tree);
+      this.#setStat(read.stat);
+    }
+    this.acl = typeof read === 'string' ? read : read.acl;
   }
 
   #setStat(stat: Stat | Refusal): void {
@@ -128,6 +138,9 @@ export class Entry {
 }
 
 export const isList = (facet: Facet): boolean => facet === 'names' || facet === 'children';
+
+const isAdminWithoutRead = ({ perms }: AclRead['acl'][number]): boolean =>
+  (perms & (Perms.admin | Perms.read)) === Perms.admin;
 
 /** A value is a view of the reply that it came in, and would keep all of that reply in memory. */
 function detached(data: Uint8Array): Uint8Array {

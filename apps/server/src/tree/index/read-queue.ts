@@ -9,7 +9,7 @@ export type Priority = (typeof PRIORITIES)[number];
 const ROUND_READS = 512;
 /** A round is sized to occupy the link for this long, which is how long an edit may wait behind it, ms. */
 const ROUND_MS = 250;
-const ROUND_BYTES = { least: 4 * 1024, fast: 128 * 1024, most: 2 * 1024 * 1024 };
+const ROUND_BYTES = { least: 4 * 1024, slow: 48 * 1024, fast: 128 * 1024, most: 2 * 1024 * 1024 };
 /** A round shows what the link can carry only up to this multiple of its own size. */
 const GROWTH_MAX = 4;
 /** Smaller replies are not worth a second connection. */
@@ -69,6 +69,11 @@ export class ReadQueue {
   /** Whether the link has proved fast enough to request values of unknown size. */
   get isFast(): boolean {
     return this.#roundBytes >= ROUND_BYTES.fast;
+  }
+
+  /** Whether one unexpected value of 1 MiB might occupy the link until requests time out. */
+  get isSlow(): boolean {
+    return this.#roundBytes < ROUND_BYTES.slow;
   }
 
   add(read: Read, priority: Priority): void {

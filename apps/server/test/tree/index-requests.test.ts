@@ -1,0 +1,73 @@
+import { Perms } from '@vivarium/jute';
+import { expect, it, vi } from 'vitest';
+import { TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
+import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
+import { ModelTree } from './model-tree.ts';
+
+const USER = { priority: 'user' } as const;
+const INSTANT = { waitedMs: () => 0, rest: async () => undefined };
+
+const indexOf = (tree: TreeReader, deps: Partial<TreeIndexDeps> = {}) =>
+  new TreeIndex({ tree, clock: INSTANT, wallMs: () => 0, ...deps });
+
+/** Creates a folder with values of one size, and returns the paths of its children. */
+function fill(tree: ModelTree, folder: string, count: number, bytes: number): string[] {
+  const paths = Array.from({ length: count }, (_, at) => `${folder}/n${at}`);
+  tree.create(folder);
+  for (const path of paths) tree.create(path, 'x'.repeat(bytes));
+  return paths;
+}
+
+it('reads values in place of stats only where similar znodes have proved small', async () => {
+  const tree = new ModelTree();
+  tree.create('/app');
+  const folders = {
+    '/app/small': fill(tree, '/app/small', 2_000, 20),
+    '/app/large': fill(tree, '/app/large', 600, 2_000),
+  };
+  const reader = tree.reader();
+  const data = vi.spyOn(reader, 'data');
+  const view = indexOf(reader).view(async (indexed) => {
+    for (const [folder, paths] of Object.entries(folders)) {
+      await indexed.children(folder);
+      await Promise.all(paths.map((path) => indexed.stat(path)));
+    }
+  });
+  await view.read(USER);
+  expect(data.mock.calls.length).toBeGreaterThan(1_200);
+  expect(data.mock.calls.filter(([path]) => path.startsWith('/app/large'))).toEqual([]);
+});
+
+it.each([
+  { perms: Perms.all, stats: 0 },
+  { perms: Perms.admin, stats: 1 },
+])('requests $stats stats beside an ACL with the permissions $perms', async ({ perms, stats }) => {
+  const reader = new ModelTree().reader();
+  const read = { acl: [{ scheme: 'world', id: 'anyone', perms }], stat: orThrow(await reader.stat('/')) };
+  const stat = vi.spyOn(reader, 'stat');
+  const view = indexOf({ ...reader, acl: async () => read }).view((indexed) => indexed.acl('/'));
+  expect(await view.read(USER)).toEqual({ is: 'current', value: read });
+  expect(stat).toHaveBeenCalledTimes(stats);
+});
+
+it('polls the parts of a view without a watch only after the zxid has risen', async () => {
+  const tree = new ModelTree();
+  const paths = fill(tree, '/app', 100, 1);
+  const seen = { nowMs: 0, zxid: 0, reads: 0 };
+  const reader = tree.reader(() => Object.assign(seen, { zxid: tree.zxid, reads: seen.reads + 1 }));
+  const index = indexOf(reader, { feed: () => null, zxid: () => seen.zxid, wallMs: () => seen.nowMs });
+  const size = { read: async (path: string, from: TreeReader) => orThrow(await from.stat(path)).dataLength };
+  const view = index.view(async (indexed) => {
+    await indexed.stat('/app');
+    return (await indexed.parts(size, paths)).at(-1);
+  });
+  const poll = () => {
+    Object.assign(seen, { nowMs: seen.nowMs + 61_000, reads: 0 });
+    return view.read(USER);
+  };
+  await poll();
+  expect(await poll()).toEqual({ is: 'stale', value: 1, sinceMs: seen.nowMs, overdueSinceMs: null });
+  expect(seen.reads).toBe(1);
+  tree.set('/app/n99', 'xx');
+  expect(await poll()).toMatchObject({ value: 2 });
+});
