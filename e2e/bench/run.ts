@@ -26,8 +26,9 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
   watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
-                 (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo)
-  --against DIR  with watching: a built checkout of release cb1d5ac6, to compare the CPU time at rest with;
+                 (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo;
+                 guest: the requests and CPU time of a dashboard with only Tree open, and then with no page)
+  --against DIR  with watching: a built checkout of release cb1d5ac6 for rest, or of 5235e52e for guest;
                  with far, opening, status or subtree: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)

@@ -1,13 +1,13 @@
 import { randomInt } from 'node:crypto';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { freshDirectory, run, vivariumCommand } from '../../harness/index.ts';
 import type { Znode } from '../../harness/large-applications.ts';
 import { ms, type Outcomes, quantile } from '../dashboard/outcome.ts';
 import { cpuSeconds } from '../dashboard/stage.ts';
 import { readBare } from '../reading/readers.ts';
-import { GIVE_UP_MS, OUTAGE_GIVE_UP_MS, timeText, timeUntil } from './dashboard.ts';
+import { GIVE_UP_MS, launcherOf, OUTAGE_GIVE_UP_MS, timeText, timeUntil } from './dashboard.ts';
 import type { Site, Watcher } from './site.ts';
+import { count, megabytes } from './tally.ts';
 import type { WatchedTree } from './trees.ts';
 
 /** After this time, a dashboard has run its first health checks and has noticed that no page is open, ms. */
@@ -22,9 +22,6 @@ export interface Scene {
   readonly tree: WatchedTree;
   readonly outcomes: Outcomes;
 }
-
-const count = (value: number): string => Math.round(value).toLocaleString('en-US');
-const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
 
 function note(
   { tree, outcomes }: Scene,
@@ -95,7 +92,7 @@ export async function measureRest(scene: Scene, restMs: number, against: string 
   await site.processes.fill(tree.nodes(tree.root, tree.count));
   const [ours, other] = await Promise.all([
     site.watch(tree, POLL_MS),
-    against === undefined ? null : site.watch(tree, POLL_MS, [join(against, 'apps/cli/bin/vivarium.js')]),
+    against === undefined ? null : site.watch(tree, POLL_MS, launcherOf(against)),
   ]);
   await delay(SETTLE_MS);
   const costOf = async ({ tally, dashboard }: Watcher) => {

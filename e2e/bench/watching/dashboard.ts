@@ -1,4 +1,6 @@
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Page } from '@playwright/test';
 import type { ApplicationDetails, ConnectionView, HealthView } from '@vivarium/contract';
 import { freshDirectory, spawnGroup, vivariumCommand } from '../../harness/index.ts';
 import type { LargeApplication } from '../../harness/large-applications.ts';
@@ -10,13 +12,17 @@ export const GIVE_UP_MS = 600_000;
 export const OUTAGE_GIVE_UP_MS = 180_000;
 const POLL_MS = 500;
 
+export type ApplicationAt = Pick<LargeApplication, 'kind' | 'root'>;
+
+export const launcherOf = (checkout: string): string[] => [join(checkout, 'apps/cli/bin/vivarium.js')];
+
 /** A dashboard, and the requests that its page and Prometheus would send. */
 export class Dashboard {
   readonly #vivarium: Vivarium;
   readonly #cookie: string;
-  readonly #application: LargeApplication;
+  readonly #application: ApplicationAt;
 
-  private constructor(vivarium: Vivarium, cookie: string, application: LargeApplication) {
+  private constructor(vivarium: Vivarium, cookie: string, application: ApplicationAt) {
     this.#vivarium = vivarium;
     this.#cookie = cookie;
     this.#application = application;
@@ -24,7 +30,7 @@ export class Dashboard {
 
   /** Runs `vivarium up` with `flags`. `launcher` selects another checkout's command. */
   static async start(
-    application: LargeApplication,
+    application: ApplicationAt,
     flags: readonly string[],
     launcher = vivariumCommand.args,
   ): Promise<Dashboard> {
@@ -51,6 +57,14 @@ export class Dashboard {
 
   #get(path: string): Promise<Response> {
     return fetch(`${this.#vivarium.origin}${path}`, { headers: { cookie: this.#cookie } });
+  }
+
+  async showTree(page: Page): Promise<void> {
+    const { origin } = this.#vivarium;
+    const [name = '', value = ''] = this.#cookie.split('=');
+    await page.context().addCookies([{ name, value, url: origin }]);
+    await page.goto(`${origin}/tree`, { timeout: GIVE_UP_MS });
+    await page.getByRole('treeitem').nth(1).waitFor({ timeout: GIVE_UP_MS });
   }
 
   async isTapped(): Promise<boolean> {
@@ -88,10 +102,13 @@ export class Dashboard {
   }
 
   /** Asks as Prometheus does, which does not count as an open page. */
+  async findings(): Promise<string[]> {
+    return (await (await this.#get('/metrics')).text()).match(/(?<=^vivarium_finding){.*}/gm) ?? [];
+  }
+
   async hasOutage(): Promise<boolean> {
-    const lines = (await (await this.#get('/metrics')).text()).split('\n');
-    const labels = ['vivarium_finding{', 'level="now"', `subject="${this.#application.root}`];
-    return lines.some((line) => labels.every((label) => line.includes(label)));
+    const labels = ['level="now"', `subject="${this.#application.root}`];
+    return (await this.findings()).some((line) => labels.every((label) => line.includes(label)));
   }
 }
 

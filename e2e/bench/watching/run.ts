@@ -2,12 +2,15 @@ import { availableParallelism, loadavg } from 'node:os';
 import { installApacheVersion } from '../../harness/index.ts';
 import { Outcomes } from '../dashboard/outcome.ts';
 import { measureDump, measureFirstRead, measureOutage, measureRest, type Scene } from './cases.ts';
+import { measureGuest } from './guest-case.ts';
 import { Site } from './site.ts';
 import { watchedTrees } from './trees.ts';
 
 const CURRENT = '3.9.6';
 /** A release without recursive watches and `multiRead`. */
 const OLD = '3.4.14';
+/** The default of the current release. The old one allows all commands that Vivarium sends unasked. */
+const ONLY_SRVR = { '4lw.commands.whitelist': 'srvr' };
 
 /**
  * Measures what watching large applications costs without the tap, and prints the table. Returns whether all goals are
@@ -31,6 +34,15 @@ export async function measureWatching(
       .filter(({ kind }) => wanted(`${cell}-${kind}`))
       .map((tree) => () => Site.during(version, members, (site) => measure({ site, tree, outcomes })));
   const dubbo = trees.filter(({ kind }) => kind === 'dubbo');
+  const guestOf = (version: string) => () => {
+    const options = { restMinutes: isQuick ? 1 : 5, against, isCurrent: version === CURRENT };
+    return Site.during(
+      version,
+      1,
+      (site) => measureGuest(site, outcomes, options),
+      options.isCurrent ? ONLY_SRVR : {},
+    );
+  };
   // The runs of one group mostly wait, so they share the machine. A first read has it alone.
   const groups = [
     ...runsOf('first', CURRENT, measureFirstRead).map((run) => [run]),
@@ -38,8 +50,9 @@ export async function measureWatching(
     runsOf('outage', CURRENT, (scene) => measureOutage(scene, 60)),
     runsOf('old', OLD, (scene) => measureOutage(scene, 120)),
     runsOf('dump', CURRENT, measureDump, dubbo, 3),
+    [CURRENT, OLD].filter((version) => wanted(`guest-${version}`)).map(guestOf),
   ];
-  if (groups.flat().length === 0) throw new Error('--cells: must be first, rest, outage, old or dump');
+  if (groups.flat().length === 0) throw new Error('--cells: must be first, rest, outage, old, dump or guest');
   for (const version of [CURRENT, OLD]) await installApacheVersion(version);
   const noteFailure = (error: unknown) =>
     outcomes.add({ name: 'a case failed', reach: '', figure: String(error), isReached: false });

@@ -1,5 +1,5 @@
 import { Relay, type RunningServer, startEnsemble, startServer } from '../../harness/index.ts';
-import { Dashboard, GIVE_UP_MS, timeUntil } from './dashboard.ts';
+import { type ApplicationAt, Dashboard, GIVE_UP_MS, timeUntil } from './dashboard.ts';
 import { Processes } from './processes.ts';
 import { Tally } from './tally.ts';
 import type { WatchedTree } from './trees.ts';
@@ -30,8 +30,13 @@ export class Site {
     this.processes = new Processes(this.server.address);
   }
 
-  static async during(version: string, size: number, use: (site: Site) => Promise<void>): Promise<void> {
-    const config = { maxClientCnxns: '0', forceSync: 'no' };
+  static async during(
+    version: string,
+    size: number,
+    use: (site: Site) => Promise<void>,
+    settings: Readonly<Record<string, string>> = {},
+  ): Promise<void> {
+    const config = { maxClientCnxns: '0', forceSync: 'no', ...settings };
     const kind = `apache-${version}` as const;
     const ensemble = size === 1 ? null : await startEnsemble({ members: Array(size).fill(kind), config });
     const site = new Site(
@@ -55,11 +60,20 @@ export class Site {
     return { gate, tally };
   }
 
+  /** Starts a dashboard behind a link of its own. */
+  async start(
+    application: ApplicationAt,
+    launcher?: readonly string[],
+  ): Promise<Omit<Watcher, 'firstReadMs'>> {
+    const link = await this.link();
+    const dashboard = await Dashboard.start(application, ['--connect', link.gate.address], launcher);
+    this.#opened.push(dashboard);
+    return { ...link, dashboard };
+  }
+
   /** Starts a dashboard, and asks for the application's page every `pollMs` until all of it is read. */
   async watch(tree: WatchedTree, pollMs: number, launcher?: readonly string[]): Promise<Watcher> {
-    const { gate, tally } = await this.link();
-    const dashboard = await Dashboard.start(tree, ['--connect', gate.address], launcher);
-    this.#opened.push(dashboard);
+    const { gate, tally, dashboard } = await this.start(tree, launcher);
     const firstReadMs = await timeUntil(() => dashboard.isComplete(), GIVE_UP_MS, pollMs);
     if (!Number.isFinite(firstReadMs)) throw new Error(`${tree.name} was never read in full`);
     if (tally.reads < tree.count)

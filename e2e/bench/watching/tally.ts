@@ -18,11 +18,18 @@ const LENGTH_BYTES = 4;
 const REQUEST_HEADER_BYTES = 8;
 const MULTI_HEADER_BYTES = 9;
 
+export const count = (value: number): string => Math.round(value).toLocaleString('en-US');
+export const megabytes = (bytes: number): string => `${(bytes / 1e6).toFixed(1)} MB`;
+
 /**
  * Counts what arrives at a server's port. The server's own counters would not do: they count a `multiRead` as one
  * request, and the heartbeat like any read.
  */
 export class Tally {
+  /** All packets, including handshakes, pings and four-letter commands. */
+  requests = 0;
+  /** Like `requests`, but each operation of a `multiRead` counts. */
+  operations = 0;
   /** Each operation of a `multiRead` counts. The heartbeat and the poll of the configuration do not. */
   reads = 0;
   /** Bytes that the server has sent to sessions, including watch events. */
@@ -37,10 +44,11 @@ export class Tally {
     client.on('data', (chunk: Buffer) => {
       rest = Buffer.concat([rest, chunk]);
       if (frames === 0) command = /^[a-z]{4}/.exec(rest.toString('latin1', 0, 4))?.[0];
+      if (command !== undefined) this.#count(null);
       while (rest.length >= LENGTH_BYTES && rest.length >= LENGTH_BYTES + rest.readInt32BE()) {
         const end = LENGTH_BYTES + rest.readInt32BE();
         // The first frame is the handshake.
-        if (frames++ > 0) this.reads += readsIn(rest.subarray(LENGTH_BYTES, end));
+        this.#count(frames++ === 0 ? null : rest.subarray(LENGTH_BYTES, end));
         rest = rest.subarray(end);
       }
     });
@@ -51,9 +59,19 @@ export class Tally {
   };
 
   reset(): void {
+    this.requests = 0;
+    this.operations = 0;
     this.reads = 0;
     this.replyBytes = 0;
     this.dumpBytes = 0;
+  }
+
+  /** @param request null for a handshake or a four-letter command */
+  #count(request: Buffer | null): void {
+    const reads = request === null ? 0 : readsIn(request);
+    this.requests += 1;
+    this.operations += Math.max(reads, 1);
+    this.reads += reads;
   }
 }
 
