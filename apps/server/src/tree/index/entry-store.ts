@@ -174,14 +174,20 @@ export class EntryStore {
 
   #check(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
     const done = this.#load(entry, () => this.#checkOf(entry, facet, priority), priority);
-    return isFirstStat(entry, facet) ? done.finally(() => this.#values.note(entry)) : done;
+    return this.#needsFirstStat(entry, facet) ? done.finally(() => this.#values.note(entry)) : done;
+  }
+
+  /** Whether a read of an unread znode begins with its stat. Only a fast link gets values of unknown size. */
+  #needsFirstStat({ stat }: Entry, facet: Facet): boolean {
+    return stat === undefined && facet !== 'names' && (facet !== 'data' || !this.#queue.isFast);
   }
 
   /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
   #checkOf(entry: Entry, facet: Facet, priority: Priority): Facet {
     const { path, stat, data, names } = entry;
     if (facet === 'acl' && stat === undefined) return facet;
-    if (isFirstStat(entry, facet) && !this.#queue.isSlow && this.#values.isProbablySmall(path)) return 'data';
+    if (this.#needsFirstStat(entry, facet) && !this.#queue.isSlow && this.#values.isProbablySmall(path))
+      return 'data';
     if (!this.#queue.isFast || stat === 'NOAUTH' || data === 'NOAUTH') return 'stat';
     if (facet === 'data' && data === undefined) return facet;
     if (facet === 'names' && stat === undefined && names === undefined) return facet;
@@ -248,9 +254,4 @@ export class EntryStore {
     this.#bytes += growth;
     entry.countedBytes += growth;
   }
-}
-
-/** Whether a read needs the stat of an unread znode, but not its value. */
-function isFirstStat({ stat }: Entry, facet: Facet): boolean {
-  return stat === undefined && facet !== 'data' && facet !== 'names';
 }

@@ -55,6 +55,7 @@ export class ReadQueue {
   readonly #lanes = PRIORITIES.map(() => new Map<Read, number>());
   #round = 0;
   #roundBytes = ROUND_BYTES.least;
+  #bestRoundBytes = 0;
   /** The fastest round so far, which counts as the delay of the link. */
   #delayMs = Number.POSITIVE_INFINITY;
   #isRunning = false;
@@ -71,9 +72,12 @@ export class ReadQueue {
     return this.#roundBytes >= ROUND_BYTES.fast;
   }
 
-  /** Whether one unexpected value of 1 MiB might occupy the link until requests time out. */
+  /**
+   * Whether one unexpected value of 1 MiB might occupy the link until requests time out. The best round counts, because a
+   * busy server slows rounds down too, and needs batches most.
+   */
   get isSlow(): boolean {
-    return this.#roundBytes < ROUND_BYTES.slow;
+    return this.#bestRoundBytes < ROUND_BYTES.slow;
   }
 
   add(read: Read, priority: Priority): void {
@@ -90,6 +94,7 @@ export class ReadQueue {
   /** Measures the link afresh. Call it for a new connection, which may take another route. */
   forgetLink(): void {
     this.#roundBytes = ROUND_BYTES.least;
+    this.#bestRoundBytes = 0;
     this.#delayMs = Number.POSITIVE_INFINITY;
   }
 
@@ -146,6 +151,7 @@ export class ReadQueue {
     const carried = bytes * Math.min(ROUND_MS / busyMs, GROWTH_MAX);
     const next = busyMs > ROUND_MS ? carried : Math.max(carried, this.#roundBytes);
     this.#roundBytes = Math.min(Math.max(next, ROUND_BYTES.least), ROUND_BYTES.most);
+    this.#bestRoundBytes = Math.max(this.#bestRoundBytes, this.#roundBytes);
     if (busyMs > ROUND_MS / 2) await this.#clock.rest(Math.min(busyMs, 2 * ROUND_MS));
   }
 }
