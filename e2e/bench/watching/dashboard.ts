@@ -63,7 +63,7 @@ export class Dashboard {
     const { origin } = this.#vivarium;
     const [name = '', value = ''] = this.#cookie.split('=');
     await page.context().addCookies([{ name, value, url: origin }]);
-    await page.goto(`${origin}/tree`, { timeout: GIVE_UP_MS });
+    await page.goto(`${origin}/c/local/tree`, { timeout: GIVE_UP_MS });
     await page.getByRole('treeitem').nth(1).waitFor({ timeout: GIVE_UP_MS });
   }
 
