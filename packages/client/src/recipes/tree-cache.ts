@@ -157,15 +157,10 @@ export class TreeCache {
   private async run(): Promise<void> {
     const { term } = this;
     try {
-      this.stream = await this.openStream();
-      this.watchKind = this.stream === null ? 'one-shot' : 'recursive';
+      if (await this.followStream()) return;
+      this.watchKind = 'one-shot';
       this.reload();
-      if (this.stream === null) return await term.until(new Promise<never>(() => {}));
-      for await (const event of this.stream) {
-        if (event.type === 'restored') this.reload();
-        else if (event.type !== 'lost') this.take(event);
-      }
-      if (!this.ending.signal.aborted) throw term.reason ?? new SessionLostError('closed');
+      await term.until(new Promise<never>(() => {}));
     } catch (error) {
       this.fail(error);
     } finally {
@@ -173,19 +168,29 @@ export class TreeCache {
     }
   }
 
-  /** Sets the persistent watch. Returns null if the server has none that names the changed nodes. */
-  private async openStream(): Promise<WatchStream | null> {
+  /** Follows a persistent watch until the cache is closed. Returns false once a server has none that names the nodes. */
+  private async followStream(): Promise<boolean> {
     const { client, root, term } = this;
-    const mode = this.maxDepth === 0 ? 'persistent' : 'persistentRecursive';
     try {
-      const stream = await term.repeat((call) => client.addWatch(root, mode, call));
+      const mode = this.maxDepth === 0 ? 'persistent' : 'persistentRecursive';
+      this.stream = await term.repeat((call) => client.addWatch(root, mode, call));
       // The kind of server is known only now, because this request may have opened the connection.
-      if (mode === 'persistent' || !client.isKeeper) return stream;
-      await stream.return();
+      if (mode === 'persistentRecursive' && client.isKeeper) {
+        await this.stream.return();
+        return false;
+      }
+      this.watchKind = 'recursive';
+      this.reload();
+      for await (const event of this.stream) {
+        if (event.type === 'restored') this.reload();
+        else if (event.type !== 'lost') this.take(event);
+      }
+      if (!this.ending.signal.aborted) throw term.reason ?? new SessionLostError('closed');
+      return true;
     } catch (error) {
-      if (!hasCode(error, ErrorCode.unimplemented)) throw error;
+      if (hasCode(error, ErrorCode.unimplemented)) return false;
+      throw error;
     }
-    return null;
   }
 
   private fail(error: unknown): void {
