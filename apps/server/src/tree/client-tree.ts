@@ -35,7 +35,7 @@ function withKeeperCount(tree: TreeReader): TreeReader {
     stat: (path) => (isTop(path) ? tree.stat(path).then(recountStat) : tree.stat(path)),
     data: (path) => (isTop(path) ? tree.data(path).then(recount) : tree.data(path)),
     children: (path) => (isTop(path) ? tree.children(path).then(recount) : tree.children(path)),
-    acl: (path) => tree.acl(path),
+    acl: (path) => (isTop(path) ? tree.acl(path).then(recount) : tree.acl(path)),
   };
 }
 

@@ -174,7 +174,14 @@ export class EntryStore {
 
   #check(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
     const done = this.#load(entry, () => this.#checkOf(entry, facet, priority), priority);
-    return this.#needsFirstStat(entry, facet) ? done.finally(() => this.#values.note(entry)) : done;
+    if (!this.#needsFirstStat(entry, facet)) return done;
+    return done.finally(() => {
+      this.#values.note(entry);
+      if (facet === 'data' || entry.users.length === 0 || entry.bytesOf('data') <= SMALL_BYTES) return;
+      // Do not keep a large value that was read only in place of its stat.
+      entry.data = undefined;
+      this.#count(entry);
+    });
   }
 
   /** Whether a read of an unread znode begins with its stat. Only a fast link gets values of unknown size. */

@@ -87,8 +87,11 @@ export function watchTree(
     // A one-shot watch has missed the changes after `zxid`, and the replica may lack them too.
     const node = await readChanged(path, tree.watching === 'one-shot' ? null : zxid, wanted);
     if (node.stat === null || !hub.shown.some(({ named }) => named.has(path))) return node;
-    if (tree.watching === 'recursive') unreadable.watch(path, node.stat.numChildren);
-    else tree.watchChildren(path, node.stat);
+    const { numChildren } = node.stat;
+    // A watch stays until it fires, so set none on a leaf that is only selected.
+    const isFolder = numChildren > 0 || hub.shown.some((page) => page.lists(path));
+    if (tree.watching !== 'recursive') tree.watchChildren(path, node.stat);
+    else if (isFolder) unreadable.watch(path, numChildren);
     return node;
   });
   const stopChecks = checkViews(hub, feed, (sinceMs) => {
