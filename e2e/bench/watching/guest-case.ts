@@ -8,7 +8,7 @@ import type { Site, Watcher } from './site.ts';
 import { count, megabytes } from './tally.ts';
 
 const MINUTE_MS = 60_000;
-const REQUESTS_MAX = { firstMinute: 1_000, atRest: 500 };
+const REQUESTS_MAX = { atStart: 1_000, atRest: 500 };
 const CPU_SHARE_MAX = 0.4;
 const KAFKA = { kind: 'kafka', root: DAILY_TREE.kafka.root };
 
@@ -19,7 +19,7 @@ export interface GuestOptions {
   readonly restMinutes: number;
   /** A built checkout whose dashboard runs at the same time. */
   readonly against: string | undefined;
-  /** Whether the goals for the first minute and for the CPU time apply to this server. */
+  /** Whether the goals for the start and for the CPU time apply to this server. */
   readonly isCurrent: boolean;
 }
 
@@ -63,10 +63,10 @@ export async function measureGuest(site: Site, outcomes: Outcomes, options: Gues
   const browser = await startChromium();
   try {
     for (const { dashboard } of guests) await dashboard.showTree(await browser.newPage());
-    noteRequests('in the first minute', await firstMinute, isCurrent ? REQUESTS_MAX.firstMinute : null);
+    noteRequests('in the first minute', await firstMinute);
     // On a busy machine, the first checks slow down and reach into the second minute.
     await delay(MINUTE_MS);
-    noteRequests('in the first two minutes', guests.map(costSoFar));
+    noteRequests('in the first two minutes', guests.map(costSoFar), isCurrent ? REQUESTS_MAX.atStart : null);
   } finally {
     await browser.close();
   }
@@ -88,6 +88,7 @@ export async function measureGuest(site: Site, outcomes: Outcomes, options: Gues
   const findingsOf = async ({ dashboard }: Guest) =>
     (await dashboard.findings()).map((each) => each.replaceAll(/:\d+/g, ''));
   const [found = [], expected = []] = await Promise.all(guests.map(findingsOf));
+  if (found.length === 0) throw new Error('the open ACLs of the tree were not found');
   const lost = expected.filter((finding) => !found.includes(finding));
   if (against !== undefined)
     note(
