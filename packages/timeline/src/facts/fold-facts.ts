@@ -97,7 +97,7 @@ function foldMembers(view: EnsembleView, event: DatedEvent): EnsembleView {
     );
   }
   const before = found ?? unknownMember(event.member);
-  const after = foldMember(before, event);
+  const after = foldMember(before, event, view.epoch ?? 0);
   const told = foldLearner(view, event);
   if (found !== undefined && after === found && told === view) return view;
   const members = [...told.members];

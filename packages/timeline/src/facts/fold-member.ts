@@ -6,7 +6,7 @@ import type { Reason } from '../reason/reason.ts';
 import { probed, tapped } from './probe.ts';
 
 /** Notes what an event says about its own member. */
-export function foldMember(member: MemberView, event: DatedEvent): MemberView {
+export function foldMember(member: MemberView, event: DatedEvent, latestEpoch: number): MemberView {
   switch (event.type) {
     case 'memberListed': {
       // An id moves to another server when ids are replaced by server ids.
@@ -18,7 +18,7 @@ export function foldMember(member: MemberView, event: DatedEvent): MemberView {
     case 'addressShared':
       return { ...member, isShared: event.isShared, ...NO_FIGURES };
     case 'statusPolled':
-      return polled(member, event);
+      return polled(member, event, latestEpoch);
     case 'statusUnavailable': {
       const { kind, cause, reason, wallMs } = event;
       if (member.failure?.kind === kind && isSame(member.failure.reason, reason)) return member;
@@ -95,14 +95,18 @@ const NO_FIGURES = {
   figures: null,
 } as const;
 
-function polled(member: MemberView, event: DatedEvent & { type: 'statusPolled' }): MemberView {
+function polled(
+  member: MemberView,
+  event: DatedEvent & { type: 'statusPolled' },
+  latestEpoch: number,
+): MemberView {
   if (isStopped(member)) return member;
   const status = {
     ...fromStatus(event.status, member.sessions),
     ...(member.isShared === true ? NO_FIGURES : {}),
   };
   const isOwn = member.thread !== null && member.mode !== null;
-  const isLooking = !isOwn && mayPredateVote(member, event);
+  const isLooking = !isOwn && mayPredateVote(member, event, latestEpoch);
   const mode = isOwn || isLooking ? member.mode : status.mode;
   const phase = isOwn || isLooking || member.phase === null ? member.phase : 'broadcast';
   const zxid = isOwn ? Math.max(member.zxid ?? 0, status.zxid) : status.zxid;
@@ -114,14 +118,17 @@ function polled(member: MemberView, event: DatedEvent & { type: 'statusPolled' }
 
 /**
  * Whether a status may be from before the election that the probe has shown while it was under way. It is not if the
- * previous status showed that election, or if this one has a later epoch than the vote.
+ * previous status showed that election, or if a later epoch than that of the vote has begun.
  */
 function mayPredateVote(
   { phase, failure, votedAtMs = 0, votedEpoch = 0 }: MemberView,
   { askedAtMs = 0, status }: DatedEvent & { type: 'statusPolled' },
+  latestEpoch: number,
 ): boolean {
   const hasCrossed = phase === 'election' && askedAtMs <= votedAtMs;
-  return hasCrossed && failure?.kind !== 'not-serving' && epochOf(status.zxid) <= votedEpoch;
+  return (
+    hasCrossed && failure?.kind !== 'not-serving' && Math.max(latestEpoch, epochOf(status.zxid)) <= votedEpoch
+  );
 }
 
 /** Whether the member's thread is killed or paused. Events that still arrive from it are stale. */

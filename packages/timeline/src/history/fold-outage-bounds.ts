@@ -115,7 +115,8 @@ function isSuddenEnd(before: EnsembleView, event: DatedEvent): boolean {
   if (event.type !== 'statusUnavailable' || event.kind !== 'refused') return false;
   if (event.wallMs - event.times.earliestMs > PROMPT_MS) return false;
   const member = before.members.find(({ id }) => id === event.member);
-  if (member?.failure?.kind === 'refused') return false;
+  // The first request after a suspension has no previous answer to date the end.
+  if (member?.failure?.kind === 'refused' || member?.condition.reason === 'notAsked') return false;
   const isInTime = event.wallMs - (before.evidence?.outage?.latestMs ?? event.wallMs) <= PROMPT_MS;
   if (event.member === before.evidence?.leader) return isInTime;
   return before.verdict.kind === 'led' && !before.members.some(mayServeUnseen);
