@@ -27,7 +27,10 @@ export function changesIn(record: FailoverRecord, view: EnsembleView, id: number
     timeOf(each) > -IN_FLIGHT_MS &&
     all.slice(0, at).findLast(({ state }) => state !== 'notServing')?.state === 'serving' &&
     all.slice(at).every((later) => later.state === 'notServing' || timeOf(later) >= 0);
-  const first = all.findLastIndex((each, at) => timeOf(each) + each.resolutionMs < 0 && !isEffect(each, at));
+  // A new role without an outage is dated at its first sight, and so cannot have begun later.
+  const latestOf = (each: StateChange, at: number): number =>
+    timeOf(each) + (each.state === 'serving' && all[at - 1]?.state === 'serving' ? 0 : each.resolutionMs);
+  const first = all.findLastIndex((each, at) => latestOf(each, at) < 0 && !isEffect(each, at));
   let tMs = 0;
   return all.slice(Math.max(0, first)).map((each, at) => {
     tMs = at === 0 ? 0 : Math.max(tMs, timeOf(each));

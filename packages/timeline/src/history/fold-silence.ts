@@ -20,7 +20,9 @@ export function foldSilence(before: EnsembleView, after: EnsembleView, event: Da
   // A silence gets a record only within one epoch, so no next leader can have caused the rise.
   const committedMs = Math.max(evidence.writableMs, evidence.roseAfterMs ?? 0);
   const hasRisen = silence.roseMs === null && committedMs > silence.sinceMs + IN_FLIGHT_MS;
-  const next = hasRisen ? { ...silence, roseMs: event.wallMs } : silence;
+  // On a slow link, commits can have been seen for seconds when the silence is noticed.
+  const roseMs = known === undefined ? committedMs : event.wallMs;
+  const next = hasRisen ? { ...silence, roseMs } : silence;
   return next === known ? after : { ...after, evidence: { ...evidence, silence: next } };
 }
 
