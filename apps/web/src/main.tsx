@@ -1,3 +1,4 @@
+import { refetchUnreached } from './frame/refetch-unreached.ts';
 import './shared/styles/layers.css';
 import '@fontsource-variable/instrument-sans/wght.css';
 import '@fontsource-variable/spline-sans-mono/wght.css';
@@ -19,6 +20,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
 const queries = createQueryClient();
+refetchUnreached(queries);
 const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.
 if (!isHome) tree.session.start();

@@ -1,0 +1,16 @@
+import type { QueryClient } from '@tanstack/react-query';
+import { changes } from '../shared/stores/changes.ts';
+import { faultOf } from '../shared/wire/fault.ts';
+
+/** Repeats the reads that a lost link has failed, once it is back. Returns a function that stops this. */
+export function refetchUnreached(queries: QueryClient): () => void {
+  return changes.onMissed(() => {
+    void queries.refetchQueries(
+      {
+        type: 'active',
+        predicate: ({ state }) => state.error !== null && faultOf(state.error).code === 'UNREACHABLE',
+      },
+      { cancelRefetch: false },
+    );
+  });
+}

@@ -1,0 +1,24 @@
+import { QueryObserver } from '@tanstack/react-query';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { refetchUnreached } from '../../src/frame/refetch-unreached.ts';
+import { createQueryClient } from '../../src/shared/api/query-client.ts';
+import { changes } from '../../src/shared/stores/changes.ts';
+import { ApiFault, callFault } from '../../src/shared/wire/fault.ts';
+
+it('a link that is back repeats the reads that it has failed, and no others', async () => {
+  const queries = createQueryClient();
+  onTestFinished(refetchUnreached(queries));
+  const observers = (['UNREACHABLE', 'INTERNAL'] as const).map((code) => {
+    const queryFn = vi
+      .fn()
+      .mockRejectedValueOnce(new ApiFault(callFault(code)))
+      .mockResolvedValue('read');
+    const observer = new QueryObserver(queries, { queryKey: [code], queryFn });
+    onTestFinished(observer.subscribe(() => undefined));
+    return observer;
+  });
+  const states = (): string[] => observers.map((each) => each.getCurrentResult().status);
+  await expect.poll(states).toEqual(['error', 'error']);
+  changes.tell({ kind: 'reread' });
+  await expect.poll(states).toEqual(['success', 'error']);
+});
