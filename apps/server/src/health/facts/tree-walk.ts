@@ -41,7 +41,7 @@ export interface TreeWalk {
   readonly atMs: number;
 }
 
-/** The stats and ACLs of the tree, within a budget. It reads no data. */
+/** The stats and ACLs of the tree, within a budget. */
 export const treeWalk: Collector<TreeWalk> = {
   name: 'tree',
   cost: 'reads',

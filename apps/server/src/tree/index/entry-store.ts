@@ -23,6 +23,8 @@ export interface EntryStoreDeps extends ReadQueueDeps {
   readonly connection?: () => unknown;
   /** Returns the newest zxid in any reply to `tree`; null if it is unknown. While it stays the same, so do all znodes. */
   readonly zxid?: () => number | null;
+  /** Whether `tree` reads from memory at present. Default: true. */
+  readonly readsFromMemory?: () => boolean;
   readonly memoryBytesMax?: number;
 }
 
@@ -192,7 +194,8 @@ export class EntryStore {
   /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
   #checkOf(entry: Entry, facet: Facet, priority: Priority): Facet {
     const { path, stat, data, names } = entry;
-    if (facet === 'acl' && stat === undefined) return facet;
+    // Beside a replica, an ACL comes from a member, whose stat may be of another moment.
+    if (facet === 'acl' && stat === undefined && this.#deps.readsFromMemory?.() !== true) return facet;
     if (this.#needsFirstStat(entry, facet) && !this.#queue.isSlow && this.#values.isProbablySmall(path))
       return 'data';
     if (!this.#queue.isFast || stat === 'NOAUTH' || data === 'NOAUTH') return 'stat';

@@ -9,8 +9,6 @@ const REFUSED_CHECKS = { user: 100, verdict: 5, background: 5 };
 const KINDS = ['own', 'parts'] as const;
 
 export interface TreeIndexDeps extends EntryStoreDeps {
-  /** Whether `tree` reads from memory at present. Default: true. */
-  readonly readsFromMemory?: () => boolean;
   /** If false, only reads for which a user waits are sent. Default: true. */
   readonly readsInBackground?: boolean;
   /** See `ViewDeps.patienceMs`. */
