@@ -1,4 +1,4 @@
-import { refetchUnreached } from './frame/refetch-unreached.ts';
+import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import './shared/styles/layers.css';
 import '@fontsource-variable/instrument-sans/wght.css';
 import '@fontsource-variable/spline-sans-mono/wght.css';

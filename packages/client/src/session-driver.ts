@@ -153,6 +153,11 @@ export class SessionDriver {
     return performance.now();
   }
 
+  /** Returns the absolute deadline in whole ms. V8 would allocate a heap object per request for a fractional number. */
+  deadlineAt(deadlineMs: number): number {
+    return Math.ceil(this.nowMs() + deadlineMs);
+  }
+
   step(input: MachineInput<Call>): void {
     if (this.tickMs === IDLE_TICK_MS && input.type !== 'tick') {
       // The machine dates each input by its last tick.

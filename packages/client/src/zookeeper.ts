@@ -165,7 +165,7 @@ export class ZooKeeper {
     const { deadlineMs = 5_000 } = readOptions('close(options)', ['deadlineMs'], given, stray);
     if (this.closing !== null) return this.closing;
     const closed = new Promise<void>((resolve) => {
-      const deadlineAtMs = this.deadlineAt(deadlineMs);
+      const deadlineAtMs = this.driver.deadlineAt(deadlineMs);
       const request = new Call<void>(operations.CLOSE_SESSION, null, null, null, deadlineAtMs, resolve);
       this.driver.step({ type: 'close', request: request as Call });
     }).catch(() => undefined);
@@ -383,7 +383,7 @@ export class ZooKeeper {
 
   private readonly statOf = (server: string): Promise<Stat> => {
     const path = this.strip(server);
-    const endAtMs = this.deadlineAt(this.requestDeadlineMs);
+    const endAtMs = this.driver.deadlineAt(this.requestDeadlineMs);
     return statOfMade(path, this.driver.machine, () => {
       const options = { deadlineMs: endAtMs - this.driver.nowMs() };
       return this.submit(operations.EXISTS, path, { path: server, watch: false }, null, options, this.hand);
@@ -438,13 +438,8 @@ export class ZooKeeper {
     options: CallOptions,
     hand: (request: Call) => void,
   ): Promise<T> {
-    const deadlineAtMs = this.deadlineAt(options.deadlineMs ?? this.requestDeadlineMs);
+    const deadlineAtMs = this.driver.deadlineAt(options.deadlineMs ?? this.requestDeadlineMs);
     return startCall(this.driver, shape, path, body, watch, deadlineAtMs, options.signal, hand);
-  }
-
-  /** Returns the absolute deadline in whole ms. V8 would allocate a heap object per request for a fractional number. */
-  private deadlineAt(deadlineMs: number): number {
-    return Math.ceil(this.driver.nowMs() + deadlineMs);
   }
 
   private readonly server = (path: string): string => withChroot(this.chroot, path);

@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { changes } from '../shared/stores/changes.ts';
-import { faultOf } from '../shared/wire/fault.ts';
+import { changes } from '../stores/changes.ts';
+import { faultOf } from '../wire/fault.ts';
 
 /** Repeats the reads that a lost link has failed, once it is back. Returns a function that stops this. */
 export function refetchUnreached(queries: QueryClient): () => void {

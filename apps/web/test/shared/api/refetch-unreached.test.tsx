@@ -1,9 +1,9 @@
 import { QueryObserver } from '@tanstack/react-query';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { refetchUnreached } from '../../src/frame/refetch-unreached.ts';
-import { createQueryClient } from '../../src/shared/api/query-client.ts';
-import { changes } from '../../src/shared/stores/changes.ts';
-import { ApiFault, callFault } from '../../src/shared/wire/fault.ts';
+import { createQueryClient } from '../../../src/shared/api/query-client.ts';
+import { refetchUnreached } from '../../../src/shared/api/refetch-unreached.ts';
+import { changes } from '../../../src/shared/stores/changes.ts';
+import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 it('a link that is back repeats the reads that it has failed, and no others', async () => {
   const queries = createQueryClient();
