@@ -7,7 +7,8 @@ import { THREE, Watched, zxidIn } from './watched.ts';
 const POD = (id: number): string => `zookeeper-${id - 1}.zookeeper-headless:2181`;
 const CLOSED = because({ code: 'nothingListens', at: 'localhost' });
 const DROPPED = because({ code: 'closedUnanswered', at: 'localhost' });
-type Seen = Mode | 'closed' | 'dropped' | 'refused' | 'timeout';
+const RESET = because({ code: 'connectionFailed', at: 'localhost', error: 'read ECONNRESET' });
+type Seen = Mode | 'pending' | 'reset' | 'closed' | 'dropped' | 'refused' | 'timeout';
 
 /** Three members, of which the second leads. */
 class Rollout extends Watched {
@@ -31,7 +32,9 @@ class Rollout extends Watched {
   }
 
   #poll(id: number, seen: Seen, epoch: number): void {
-    if (seen === 'closed') this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...CLOSED });
+    if (seen === 'pending') return;
+    if (seen === 'reset') this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...RESET });
+    else if (seen === 'closed') this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...CLOSED });
     else if (seen === 'dropped')
       this.fold(id, { type: 'statusUnavailable', kind: 'unreachable', ...DROPPED });
     else if (seen === 'refused' || seen === 'timeout') this.fails(id, seen);
@@ -149,6 +152,23 @@ it('does not blame a follower whose route drops connections for a moment of an e
         .lasts(blip, ['looking', 'refused', 'dropped'])
         .lasts(after, ['looking', 'refused', 'looking'])
         .lasts(6, ['leader', 'refused', 'follower'], 2);
+      expect(view.failovers).toMatchObject([{ cause: { kind: 'leaderLost', absent: [{ member: 2 }] } }]);
+      expect(verdicts).not.toContain('noQuorum');
+    }),
+    { numRuns: runs(20) },
+  );
+});
+
+it('does not blame a follower that drops a request as it leaves its role, and answers the next one late', () => {
+  const seconds = fc.integer({ min: 1, max: 5 });
+  fc.assert(
+    fc.property(fc.constantFrom<Seen>('reset', 'dropped'), seconds, (drop, late) => {
+      const { view, verdicts } = new Rollout()
+        .lasts(0.5, ['looking', 'refused', 'looking'])
+        .lasts(0.5, ['looking', 'refused', drop])
+        .lasts(late, ['looking', 'refused', 'pending'])
+        .lasts(0.5, ['looking', 'refused', 'looking'])
+        .lasts(6, ['follower', 'refused', 'leader'], 2);
       expect(view.failovers).toMatchObject([{ cause: { kind: 'leaderLost', absent: [{ member: 2 }] } }]);
       expect(verdicts).not.toContain('noQuorum');
     }),

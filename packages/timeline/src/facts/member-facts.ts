@@ -31,3 +31,10 @@ export function isPodName(name: string): boolean {
 export function isEndedPodForward({ name, failure }: Pick<MemberView, 'name' | 'failure'>): boolean {
   return failure?.kind === 'unreachable' && failure.reason.code === 'nothingListens' && isPodName(name);
 }
+
+/** Whether a request was accepted and then closed or reset without an answer, as a member does when it leaves its role. */
+export function isDropped(failure: MemberView['failure'] | undefined): boolean {
+  const reason = failure?.reason;
+  if (reason?.code === 'connectionFailed') return reason.error.includes('ECONNRESET');
+  return reason?.code === 'closedUnanswered';
+}
