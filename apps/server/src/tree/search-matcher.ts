@@ -88,13 +88,18 @@ export async function matchesAmong(
 }
 
 /** Says where and how often a value that is stored as text contains the query, literally or else as a nested key. */
-function occurrencesIn(data: Uint8Array, search: SearchBody): Pick<Match, 'line' | 'times'> {
+function occurrencesIn(
+  data: Uint8Array,
+  search: SearchBody,
+): Partial<Pick<Match, 'line' | 'times' | 'detail'>> {
   const { query, matchCase } = search;
   const text = utf8.decode(data) ?? '';
   const [lead = '', ...rest] = matchCase ? text.split(query) : text.toLowerCase().split(query.toLowerCase());
   if (rest.length === 0) {
     const at = nestedKeyIn(text, search);
-    return at === null ? {} : { line: text.slice(0, at).split('\n').length };
+    if (at === null) return {};
+    // The lines before it may have the same name below another parent.
+    return { line: text.slice(0, at).split('\n').length, detail: text.slice(at, at + 2 * AROUND) };
   }
   return { times: rest.length, ...(text.trimEnd().includes('\n') && { line: lead.split('\n').length }) };
 }

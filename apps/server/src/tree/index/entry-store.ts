@@ -23,7 +23,7 @@ export interface EntryStoreDeps extends ReadQueueDeps {
   readonly connection?: () => unknown;
   /** Returns the newest zxid in any reply to `tree`; null if it is unknown. While it stays the same, so do all znodes. */
   readonly zxid?: () => number | null;
-  /** Whether `tree` reads from memory at present. Default: true. */
+  /** Whether `tree` reads from memory at present. */
   readonly readsFromMemory?: () => boolean;
   readonly memoryBytesMax?: number;
 }
