@@ -1,4 +1,3 @@
-import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import './shared/styles/layers.css';
 import '@fontsource-variable/instrument-sans/wght.css';
 import '@fontsource-variable/spline-sans-mono/wght.css';
@@ -11,6 +10,7 @@ import { App } from './frame/app.tsx';
 import { readTreeAhead } from './frame/read-tree-ahead.ts';
 import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
+import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';

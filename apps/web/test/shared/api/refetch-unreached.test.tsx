@@ -2,7 +2,7 @@ import { QueryObserver } from '@tanstack/react-query';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { refetchUnreached } from '../../../src/shared/api/refetch-unreached.ts';
-import { changes } from '../../../src/shared/stores/changes.ts';
+import { live } from '../../../src/shared/stores/live.ts';
 import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 it('a link that is back repeats the reads that it has failed, and no others', async () => {
@@ -19,6 +19,8 @@ it('a link that is back repeats the reads that it has failed, and no others', as
   });
   const states = (): string[] => observers.map((each) => each.getCurrentResult().status);
   await expect.poll(states).toEqual(['error', 'error']);
-  changes.tell({ kind: 'reread' });
+  const before = live.get();
+  onTestFinished(() => live.set(before));
+  live.set({ ...before, link: { state: 'live' } });
   await expect.poll(states).toEqual(['success', 'error']);
 });
