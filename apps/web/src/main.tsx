@@ -12,6 +12,7 @@ import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
 import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
+import { onLinkBack } from './shared/stores/link-back.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';
 import { here, isHome, pageAddress } from './shared/wire/address.ts';
@@ -20,7 +21,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
 const queries = createQueryClient();
-refetchUnreached(queries);
+onLinkBack(() => refetchUnreached(queries));
 const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.
 if (!isHome) tree.session.start();
