@@ -243,6 +243,16 @@ it('a letter begins the edit of a row, but a question mark still lists the short
   expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);
 });
 
+it('an edit shows another client’s change that only its row has learnt of', async () => {
+  await showTable();
+  edit('b', 'mine');
+  list('l2', [rowOf('b', 'theirs', { revision: { ...revision, version: 4 } }), ...ROWS.slice(1)]);
+  changes.tell({ kind: 'listing', path: '/a' });
+  await settle();
+  await settle();
+  expect(row('b')?.textContent).toContain('theirs → mine');
+});
+
 it('all matches are ticked in the versions that matched, beside the ticks of another folder', async () => {
   await showTable('&has=o');
   act(() => selected.set(withRows(NOTHING, [{ path: '/g/x', facts: { bytes: 0, revision } }], true)));

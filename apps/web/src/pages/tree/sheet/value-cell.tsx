@@ -1,11 +1,11 @@
 import { Undo2 } from 'lucide-react';
-import type { MouseEvent } from 'react';
+import { type MouseEvent, useEffect } from 'react';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { addressInValue, registrationInName } from '../../../shared/registration.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { draftOver, keepEdit, useDraftOf } from '../../../shared/stores/row-edits.ts';
+import { draftOver, keepEdit, noteStored, useDraftOf } from '../../../shared/stores/row-edits.ts';
 import { LineChange } from '../../../shared/ui/line-change.tsx';
 import { Marked } from '../../../shared/ui/marked.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
@@ -45,6 +45,11 @@ interface ValueCellProps {
 /** A value on one line, or its unsaved change. */
 export function ValueCell({ row, mark, isEditable, onPick }: ValueCellProps) {
   const edit = useDraftOf(row.path);
+  // A text that passes through the old value is briefly no edit, and so can miss a change on the stream.
+  useEffect(() => {
+    const stored = edit?.theirs === undefined && !row.isUnread ? storedOf(row) : null;
+    if (stored !== null && stored.czxid === edit?.baseCzxid) noteStored(row.path, stored);
+  }, [row, edit]);
   return (
     <div className={css.cell} data-edited={edit?.isInRow}>
       <button type="button" {...cellControl(onPick)} data-value data-editable={isEditable}>
