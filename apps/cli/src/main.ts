@@ -1,12 +1,13 @@
 import { VIVARIUM_VERSION } from '@vivarium/host';
 import { COMMANDS } from './commands.ts';
-import { isHelp, runCommand } from './run-command.ts';
+import { ignoreStderrErrors, isHelp, runCommand } from './run-command.ts';
 
 /**
  * Runs one command.
  * @returns the exit code: 0 done, 1 failed with a printed reason, 2 invalid arguments
  */
 export async function runCommandLine(args: readonly string[]): Promise<number> {
+  ignoreStderrErrors();
   const [name, ...rest] = args;
   if (name === undefined || name === 'help' || isHelp(name)) {
     process.stdout.write(help());

@@ -14,14 +14,17 @@ export interface Command {
 
 export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
 
+/** Drops log lines that cannot be written, as on a full disk or to a closed pipe. Later lines are tried again. */
+export function ignoreStderrErrors(): void {
+  process.stderr.on('error', () => undefined);
+}
+
 /** Runs a command or prints its help, and returns the exit code. */
 export async function runCommand(
   name: string,
   command: Omit<Command, 'summary'>,
   args: readonly string[],
 ): Promise<number> {
-  // Drop log lines that cannot be written, as on a full disk or to a closed pipe. Later lines are tried again.
-  process.stderr.on('error', () => undefined);
   // For `vivarium cli`, only the first argument can ask for help: a later "--help" may be data of a zkCli.sh command.
   if ((name === 'cli' ? args.slice(0, 1) : args).some(isHelp)) {
     process.stdout.write(`${command.help.trimEnd()}\n`);

@@ -36,3 +36,20 @@ it.each([
   expect(ended.stderr).toMatch(stderr as RegExp);
   expect(ended.code).toBe(code);
 });
+
+it.each([
+  ['fly', 2],
+  ['status --fly', 3],
+])(
+  'vivarium %s exits with %i although stderr cannot be written',
+  { tags: ['needs-linux'] },
+  async (args, code) => {
+    const ended = await run('/bin/sh', [
+      '-c',
+      `exec "$0" "$1" ${args} 2>/dev/full`,
+      process.execPath,
+      launcher,
+    ]);
+    expect(ended.code).toBe(code);
+  },
+);
