@@ -6,8 +6,8 @@ import { type Moment, Scene, staged } from './scene.ts';
 
 const RULES = Array.from({ length: 90 }, (_, at) => `rule-${at}`);
 
-function linesOf(moment: Moment): string[] {
-  const { view } = Scene.of(...RULES).at(0, moment);
+function linesOf(moment: Moment, rules = RULES): string[] {
+  const { view } = Scene.of(...rules).at(0, moment);
   return printSummary(reportOf(view, 'prod', 'en'))
     .trimEnd()
     .split('\n');
@@ -24,6 +24,15 @@ it.each([0, 1, 4, 5, 30])('sums up a healthy ensemble with %d pieces of advice i
     expect(lines.at(-1)).toMatch(/^Healthy\./);
   }
 });
+
+it.each(['failing-client', 'session-expired'])(
+  'prints the advice of %s before that about the set-up',
+  (rule) => {
+    const rules = ['bad-version', 'even-voters', 'no-purge', 'small-heap', rule];
+    const found = rules.map((each) => staged(each, 1, { level: 'advice' }));
+    expect(linesOf({ found }, rules).find((line) => line.startsWith('Advice'))).toContain(rule);
+  },
+);
 
 it('prints a problem with its fix, each reason once, and the verdict last', () => {
   const silent = { code: 'staged', reason: plain('No answer.') };

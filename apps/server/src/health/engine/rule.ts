@@ -124,8 +124,6 @@ interface Declaration {
   readonly alert?: { readonly forMs: number; readonly calmMs: number; readonly name?: string };
   /** Marks a rule that says only that something does not answer or serve, which a wrong address would explain too. */
   readonly isOutage?: boolean;
-  /** Marks advice about something that already fails. A summary has few lines, and prints it before other advice. */
-  readonly isPressingAdvice?: boolean;
   /** Marks a rule about the running dashboard, which `vivarium doctor` leaves out. */
   readonly isAboutDashboard?: boolean;
 }

@@ -1,13 +1,14 @@
 import type { Language } from '@vivarium/base';
 import { sayCommon } from '../engine/say.ts';
-import { RULES } from '../rules/all-rules.ts';
+import { CLIENT_RULES } from '../rules/clients/list.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';
 
 /** Most lines of the summary of a healthy ensemble, and the most of them that are findings. */
 const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
-const PRESSING = new Set(RULES.filter((rule) => rule.isPressingAdvice).map(({ id }) => id));
+/** A summary prints advice about clients first, because most other advice is about the set-up and can wait. */
+const OF_CLIENTS = new Set(CLIENT_RULES.map(({ id }) => id));
 /** The gaps that a summary names while there is no leader, in this order. */
 const OF_OUTAGE = [
   'outage',
@@ -132,7 +133,7 @@ export function printSummary(report: Report): string {
     all.flatMap(({ text, rule, symptomOf }) => (symptomOf ? [] : style.line(`${label}: ${text} (${rule})`)));
   const advice = findings
     .filter(({ level }) => level === 'advice')
-    .sort((a, b) => Number(PRESSING.has(b.rule)) - Number(PRESSING.has(a.rule)));
+    .sort((a, b) => Number(OF_CLIENTS.has(b.rule)) - Number(OF_CLIENTS.has(a.rule)));
   const isDown = findings.some(({ rule }) => rule === 'no-leader');
   // The finding about the leader names the silent members itself.
   const told = findings.filter(

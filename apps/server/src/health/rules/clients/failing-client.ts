@@ -23,7 +23,6 @@ const USUAL = /^(NodeExists|NoNode|BadVersion|NotEmpty)$/;
 export const failingClient = defineRule({
   id: 'failing-client',
   level: 'soon',
-  isPressingAdvice: true,
   title: say((t) => t.failingClient.title),
   when: 'the last request of a client is a failed write nearly every time; advice below the limit, in requests a second, or for errors that recipes expect; nothing for three or more sessions that fail alike at a moderate pace, unless the tap shows another error than NodeExists',
   limit: 2,
