@@ -1,7 +1,11 @@
 import type { ListingView } from '@vivarium/contract';
-import { nameOf, type Stat } from '@vivarium/jute';
+import { DataTree } from '@vivarium/engine';
+import { nameOf, type Stat, ZERO_ZXID } from '@vivarium/jute';
+import { ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { expect, it, onTestFinished } from 'vitest';
+import { Entries } from '../../../../packages/observe/test/entries.ts';
 import { Listings } from '../../src/tree/listing/listings.ts';
+import { replicaTree } from '../../src/tree/replica-tree.ts';
 import type { TreeReader } from '../../src/tree/tree-reader.ts';
 
 const CHILDREN = 3_000;
@@ -88,4 +92,25 @@ it('reads only the names of a large folder after a gap in the events, and says s
   listings.note({ kind: 'reread' }, null);
   expect(await update()).toMatchObject({ total: CHILDREN - 1, behind: 'values' });
   expect(reads).toEqual([]);
+});
+
+it('updates a listing from the ensemble after an event without a zxid, which the replica may lack', async () => {
+  const emptyTree = () =>
+    new TreeReplica({ tree: new DataTree(1), sessions: new Map(), lastZxid: ZERO_ZXID });
+  const [ensemble, replica, entries] = [emptyTree(), emptyTree(), new Entries()];
+  for (const { zxid, entry } of [entries.create('/f'), entries.create('/f/k', 'old')])
+    for (const tree of [ensemble, replica]) tree.apply(zxid, entry);
+  const listings = new Listings({
+    tree: replicaTree(() => new ReplicaReader(ensemble, () => [])),
+    replica: () => new ReplicaReader(replica, () => []),
+    hides: () => false,
+    wallMs: () => 0,
+  });
+  onTestFinished(() => listings.close());
+  const { id } = await listings.open('/f', false);
+  const late = entries.set('/f/k', 'new', 1);
+  ensemble.apply(late.zxid, late.entry);
+  listings.note({ kind: 'znode', change: 'changed', path: '/f/k', stat: null }, null);
+  const updated = await listings.update('/f', id, false);
+  expect((await listings.get(updated.id).rows({})).rows).toMatchObject([{ name: 'k', text: 'new' }]);
 });

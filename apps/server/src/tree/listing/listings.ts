@@ -88,7 +88,7 @@ export class Listings {
   readonly #folders = new Map<string, FollowedFolder>();
   /** The folders whose listing is being opened, with their paths. The replica may lack what they collect meanwhile. */
   readonly #opening = new Map<FollowedFolder, string>();
-  /** Zxid of the last change; null if it is unknown. */
+  /** Zxid of the last change. Null if it is unknown, as before ZooKeeper 3.9; even `currentReplica` may then lack it. */
   #zxid: number | null = null;
   readonly #sweeper = setInterval(() => this.#makeRoom(), 60_000).unref();
 
