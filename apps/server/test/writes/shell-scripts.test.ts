@@ -5,9 +5,9 @@ import type { AuditPage, ShellResult, UndoResult } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { seeds } from '../../../../e2e/harness/runs.ts';
-import { startDashboard } from '../../src/main/start-dashboard.ts';
 import { Asker } from '../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../dashboard.ts';
+import { DashboardProcess } from '../dashboard-process.ts';
 import { seeded } from '../seeded.ts';
 import type { OnRequest } from '../slow-link.ts';
 import { Rival } from './plans/rival.ts';
@@ -120,20 +120,15 @@ describe('a script’s deleteall', () => {
   );
 
   it('of / deletes the znode of a chroot, and can be undone', async ({ onTestFinished }) => {
-    const serving = await startDashboard({
-      connect: dashboard.member + top,
-      dataDir: `${dashboard.dataDir}/below`,
-      port: 0,
-      adminPort: 0,
-      safeMode: 'open',
-      print: () => undefined,
-    });
-    onTestFinished(() => serving.close());
-    const below = await Asker.enter({ serving, base: `http://127.0.0.1:${serving.port}` });
+    const below = await DashboardProcess.begin(
+      { member: dashboard.member + top },
+      `${dashboard.dataDir}/below`,
+    );
+    onTestFinished(() => below.kill());
     const asked = { session: null, line: 'deleteall /', guard: { reviewed: true, confirm: '/zookeeper' } };
-    const result = (await below.post('/api/shell', asked)).json<ShellResult>();
+    const result = (await below.asker.post('/api/shell', asked)).json<ShellResult>();
     expect([errorsOf(result), await zk.exists(top)]).toEqual([[], null]);
-    await undo(result, below);
+    await undo(result, below.asker);
     expect(await readTree(zk, top)).toEqual(before);
   });
 });

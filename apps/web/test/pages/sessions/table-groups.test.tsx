@@ -6,12 +6,10 @@ import { Table } from '../../../src/shared/ui/table/table.tsx';
 import { sessionView } from './session-view.ts';
 
 const sessions = Array.from({ length: 450 }, (_, at) => sessionView({ alias: `s-${at}` }));
-const lastRows = () => [...document.querySelectorAll('th[scope=row]')].map((cell) => cell.textContent);
-const rowCount = () => Number(screen.getByTestId('row-count').textContent);
+const rows = () => [...document.querySelectorAll('th[scope=row]')].map((cell) => cell.textContent);
 
 afterEach(cleanup);
 
-/** Shows the number of rows, but renders only the last two, because hundreds take seconds in happy-dom. */
 function Groups({ late = 0, chosen = null }: { readonly late?: number; readonly chosen?: string | null }) {
   const group = {
     key: 'others',
@@ -23,38 +21,35 @@ function Groups({ late = 0, chosen = null }: { readonly late?: number; readonly 
   };
   const groups = useTableGroups({ groups: [group], readAtMs: 5_000 }, useOpenGroups(), 12, chosen);
   return (
-    <>
-      <p data-testid="row-count">{groups[0]?.rows.length}</p>
-      <Table
-        label="Sessions"
-        groups={groups.map((each) => ({ ...each, rows: each.rows.slice(-2) }))}
-        columns={[{ head: 'Alias', cell: ({ alias }) => alias }]}
-        onOpen={() => undefined}
-      />
-    </>
+    <Table
+      label="Sessions"
+      groups={groups}
+      columns={[{ head: 'Alias', cell: ({ alias }) => alias }]}
+      onOpen={() => undefined}
+    />
   );
 }
 
 it('draws an expanded group of sessions 200 rows at a time', () => {
   render(<Groups />);
   fireEvent.click(screen.getByText('450 sessions'));
-  expect(rowCount()).toBe(200);
+  expect(rows()).toHaveLength(200);
   fireEvent.click(screen.getByText('Show 200 more'));
-  expect(rowCount()).toBe(400);
+  expect(rows()).toHaveLength(400);
   fireEvent.click(screen.getByText('Show 50 more'));
-  expect(rowCount()).toBe(450);
+  expect(rows()).toHaveLength(450);
   expect(screen.queryByText(/more$/)).toBeNull();
 });
 
 it('draws the selected session even if it is on a later page of its group', () => {
   render(<Groups chosen="s-430" />);
-  expect([rowCount(), ...lastRows()]).toEqual([201, 's-199', 's-430']);
+  expect(rows().slice(199)).toEqual(['s-199', 's-430']);
 });
 
 it('pages a collapsed group in which hundreds of clients are late', () => {
   render(<Groups late={300} />);
-  expect(rowCount()).toBe(200);
+  expect(rows()).toHaveLength(200);
   fireEvent.click(screen.getByText('Show 100 more'));
-  expect(rowCount()).toBe(300);
+  expect(rows()).toHaveLength(300);
   expect(screen.getByText('150 more')).toBeDefined();
 });
