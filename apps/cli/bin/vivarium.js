@@ -11,9 +11,9 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { compiledMs, writtenMs } = require('./build-times.js');
 
-const entry = process.argv[2] === 'status' ? 'status-main.js' : 'main.js';
-const main = join(__dirname, '..', 'dist', entry);
-const packed = join(__dirname, '..', 'dist', 'packed', entry);
+const isStatus = process.argv[2] === 'status';
+const main = join(__dirname, '..', 'dist', isStatus ? 'status-main.js' : 'main.js');
+const packed = join(__dirname, '..', 'dist', 'packed', isStatus ? 'status-main.cjs' : 'main.js');
 
 /** Returns the entry point: the bundle, which starts faster, unless it is missing or older than the last build. */
 function newest() {
@@ -23,12 +23,17 @@ function newest() {
   return packedMs === 0 || compiledMs() > packedMs ? main : packed;
 }
 
+/** @param {string} entry */
+async function load(entry) {
+  // `import` takes a URL: it would read C: as a scheme, and # as the start of a fragment.
+  return entry.endsWith('.cjs') ? require(entry) : import(pathToFileURL(entry).href);
+}
+
 if (writtenMs(main) === 0 && writtenMs(packed) === 0) {
   process.stderr.write('vivarium is not built yet: run "npm run build" in its folder first\n');
   process.exit(1);
 }
-// `import` takes a URL: it would read C: as a scheme, and # as the start of a fragment.
-import(pathToFileURL(newest()).href)
+load(newest())
   .then(({ runCommandLine }) => runCommandLine(process.argv.slice(2)))
   .then((code) => {
     process.exitCode = code;

@@ -10,7 +10,8 @@ function loadedBy(entry: string): string {
   let code = '';
   for (const file of files) {
     const text = readFileSync(new URL(`../dist/packed/${file}`, import.meta.url), 'utf8');
-    for (const [, imported = ''] of text.matchAll(/^import .*"\.\/(.+)";$/gm)) files.add(imported);
+    for (const [, imported = ''] of text.matchAll(/^(?:import .*|const .* = require\()"\.\/(.+)"\)?;$/gm))
+      files.add(imported);
     code += text;
   }
   return code;
@@ -19,7 +20,7 @@ function loadedBy(entry: string): string {
 const LARGE_PARTS = ['FST_ERR_', 'ajv/dist/runtime', 'DataTree = class'];
 const largePartsIn = (code: string): string[] => LARGE_PARTS.filter((part) => code.includes(part));
 
-it.each(['main.js', 'status-main.js', 'cli-command.js', 'server-command.js'])(
+it.each(['main.js', 'status-main.cjs', 'cli-command.js', 'server-command.js'])(
   '%s of the bundle loads no web server, schema compiler or ZooKeeper server',
   (entry) => {
     expect(largePartsIn(loadedBy(entry))).toEqual([]);

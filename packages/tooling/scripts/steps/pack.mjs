@@ -6,7 +6,7 @@ import { root } from './run.mjs';
 
 /**
  * Packs `vivarium status` once more by itself. Opening the fifty chunks that it shares with other commands would take
- * a quarter of its time.
+ * a quarter of its time. It is CommonJS, because an `import` of a built-in module loads all of its lazy parts.
  * @param {string} folder
  */
 async function addStatus(folder) {
@@ -20,9 +20,9 @@ async function addStatus(folder) {
       rolldownOptions: {
         input: join(root, 'apps/cli/src/status-main.ts'),
         output: {
-          format: 'es',
-          entryFileNames: '[name].js',
-          chunkFileNames: 'status-main-[name].js',
+          format: 'cjs',
+          entryFileNames: '[name].cjs',
+          chunkFileNames: 'status-main-[name].cjs',
           comments: false,
         },
       },
