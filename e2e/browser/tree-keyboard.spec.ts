@@ -120,3 +120,11 @@ test('Esc in a dialog or a menu returns the focus to the row @release', async ({
   await page.keyboard.press('ArrowLeft');
   await expectAtRow(page, '/');
 });
+
+test('F6 goes on from the pane of a znode that is still being read @ci', async ({ page, vivarium }) => {
+  await page.route('**/tree/node?*', () => undefined);
+  await vivarium.open(page, treeUrl('/zookeeper'));
+  await page.getByRole('tree').press('F6');
+  await page.keyboard.press('F6');
+  await expect(page.getByRole('button', { name: 'Events' })).toBeFocused();
+});

@@ -58,7 +58,8 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
 const FOCUSED = [
   '#tree, #editor, [data-sheet] table, :scope > [data-pane-focus]',
   '[role=tab][aria-selected=true], [aria-pressed=true]',
-  'button:enabled, a',
+  // The path bar lies inside the node pane, but is a stop of its own.
+  ':is(button:enabled, a):not(:scope [data-path-bar] *)',
 ];
 
 /** Moves the focus to the next pane on F6, and to the previous one on Shift F6. */
