@@ -60,6 +60,25 @@ test('a link reads its znode first and once, and misses no change before its soc
   expect(reads.lastIndexOf('tree/node?path=/once/value')).toBe(0);
 });
 
+test('a znode is read once while its row is pressed, and a change during the press is shown @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/pressed', 'before');
+  const read = '**/tree/node?path=%2Fpressed';
+  await vivarium.open(page, treeUrl('/'));
+  await expect(page.getByText('live', { exact: true })).toBeVisible();
+  await row(page, '/pressed').hover();
+  await Promise.all([page.waitForResponse(read), page.mouse.down()]);
+  let repeats = 0;
+  await page.route(read, () => (repeats += 1));
+  await other.setData('/pressed', 'after');
+  await page.mouse.up();
+  await expect(page.locator('.cm-content')).toHaveText('after');
+  expect(repeats).toBe(0);
+});
+
 test('the page is live again after the network has silently dropped all its connections @ci', async ({
   page,
   vivarium,

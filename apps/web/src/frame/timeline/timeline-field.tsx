@@ -134,7 +134,11 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
  * Returns the timeline bars for the time (`at`) or range (`from`, `to`) in the URL; null if the page shows live data.
  */
 function useBarsOfPage(buckets: readonly TxnBucket[]): Bars | null {
-  const { from, to, at } = useSearch({ strict: false });
+  const { from, to, at } = useSearch({
+    strict: false,
+    select: ({ from, to, at }) => ({ from, to, at }),
+    structuralSharing: true,
+  });
   if (at !== undefined) return barOfMoment(buckets, at);
   return from === undefined || to === undefined ? null : barsWithin(buckets, Number(from), Number(to));
 }

@@ -6,8 +6,8 @@ import type { PopupPlace } from '../../shared/ui/popup.tsx';
 /** Actions that have the same shortcut in the tree and in tables. */
 export type KeyAction = 'create' | 'delete' | 'copy' | 'rename' | 'undo';
 
-/** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane. */
-type TreeCommand = KeyAction | 'pick' | 'open' | 'close' | 'edit' | 'more' | 'untick';
+/** Actions on a node of the tree. `pick` is a click on its row, which on phones opens the node pane; `press` begins it. */
+type TreeCommand = KeyAction | 'press' | 'pick' | 'open' | 'close' | 'edit' | 'more' | 'untick';
 
 /** Selects a row by its check box or with Ctrl, a range with Shift, or all rows like it. */
 export interface TickAct {

@@ -68,6 +68,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       data-path={row.path}
       style={{ '--depth': row.depth } as object}
       data-ticked={isTicked || undefined}
+      onMouseDown={(event) => beginsPick(event) && onAct({ act: 'press', path: row.path })}
       onClick={({ ctrlKey, metaKey, shiftKey }) =>
         shiftKey || ctrlKey || metaKey
           ? onAct({ act: 'tick', by: shiftKey ? 'range' : 'ctrl', path: row.path })
@@ -127,6 +128,11 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
       )}
     </div>
   );
+}
+
+function beginsPick({ button, ctrlKey, metaKey, shiftKey, target }: MouseEvent): boolean {
+  const isOnControl = (target as Element).closest('span[data-open], [data-box], [data-menu]') !== null;
+  return button === 0 && !ctrlKey && !metaKey && !shiftKey && !isOnControl;
 }
 
 /** Stands in for the row of a folder that has been scrolled out above its children. */

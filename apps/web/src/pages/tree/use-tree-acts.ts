@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
-import { nodeQuery } from '../../shared/api/tree.ts';
+import { readNodeAhead } from '../../shared/api/tree.ts';
 import type { Row } from '../../shared/stores/known.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
@@ -31,10 +31,14 @@ export function useTreeActs(
     const row = rows.find((each) => each.path === path);
     return (row?.kind === 'node' && row.stat) || undefined;
   };
+  const press = (path: string): void => {
+    // The answer travels while the button is down. The click that follows its release takes the znode over.
+    const release = readNodeAhead(queries, path);
+    addEventListener('mouseup', () => setTimeout(release), { once: true, capture: true });
+  };
   const pick = (path: string): void => {
     const { dataLength = 0, numChildren = 0 } = statOf(path) ?? {};
     const showsChildren = (search.tab ?? 'data') === 'data' ? dataLength === 0 : search.tab === 'children';
-    if (path !== cursor) void queries.prefetchQuery(nodeQuery(path));
     // Read a small folder together with its znode, instead of after it.
     if (showsChildren && path !== cursor && numChildren > 0 && numChildren <= LISTING_PAGE)
       void queries.prefetchQuery(listingQuery(path, numChildren));
@@ -60,6 +64,8 @@ export function useTreeActs(
         else if (selected.get().isFleeting) leaveSelection();
         steppedTo.set(next.path === cursor ? null : next.path);
         return void go({ path: next.path }, true);
+      case 'press':
+        return next.path === cursor ? undefined : press(next.path);
       case 'pick':
         return pick(next.path);
       case 'tick':

@@ -1,7 +1,16 @@
-import { type DataTag, hashKey, type Query, QueryClient, type QueryKey } from '@tanstack/react-query';
+import {
+  type DataTag,
+  hashKey,
+  notifyManager,
+  type Query,
+  QueryClient,
+  type QueryKey,
+} from '@tanstack/react-query';
 
 /** Creates the cache of the page's queries. */
 export function createQueryClient(): QueryClient {
+  // By default a timer passes results on, which can cost an answer its first frame.
+  notifyManager.setScheduler(queueMicrotask);
   return new QueryClient({
     defaultOptions: {
       queries: {

@@ -1,4 +1,10 @@
-import { keepPreviousData, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
+import {
+  keepPreviousData,
+  mutationOptions,
+  type QueryClient,
+  QueryObserver,
+  queryOptions,
+} from '@tanstack/react-query';
 import {
   type AclBody,
   CHILD_LISTS_MAX,
@@ -61,6 +67,11 @@ export const nodeQuery = (path: string) =>
     queryFn: ({ signal }) => fetchNode(path, null, signal),
     gcTime: 0,
   });
+
+/** Starts `nodeQuery` before its page is rendered, and keeps the result until the returned function is called. */
+export function readNodeAhead(queries: QueryClient, path: string): () => void {
+  return new QueryObserver(queries, nodeQuery(path)).subscribe(() => undefined);
+}
 
 /** A znode of any ensemble, or null if it does not exist. It is read again for each comparison, `job`. */
 export const comparedNodeQuery = (job: string, ensemble: string, path: string) =>

@@ -92,6 +92,7 @@ export class TreeModel {
 
   open(path: string): void {
     const node = this.#ensure(path);
+    if (node.open) return;
     node.open = true;
     this.#changed();
   }

@@ -45,6 +45,13 @@ beforeEach(() => {
 });
 
 describe('tree model', () => {
+  it('keeps its rows when an open folder is opened again, as it is for each selected child', () => {
+    tree.open('/a');
+    const rows = tree.rows();
+    tree.open('/a');
+    expect(tree.rows()).toBe(rows);
+  });
+
   it('lists open folders, and rows that are still loading', () => {
     tree.open('/a');
     expect(drawn()).toEqual(['/', '  a', '    (loading 0)', '  c', '  zookeeper']);

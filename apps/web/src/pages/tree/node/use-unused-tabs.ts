@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
+import { useDeferredValue } from 'react';
 import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -11,7 +12,9 @@ import type { Tab } from '../../../shared/url/tree-search.ts';
  * Only embedded members are asked for watches unprompted, because `wchc` can stall a member.
  */
 export function useUnusedTabs(path: string): Tab[] {
-  const enabled = useSettled(path, BROWSING_MS) === path && sourceHas('sessions');
+  // The value is drawn first.
+  const isDrawn = useDeferredValue(true, false);
+  const enabled = useSettled(path, BROWSING_MS) === path && isDrawn && sourceHas('sessions');
   const isFree = useCan('freeQueries');
   const quota = useQuery({ ...quotaQuery(path), enabled }).data;
   const sessions = useQuery({ ...nodeSessionsQuery(path), enabled: enabled && isFree }).data;
