@@ -10,7 +10,7 @@ import { healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
 
 const STEP_MS = 1_000;
-/** After this many steps without news, a page or a change of the verdict, only one step in `CALM_STRIDE` is taken. */
+/** After this many steps without news or a change of the verdict, only one in `CALM_STRIDE` is taken while no page is open. */
 const CALM_AFTER_STEPS = 45;
 const CALM_STRIDE = 5;
 /** Changes that are published although nothing has happened. A member that fails also changes the `standing`. */
@@ -182,8 +182,8 @@ export class HealthEngine {
     const isSettled = !['checking', 'unknown'].includes(this.#view.verdict.state);
     // Without a recursive watch, a change of the tree is no news until a step reads it.
     const isFollowed = deps.source.status.viewModel.view().treeMeans === 'recursive watch';
-    this.#calmSteps = isUnseen && isSettled && isFollowed ? this.#calmSteps + 1 : 0;
-    if (this.#calmSteps < CALM_AFTER_STEPS || this.#calmSteps % CALM_STRIDE === 0) this.#step();
+    this.#calmSteps = isSettled && isFollowed ? this.#calmSteps + 1 : 0;
+    if (!isUnseen || this.#calmSteps < CALM_AFTER_STEPS || this.#calmSteps % CALM_STRIDE === 0) this.#step();
   }
 
   #step(): void {
