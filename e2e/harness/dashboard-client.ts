@@ -164,8 +164,11 @@ export class DashboardClient {
     return this.withPage({ open: [], focus: null }, use);
   }
 
-  /** Like `withOverview`, for a page that also shows the children of `open` and the data of `focus`. */
-  withPage<T>(shown: { open: string[]; focus: string | null }, use: () => Promise<T>): Promise<T> {
+  /** Like `withOverview`, for a page that also shows the children of `open` and the data of `focus`. Tree has no `outline`. */
+  withPage<T>(
+    shown: { open: string[]; focus: string | null; outline?: false },
+    use: () => Promise<T>,
+  ): Promise<T> {
     return this.#onStream([{ ...OVERVIEW, ...shown }], async (socket) => {
       const result = await use();
       if (socket.readyState !== socket.OPEN) throw new Error('the stream ended');

@@ -1,19 +1,18 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from 'playwright';
-import { freshDirectory, installApacheVersion } from '../../harness/index.ts';
 import { Relay } from '../../harness/relay.ts';
-import { Vivarium } from '../../harness/vivarium-up.ts';
-import { DAILY_TREE, dailyTree } from '../daily-tree.ts';
-import { Site } from '../watching/site.ts';
+import { DAILY_TREE } from '../daily-tree.ts';
 import type { ComparedCase, Comparison, Note } from './comparison.ts';
+import { compareOnDailyTree } from './daily-comparison.ts';
 import { clickToPaint, metered } from './stage.ts';
 import { rowOf } from './tree-cases.ts';
 
-const APACHE = '3.9.6';
 const ROUND_TRIP_MS = 150;
 const BYTES_PER_SECOND = 625_000;
 /** Time that the user looks at the tree, and at a value, ms. */
 const PAUSES_MS = { tree: 1_000, value: 250 };
+/** Time for which a finger holds the mouse button, ms. */
+const PRESS_MS = 80;
 /** Repeat interval of a held key, ms. */
 const KEY_MS = 33;
 const { root: FOLDER, count: COUNT } = DAILY_TREE.config;
@@ -23,6 +22,8 @@ const FIRST = { name: 'open the first znode', ratioMax: 0.45 };
 const NEXT = { name: 'open the next znode', ratioMax: 0.35 };
 const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: 0.4 };
 const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
+const PRESSED = { name: `${NEXT.name}, from the end of a press of ${PRESS_MS} ms`, ratioMax: null };
+const FAR_PRESSED = { name: `${PRESSED.name}, ${AWAY}`, ratioMax: null };
 const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
 
 const listed = (of: ComparedCase): ComparedCase => ({
@@ -33,27 +34,20 @@ const LISTED = { first: listed(FIRST), next: listed(NEXT), farFirst: listed(FAR_
 
 /** Measures clicks on small znodes of a large tree on Apache's server, from a browser that is near and one that is far. */
 export async function measureOpening(browser: Browser, comparison: Comparison): Promise<void> {
-  await installApacheVersion(APACHE);
-  await Site.during(APACHE, 1, async ({ server, processes }) => {
-    await processes.fill(dailyTree());
-    // Background reads would fall into an arbitrary case.
-    const flags = ['--connect', server.address, '--admin-port', '0', '--no-background-reads'];
-    await comparison.inTurns(async (checkout, note) => {
-      const vivarium = await Vivarium.ofCheckout(freshDirectory('opening'), checkout, ...flags);
-      const port = Number(new URL(vivarium.url).port);
-      const network = await Relay.before(port, { bytesPerSecond: BYTES_PER_SECOND });
-      network.latencyMs = ROUND_TRIP_MS;
-      const context = await metered(browser);
-      try {
-        const page = await context.newPage();
-        await vivarium.open(page, '/favicon.svg');
-        await measureNear(new Visit(page, vivarium.origin, note));
-        await measureFar(new Visit(page, `http://${network.address}`, note));
-      } finally {
-        await context.close();
-        await Promise.all([network.close(), vivarium.discard()]);
-      }
-    });
+  await compareOnDailyTree(comparison, async (vivarium, note) => {
+    const port = Number(new URL(vivarium.url).port);
+    const network = await Relay.before(port, { bytesPerSecond: BYTES_PER_SECOND });
+    network.latencyMs = ROUND_TRIP_MS;
+    const context = await metered(browser);
+    try {
+      const page = await context.newPage();
+      await vivarium.open(page, '/favicon.svg');
+      await measureNear(new Visit(page, vivarium.origin, note));
+      await measureFar(new Visit(page, `http://${network.address}`, note));
+    } finally {
+      await context.close();
+      await network.close();
+    }
   });
 }
 
@@ -66,6 +60,7 @@ async function measureNear(visit: Visit): Promise<void> {
   await visit.click(FIRST, 4);
   for (const at of [3, 2, 1]) await visit.click(NEXT, at);
   await visit.holdArrowKey(HELD);
+  for (const at of [18, 17, 16]) await visit.click(PRESSED, at, PRESS_MS);
 }
 
 async function measureFar(visit: Visit): Promise<void> {
@@ -74,6 +69,7 @@ async function measureFar(visit: Visit): Promise<void> {
   await visit.load('/', FAR_RETURN);
   await delay(PAUSES_MS.tree);
   await visit.click(FAR_FIRST, 1);
+  await visit.click(FAR_PRESSED, 2, PRESS_MS);
 }
 
 const pathOf = (at: number): string => `${FOLDER}/service-${at}`;
@@ -110,8 +106,9 @@ class Visit {
     await delay(PAUSES_MS.tree);
   }
 
-  async click(of: ComparedCase, at: number): Promise<void> {
-    this.#note(of, await clickToPaint(this.#page, this.#page.locator(rowOf(pathOf(at))), ...shownValue(at)));
+  async click(of: ComparedCase, at: number, pressMs = 0): Promise<void> {
+    const row = this.#page.locator(rowOf(pathOf(at)));
+    this.#note(of, (await clickToPaint(this.#page, row, ...shownValue(at), pressMs)) - pressMs);
     await delay(PAUSES_MS.value);
   }
 

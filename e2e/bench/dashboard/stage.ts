@@ -50,9 +50,10 @@ export async function clickToPaint(
   target: Locator,
   selector: string,
   text?: string,
+  pressMs = 0,
 ): Promise<number> {
   const painted = page.evaluate(`meter.painted(${JSON.stringify(selector)}, ${JSON.stringify(text)})`);
-  await target.click();
+  await target.click({ delay: pressMs });
   return ((await painted) as number) - ((await page.evaluate('meter.pressedAtMs()')) as number);
 }
 
