@@ -173,7 +173,7 @@ test('a move below a missing parent shows that parent in its preview, and create
   await other.create('/partitions');
   await other.create('/partitions/0', 'leader');
   await vivarium.open(page, treeUrl('/partitions'));
-  await expect(page.getByTestId('node-version')).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Children 1' })).toBeVisible();
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: /^Move/ }).click();
   const dialog = page.getByRole('dialog');

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
@@ -24,9 +24,10 @@ async function save(page: Page, version: number): Promise<void> {
 }
 
 async function load(scope: Page | Locator, name: string, buffer: Buffer): Promise<void> {
-  await scope
-    .locator('input[type=file]')
-    .setInputFiles({ name, buffer, mimeType: 'application/octet-stream' });
+  // Playwright needs most of a minute to pass 32 MB as a buffer.
+  const file = test.info().outputPath(name);
+  writeFileSync(file, buffer);
+  await scope.locator('input[type=file]').setInputFiles(file);
 }
 
 async function download(page: Page, role: 'button' | 'menuitem'): Promise<readonly [string, Buffer]> {
