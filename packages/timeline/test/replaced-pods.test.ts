@@ -159,13 +159,13 @@ it('does not blame a follower whose route drops connections for a moment of an e
   );
 });
 
-it('does not blame a follower that resets a request as it leaves its role, and answers the next one late', () => {
+it('does not blame a follower that drops a request as it leaves its role, and answers the next one late', () => {
   const seconds = fc.integer({ min: 1, max: 5 });
   fc.assert(
-    fc.property(seconds, (late) => {
+    fc.property(fc.constantFrom<Seen>('reset', 'dropped'), seconds, (drop, late) => {
       const { view, verdicts } = new Rollout()
         .lasts(0.5, ['looking', 'refused', 'looking'])
-        .lasts(0.5, ['looking', 'refused', 'reset'])
+        .lasts(0.5, ['looking', 'refused', drop])
         .lasts(late, ['looking', 'refused', 'pending'])
         .lasts(0.5, ['looking', 'refused', 'looking'])
         .lasts(6, ['follower', 'refused', 'leader'], 2);

@@ -32,7 +32,9 @@ export function isEndedPodForward({ name, failure }: Pick<MemberView, 'name' | '
   return failure?.kind === 'unreachable' && failure.reason.code === 'nothingListens' && isPodName(name);
 }
 
-/** Whether a request was accepted and then reset, as by a member that closes all connections when it leaves its role. */
-export function isReset(failure: MemberView['failure'] | undefined): boolean {
-  return failure?.reason.code === 'connectionFailed' && failure.reason.error.includes('ECONNRESET');
+/** Whether a request was accepted and then closed or reset without an answer, as a member does when it leaves its role. */
+export function isDropped(failure: MemberView['failure'] | undefined): boolean {
+  const reason = failure?.reason;
+  if (reason?.code === 'connectionFailed') return reason.error.includes('ECONNRESET');
+  return reason?.code === 'closedUnanswered';
 }

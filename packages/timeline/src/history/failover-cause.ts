@@ -1,4 +1,4 @@
-import { isPodName, isReset } from '../facts/member-facts.ts';
+import { isDropped, isPodName } from '../facts/member-facts.ts';
 import { isOneOfUnknown } from '../judgement/stop-safety.ts';
 import { isMute, isSilent, stateName } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
@@ -154,8 +154,8 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
       // A member may answer late while it leaves its role, on a busy machine for seconds.
       const endedMs = changes[at + 1]?.sinceMs ?? sinceMs;
       if (reason === 'late' && (endedMs - sinceMs < STALL_MS || (hasLeaderEnded && at > 0))) return [];
-      const isBriefReset = isReset(changes[at]?.failure) && endedMs - sinceMs < TIMED_OUT_MS;
-      if (state === 'silent' && isBriefReset && hasLeaderEnded && at > 0) return [];
+      const isBriefDrop = isDropped(changes[at]?.failure) && endedMs - sinceMs < TIMED_OUT_MS;
+      if (state === 'silent' && isBriefDrop && hasLeaderEnded && at > 0) return [];
       if (member !== record.fromLeader && !isEmbedded(view) && isBlip(changes[at], changes[at + 1]))
         return [];
       const isUnheard = changes.slice(0, at).every((each) => each.state === 'unknown' || isMute(each.state));

@@ -1,5 +1,5 @@
 import { hasStoodStill, isSilentLeaderAlive, lacksWrites } from '../facts/fold-round.ts';
-import { isReset, isStray, isUnanswered } from '../facts/member-facts.ts';
+import { isDropped, isStray, isUnanswered } from '../facts/member-facts.ts';
 import type { EnsembleView, MemberFailure, MemberView } from '../model/ensemble-view.ts';
 import { canLead, isVoter, Quorum } from '../model/quorum.ts';
 import { type Contact, NO_ROUND } from '../model/round.ts';
@@ -155,8 +155,7 @@ export function isStalled(member: MemberView, { view }: Answers): boolean {
 function isStranded(member: Silent, { view, quorum, answering, serving, silent }: Answers): boolean {
   const { sinceMs, askedMs } = member.contact;
   // A route can drop connections for a moment.
-  const isDropped = member.failure.reason.code === 'closedUnanswered' || isReset(member.failure);
-  if (isDropped && askedMs - sinceMs < ELECTION_MS) return false;
+  if (isDropped(member.failure) && askedMs - sinceMs < ELECTION_MS) return false;
   const others = view.members.filter(({ id }) => !silent.some((each) => each.id === id));
   // A member that fell silent long before them may be behind a firewall, and take part in a slow election.
   const hasWaited = ({ contact }: Asked): boolean =>
