@@ -25,14 +25,11 @@ it.each([0, 1, 4, 5, 30])('sums up a healthy ensemble with %d pieces of advice i
   }
 });
 
-it.each(['failing-client', 'session-expired'])(
-  'prints the advice of %s before that about the set-up',
-  (rule) => {
-    const rules = ['bad-version', 'even-voters', 'no-purge', 'small-heap', rule];
-    const found = rules.map((each) => staged(each, 1, { level: 'advice' }));
-    expect(linesOf({ found }, rules).find((line) => line.startsWith('Advice'))).toContain(rule);
-  },
-);
+it('prints the advice about a failing client before all other advice', () => {
+  const rules = ['bad-version', 'host-connections', 'quota', 'timeout-capped', 'failing-client'];
+  const found = rules.map((each) => staged(each, 1, { level: 'advice' }));
+  expect(linesOf({ found }, rules).find((line) => line.startsWith('Advice'))).toContain('failing-client');
+});
 
 it('prints a problem with its fix, each reason once, and the verdict last', () => {
   const silent = { code: 'staged', reason: plain('No answer.') };

@@ -1,14 +1,12 @@
 import type { Language } from '@vivarium/base';
 import { sayCommon } from '../engine/say.ts';
-import { CLIENT_RULES } from '../rules/clients/list.ts';
+import { failingClient } from '../rules/clients/failing-client.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';
 
 /** Most lines of the summary of a healthy ensemble, and the most of them that are findings. */
 const HEALTHY_LINES = 15;
 const NOTE_LINES = 4;
-/** A summary prints advice about clients first, because most other advice is about the set-up and can wait. */
-const OF_CLIENTS = new Set(CLIENT_RULES.map(({ id }) => id));
 /** The gaps that a summary names while there is no leader, in this order. */
 const OF_OUTAGE = [
   'outage',
@@ -131,9 +129,10 @@ export function printSummary(report: Report): string {
     lines.length <= most ? lines : [...lines.slice(0, most - 1), style.item(t.more(lines.length - most + 1))];
   const brief = (label: string, all: readonly ReportedFinding[]): string[] =>
     all.flatMap(({ text, rule, symptomOf }) => (symptomOf ? [] : style.line(`${label}: ${text} (${rule})`)));
+  // A summary has few lines, and unlike other advice, a failing client cannot wait.
   const advice = findings
     .filter(({ level }) => level === 'advice')
-    .sort((a, b) => Number(OF_CLIENTS.has(b.rule)) - Number(OF_CLIENTS.has(a.rule)));
+    .sort((a, b) => Number(b.rule === failingClient.id) - Number(a.rule === failingClient.id));
   const isDown = findings.some(({ rule }) => rule === 'no-leader');
   // The finding about the leader names the silent members itself.
   const told = findings.filter(
