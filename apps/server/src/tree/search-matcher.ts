@@ -99,7 +99,7 @@ function occurrencesIn(
     const at = nestedKeyIn(text, search);
     if (at === null) return {};
     // The lines before it may have the same name below another parent.
-    return { line: text.slice(0, at).split('\n').length, detail: text.slice(at, at + 2 * AROUND) };
+    return { line: text.slice(0, at).split('\n').length, detail: excerptOf(text, at, 0) };
   }
   return { times: rest.length, ...(text.trimEnd().includes('\n') && { line: lead.split('\n').length }) };
 }
@@ -115,9 +115,12 @@ function shortTextOf(data: Uint8Array | null): string | null {
 function textHit(match: Matcher, data: Uint8Array): string | null {
   const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');
   const at = match(text);
-  if (at === null) return null;
-  // Copy the excerpt: a slice would keep the whole text in memory.
-  return Buffer.from(text.slice(Math.max(0, at - AROUND), at + 2 * AROUND)).toString();
+  return at === null ? null : excerptOf(text, at, AROUND);
+}
+
+/** Copies the text around a match: a slice would keep the whole text in memory. */
+function excerptOf(text: string, at: number, lead: number): string {
+  return Buffer.from(text.slice(Math.max(0, at - lead), at + 2 * AROUND)).toString();
 }
 
 /** Searches what the Tree page shows of an encoded value, and then its stored form. */
