@@ -23,6 +23,7 @@ async function addStatus(folder) {
           format: 'cjs',
           entryFileNames: '[name].cjs',
           chunkFileNames: 'status-main-[name].cjs',
+          strict: true,
           comments: false,
         },
       },
