@@ -146,6 +146,7 @@ export function StickyParent({
       className={css.row}
       style={{ '--depth': depth } as object}
       aria-hidden="true"
+      onMouseDown={(event) => beginsPick(event) && onAct({ act: 'press', path })}
       onClick={() => onAct({ act: 'pick', path })}
     >
       <span className={css.toggle} data-open aria-hidden="true" onClick={() => onAct({ act: 'close', path })}>

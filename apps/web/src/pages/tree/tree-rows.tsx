@@ -65,8 +65,6 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
   // biome-ignore lint/correctness/useExhaustiveDependencies: rows and sizes must not trigger it.
   useEffect(() => {
     if (cursorAt < 0 || isRestored) return;
-    // Scrolling forces a layout, even if the row is in view.
-    if (cursorAt > top + parents.length && cursorAt < top + pageRows) return;
     // After a jump, show the rows on both sides.
     const beyond =
       Math.abs(cursorAt - top) > 2 * pageRows + 2 ? Math.sign(cursorAt - top) * (pageRows >> 1) : 0;

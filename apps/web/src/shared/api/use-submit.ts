@@ -40,7 +40,7 @@ export function useSubmit<Data, Variables>(
     // request of a closed dialog is pending.
     gcTime: 1_000,
   });
-  // `isPending` cannot guard the request: react-query renders it only in a later task.
+  // `isPending` cannot guard the request: react-query does not render it at once.
   const pending = useRef<{ readonly key: string } | null>(null);
   const submit = useCallback(
     async (variables: Variables, { onSuccess, onError }: SubmitCallbacks<Data> = {}): Promise<boolean> => {

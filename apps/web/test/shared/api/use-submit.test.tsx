@@ -1,8 +1,10 @@
 // @vitest-environment happy-dom
-import { onlineManager, QueryClient, QueryClientProvider } from '@tanstack/react-query';
+
+import { onlineManager, QueryClientProvider } from '@tanstack/react-query';
 import { act, cleanup, renderHook, waitFor } from '@testing-library/react';
 import { FAULT_TEXTS } from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
+import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { type SubmitOptions, useSubmit } from '../../../src/shared/api/use-submit.ts';
 import { ApiFault } from '../../../src/shared/wire/fault.ts';
 
@@ -18,7 +20,7 @@ function renderSubmit(options?: SubmitOptions) {
   const requests: { text: string; resolve: (data: string) => void; reject: (error: Error) => void }[] = [];
   const mutationFn = (text: string) =>
     new Promise<string>((resolve, reject) => requests.push({ text, resolve, reject }));
-  const client = new QueryClient();
+  const client = createQueryClient();
   const hook = renderHook(() => useSubmit({ mutationFn }, options), {
     wrapper: ({ children }) => <QueryClientProvider client={client}>{children}</QueryClientProvider>,
   });
