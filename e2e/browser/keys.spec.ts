@@ -191,10 +191,12 @@ async function checkEverywhere(page: Page, check: Check): Promise<string[]> {
     })),
   );
   await check('Escape', () => expect(help).toHaveCount(0));
+  const menu = page.getByRole('navigation', { name: 'Pages' });
+  // On an editable row, a full stop is text.
+  await menu.getByRole('link').first().focus();
   await check('.', () =>
     expect.poll(() => page.evaluate(() => localStorage.getItem('vivarium.motion'))).toBe('paused'),
   );
-  const menu = page.getByRole('navigation', { name: 'Pages' });
   const shortcuts = rows.filter((each) => each.keys.startsWith('G '));
   // Sorted, the shell comes last. It takes the focus when it has loaded, and would get the next shortcut.
   for (const { keys, does } of shortcuts.toSorted((a, b) => a.keys.localeCompare(b.keys))) {

@@ -65,18 +65,23 @@ test('a znode is read once while its row is pressed, and a change during the pre
   vivarium,
   other,
 }) => {
-  await other.create('/pressed', 'before');
-  const read = '**/tree/node?path=%2Fpressed';
+  const reads: string[] = [];
+  page.on('request', (request) => reads.push(decodeURIComponent(request.url())));
+  const press = async (path: string): Promise<void> => {
+    await row(page, path).hover();
+    const answer = page.waitForResponse(`**/tree/node?path=${encodeURIComponent(path)}`);
+    await Promise.all([answer, page.mouse.down()]);
+  };
+  for (const path of ['/changed', '/same']) await other.create(path, 'before');
   await vivarium.open(page, treeUrl('/'));
-  await expect(page.getByText('live', { exact: true })).toBeVisible();
-  await row(page, '/pressed').hover();
-  await Promise.all([page.waitForResponse(read), page.mouse.down()]);
-  let repeats = 0;
-  await page.route(read, () => (repeats += 1));
-  await other.setData('/pressed', 'after');
+  await press('/changed');
+  await other.setData('/changed', 'after');
   await page.mouse.up();
   await expect(page.locator('.cm-content')).toHaveText('after');
-  expect(repeats).toBe(0);
+  await press('/same');
+  await page.mouse.up();
+  await expect(page.locator('.cm-content')).toHaveText('before');
+  expect(reads.filter((url) => url.endsWith('/tree/node?path=/same'))).toHaveLength(1);
 });
 
 test('the page is live again after the network has silently dropped all its connections @ci', async ({

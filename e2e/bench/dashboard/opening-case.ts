@@ -22,7 +22,10 @@ const FIRST = { name: 'open the first znode', ratioMax: 0.45 };
 const NEXT = { name: 'open the next znode', ratioMax: 0.35 };
 const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: 0.4 };
 const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
-const PRESSED = { name: `${NEXT.name}, from the end of a press of ${PRESS_MS} ms`, ratioMax: null };
+const PRESSED = {
+  name: `${NEXT.name}, less the ${PRESS_MS} ms for which the button is down`,
+  ratioMax: null,
+};
 const FAR_PRESSED = { name: `${PRESSED.name}, ${AWAY}`, ratioMax: null };
 const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
 
