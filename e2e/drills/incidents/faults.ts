@@ -6,6 +6,9 @@ import type { DrillMember } from '../drill-member.ts';
 import type { Scene } from '../scene.ts';
 import { openShop } from '../shop.ts';
 
+/** Builds of Node.js with a shared libuv call `pwrite64` by this name. */
+const PWRITE = 'ssize_t pwrite(int fd, const void *b, size_t n, off_t at) { return pwrite64(fd, b, n, at); }';
+
 /** Changes what a member's system calls do, so that its zoo.cfg can stay like the others'. See `preload`. */
 const SHIM = `#define _GNU_SOURCE
 #include <arpa/inet.h>
@@ -24,6 +27,7 @@ static int isFull(int fd) {
 }
 ssize_t write(int fd, const void *b, size_t n) { return isFull(fd) ? -1 : NEXT(write)(fd, b, n); }
 ssize_t pwrite64(int fd, const void *b, size_t n, off64_t at) { return isFull(fd) ? -1 : NEXT(pwrite64)(fd, b, n, at); }
+${PWRITE}
 static char *forPort(const char *prefix, const struct sockaddr *a) {
   char name[32];
   if (a->sa_family != AF_INET) return 0;
@@ -59,7 +63,8 @@ ssize_t pwritev64(int fd, const struct iovec *parts, int count, off64_t at) {
 ssize_t pwrite64(int fd, const void *bytes, size_t size, off64_t at) {
   struct iovec part = { (void *) bytes, size };
   return pwritev64(fd, &part, 1, at);
-}`;
+}
+${PWRITE}`;
 
 /** Compiles C source into a library for LD_PRELOAD, and returns its path. */
 export async function compileLibrary(path: string, source: string): Promise<string> {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { freePort, run } from '../../harness/index.ts';
 import type { Drill, Staged } from '../drill.ts';
 import type { Scene } from '../scene.ts';
-import { startWithShop } from '../shop.ts';
+import { openShop, startWithShop } from '../shop.ts';
 
 const STORE_PASSWORD = 'drill-only';
 
@@ -99,7 +99,13 @@ export const memberDrills: readonly Drill[] = [
       const { config, address } = scene.member(1);
       const absent = `127.0.0.1:${await freePort()}:${await freePort()}`;
       Object.assign(config, { tickTime: '3000', maxClientCnxns: '20', 'server.4': absent });
-      await startWithShop(scene);
+      // It needs three votes of four, so it cannot join a leader that the other two have elected without it.
+      await scene.start([scene.member(1)], (member) => member.status());
+      await scene.start(
+        scene.members.slice(1),
+        async (member) => (await member.mode()) && scene.member(1).mode(),
+      );
+      await openShop(scene);
       return { subjects: [address] };
     },
   },
