@@ -32,7 +32,7 @@ describe('the observer in the simulator', { timeout: 300_000 }, () => {
     },
   );
 
-  it.each([1, 4, 21, 75, 79, 104, 121, 190, 317, 881, 922])(
+  it.each([1, 4, 21, 75, 79, 104, 121, 190, 317, 881, 922, 1014])(
     'dates the failover around the suspension of seed %i truly',
     async (seed) => {
       expect([...(await simulateSuspension(seed)).violations]).toEqual([]);

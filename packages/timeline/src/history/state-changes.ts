@@ -5,7 +5,7 @@ import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { DatedEvent } from '../model/event-times.ts';
 import type { LanePhase } from '../model/failover.ts';
 import type { PhasedState, StateChange } from '../model/state-change.ts';
-import { ELECTION_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
+import { BLIP_MS, ELECTION_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
 import { timeOf, withinFacts } from './change-time.ts';
 
 /** Number of changes that are kept for each member. */
@@ -14,6 +14,7 @@ export const CHANGES_KEPT = 200;
 const UNLISTED_KEPT = 16;
 
 export const UNOBSERVED = { state: 'unknown', reason: 'notAsked', phase: 'unobserved' } as const;
+const HUNG = { state: 'silent', reason: 'late', phase: 'unobserved' } as const;
 
 /**
  * The id of an external member changes once its server id is known, so its changes are kept by its address. A pod's
@@ -120,9 +121,20 @@ function withState(
     failure: member.failure,
   };
   if (last === undefined) return [change];
+  if (last.mode === 'leader' && isBackFromHang(member, before, event)) {
+    const { mode: _mode, ...hang } = change;
+    return withState([...known, { ...hang, ...HUNG }], member, before, after, event);
+  }
   const isInElection = state.state === 'notServing' || before.gap !== null;
   const ended = wasMute && !isMute(state.state) ? endedAbsence(last, wasClosed, isInElection) : last;
   return [...known.slice(1 - CHANGES_KEPT, -1), ended, change];
+}
+
+/** Whether a leader answers only after a long wait, in which it was replaced and its mode forgotten. */
+function isBackFromHang({ id, condition }: MemberView, before: EnsembleView, event: DatedEvent): boolean {
+  const wasForgotten = before.members.some((each) => each.id === id && each.condition.reason === 'notAsked');
+  const isAnswer = event.member === id && ['serving', 'notServing'].includes(condition.state);
+  return wasForgotten && isAnswer && event.wallMs - event.times.askedMs >= BLIP_MS;
 }
 
 /** Settles an absence at the member's return. The doubt whether a pod was back does not outlast that. */
