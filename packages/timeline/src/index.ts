@@ -1,7 +1,7 @@
 export { History, type HistoryEntry } from './event-buffer.ts';
 export { POLLED_MODE } from './facts/fold-facts.ts';
 export { lacksWrites } from './facts/fold-round.ts';
-export { isPodName, isUnobserved } from './facts/member-facts.ts';
+export { isDropped, isPodName, isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
 export { SPANS_KEPT } from './history/fold-unobserved.ts';
 export { CHANGES_KEPT, changesOf, formerAddressesOf } from './history/state-changes.ts';

@@ -1,4 +1,5 @@
 import type { MemberFailure, MemberView } from '../model/ensemble-view.ts';
+import type { Reason } from '../reason/reason.ts';
 
 /** Whether the last request to a member got no answer. What that means is for the judgement to say. */
 export function isUnanswered(member: MemberView): member is MemberView & { failure: MemberFailure } {
@@ -32,9 +33,14 @@ export function isEndedPodForward({ name, failure }: Pick<MemberView, 'name' | '
   return failure?.kind === 'unreachable' && failure.reason.code === 'nothingListens' && isPodName(name);
 }
 
-/** Whether a request was accepted and then closed or reset without an answer, as a member does when it leaves its role. */
-export function isDropped(failure: MemberView['failure'] | undefined): boolean {
+/**
+ * Whether a request was accepted and then closed or reset without an answer. A member does that when it leaves its role
+ * or is at its limit of connections, and so does a forwarded port whose server has stopped.
+ */
+export function isDropped(
+  failure: { readonly reason?: Reason | null | undefined } | null | undefined,
+): boolean {
   const reason = failure?.reason;
-  if (reason?.code === 'connectionFailed') return reason.error.includes('ECONNRESET');
+  if (reason?.code === 'connectionFailed') return /\b(ECONNRESET|EPIPE)\b/.test(reason.error);
   return reason?.code === 'closedUnanswered';
 }

@@ -71,15 +71,6 @@ export function isUnresolved({ reason }: MemberView): boolean {
   return reason?.code === 'connectionFailed' && /\b(ENOTFOUND|EAI_AGAIN)\b/.test(reason.error);
 }
 
-/**
- * Whether a member accepted the connection of the last poll, and closed it at once. So does a server at its limit of
- * connections, but also a forwarded port whose server has stopped.
- */
-export function closesAtOnce({ reason }: Pick<MemberView, 'reason'>): boolean {
-  if (reason?.code !== 'connectionFailed') return reason?.code === 'closedUnanswered';
-  return /\b(ECONNRESET|EPIPE)\b/.test(reason.error);
-}
-
 /** Whether a member serves, and its figures are current. The probe can show the first while `srvr` is blocked. */
 export function isServing(member: MemberView): boolean {
   return servesClients(member) && member.cause === null;

@@ -1,6 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
-import { isSilent } from '@vivarium/timeline';
-import { closesAtOnce, type StatusFact } from '../../facts/status.ts';
+import { isDropped, isSilent } from '@vivarium/timeline';
+import type { StatusFact } from '../../facts/status.ts';
 import { hasLogs, isRecent, type LogFacts, type Logged, logged } from '../logs/logged.ts';
 
 export const WINDOW_MS = 60_000;
@@ -18,7 +18,7 @@ export function loggedRefusals(facts: LogFacts, nowMs: number): Refusal[] {
 
 /** Whether a refusal explains why its member does not answer Vivarium. */
 export function locksUsOut({ member }: Refusal): boolean {
-  return member !== null && isSilent(member) && closesAtOnce(member);
+  return member !== null && isSilent(member) && isDropped(member);
 }
 
 /**
@@ -33,5 +33,5 @@ export function mayBeAtLimit(
   // A TLS port closes a plain connection too, which the check of the connection finds out. That check reports a
   // reset as `other` if it comes before the first write.
   if (client.problem !== undefined && !['closed', 'other'].includes(client.problem.kind)) return false;
-  return closesAtOnce(member) && member.polledAtMs === null && !hasLogs(logs, [member]);
+  return isDropped(member) && member.polledAtMs === null && !hasLogs(logs, [member]);
 }
