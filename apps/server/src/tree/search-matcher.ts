@@ -99,7 +99,7 @@ function occurrencesIn(
     const at = nestedKeyIn(text, search);
     if (at === null) return {};
     // The lines before it may have the same name below another parent.
-    return { line: text.slice(0, at).split('\n').length, detail: excerptOf(text, at, 0) };
+    return { line: text.slice(0, at).split('\n').length, detail: copyAround(text, at, 0) };
   }
   return { times: rest.length, ...(text.trimEnd().includes('\n') && { line: lead.split('\n').length }) };
 }
@@ -115,11 +115,11 @@ function shortTextOf(data: Uint8Array | null): string | null {
 function textHit(match: Matcher, data: Uint8Array): string | null {
   const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');
   const at = match(text);
-  return at === null ? null : excerptOf(text, at, AROUND);
+  return at === null ? null : copyAround(text, at, AROUND);
 }
 
 /** Copies the text around a match: a slice would keep the whole text in memory. */
-function excerptOf(text: string, at: number, lead: number): string {
+function copyAround(text: string, at: number, lead: number): string {
   return Buffer.from(text.slice(Math.max(0, at - lead), at + 2 * AROUND)).toString();
 }
 
