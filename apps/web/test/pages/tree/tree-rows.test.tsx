@@ -89,6 +89,7 @@ describe('tree rows', () => {
     screen.getByRole('tree').focus();
     await user.keyboard('{ArrowDown}{Insert}');
     expect(acts).toEqual([
+      { act: 'press', path: '/b' },
       { act: 'pick', path: '/b' },
       { act: 'go', path: '/a' },
       { act: 'create', path: '/' },
