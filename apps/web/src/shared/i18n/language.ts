@@ -29,6 +29,7 @@ import.meta.hot?.on('texts-edited', async (url: string) => {
 
 /** Loaders of Chinese texts. Each page or component registers its loader when its code is loaded. */
 const areas = new Set<() => Promise<unknown>>();
+const loadAreas = (): Promise<unknown> => Promise.all([...areas].map((load) => load()));
 
 export function registerArea(loadZh: () => Promise<unknown>): void {
   areas.add(loadZh);
@@ -42,7 +43,7 @@ export function registerArea(loadZh: () => Promise<unknown>): void {
  */
 export async function withWords<T>(code: Promise<T>): Promise<T> {
   const loaded = await code;
-  if (locale.get().language === 'zh') await Promise.all([...areas].map((load) => load()));
+  if (locale.get().language === 'zh') await loadAreas();
   return loaded;
 }
 
@@ -55,8 +56,10 @@ export async function speak(language: Language, remember: boolean): Promise<void
       import('./zh.ts'),
       import('./zh-faults.ts'),
       import('./zh-timeline.ts'),
-      ...[...areas].map((load) => load()),
+      loadAreas(),
     ]);
+    // The code of a page may have arrived meanwhile.
+    await loadAreas();
     locale.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
   } else locale.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
