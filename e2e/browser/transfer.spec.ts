@@ -17,7 +17,7 @@ test('an export is imported unchanged, with unusual node names @release', async 
   await other.create('/away/binary', Buffer.from([0, 255, 1, 254]));
   await vivarium.open(page, treeUrl('/away'));
   // Wait for the layout; until then buttons may move away from the pointer.
-  await expect(page.getByTestId('node-version')).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Stat' })).toBeVisible();
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Export…' }).click();
   const dialog = page.getByRole('dialog');
@@ -67,7 +67,7 @@ test('a file that cannot be imported is refused with the cause @release', async 
 /** Uploads a file in the import dialog of a znode. Returns the dialog. */
 async function uploadAt(page: Page, vivarium: Vivarium, path: string, name: string, buffer: Buffer) {
   await vivarium.open(page, treeUrl(path));
-  await expect(page.getByTestId('node-version')).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Stat' })).toBeVisible();
   await page.getByRole('button', { name: 'All actions' }).click();
   await page.getByRole('menuitem', { name: 'Import…' }).click();
   const dialog = page.getByRole('dialog');
