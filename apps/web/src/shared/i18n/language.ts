@@ -47,8 +47,11 @@ export async function withWords<T>(code: Promise<T>): Promise<T> {
   return loaded;
 }
 
+let chosen: Language = 'en';
+
 /** Switches the language. All Chinese texts are loaded before the switch, so that nothing flickers. */
 export async function speak(language: Language, remember: boolean): Promise<void> {
+  chosen = language;
   // Store the choice first, so that it survives a reload while the texts are loading.
   if (remember) lastingStorage.set('vivarium.language', language);
   if (language === 'zh') {
@@ -60,6 +63,7 @@ export async function speak(language: Language, remember: boolean): Promise<void
     ]);
     // The code of a page may have arrived meanwhile.
     await loadAreas();
+    if (chosen !== language) return;
     locale.set({ language, messages: zh, faults: zhFaultText, reasons: zhReasons });
   } else locale.set(english);
   document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
