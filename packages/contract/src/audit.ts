@@ -40,6 +40,8 @@ export const auditQuery = Type.Object(
     path: Type.Optional(znodePath),
     /** Only records whose `ensemble` or `connection` is this text. */
     connection: Type.Optional(Type.String({ maxLength: 1_000 })),
+    /** Leave out the records of other ensembles that share the data folder. A team server always does. */
+    here: Type.Optional(Type.Literal('true')),
     /** An operation: create, setData, delete, setACL, kill, unlock, … */
     op: Type.Optional(Type.String({ maxLength: 40 })),
     kind: Type.Optional(

@@ -56,13 +56,14 @@ function withoutMaskedHashes(record: AuditRecord, hides: Hides): AuditRecord {
 function limitsOf(
   { may, team, audit }: AuditRouteDeps,
   principal: Principal,
-  { who }: AuditQuery,
+  { who, here }: AuditQuery,
 ): AuditSearch {
   const readsAll = may(principal, 'audit');
   if (!readsAll && who !== undefined && who !== principal.who) throw refuse('NO_RIGHT', { about: 'audit' });
   const own = readsAll ? {} : { who: principal.who };
   const { ensemble: name } = audit;
-  if (team === null || name === null) return own;
+  if (name === null) return own;
+  if (team === null) return here === 'true' ? { ...own, shows: (line) => !audit.isOfOther(line) } : own;
   const { person } = principal;
   return {
     ...own,

@@ -140,6 +140,12 @@ export class AuditLog {
     return names.length === 1 && names[0] === this.ensemble;
   }
 
+  /** Whether a record is known to be of another ensemble. */
+  isOfOther(record: JsonObject): boolean {
+    const names = this.ensemblesOf(record);
+    return names.length > 0 && names.every((name) => name !== this.ensemble);
+  }
+
   /** Calls the listener after each action that succeeded. Returns a function that unsubscribes. */
   listen(listener: (action: AuditedAction) => void): () => void {
     return this.#writer.listen((action) => {
