@@ -133,8 +133,7 @@ async function withDashboard<T>(
   try {
     const api = await DashboardClient.enter(vivarium);
     await api.until('the dashboard has a session', ({ client }) => client.state === 'connected');
-    const tree = { open: ['/'], focus: null, outline: false };
-    return await api.withPage(tree, () => measure(api, vivarium.process.pid));
+    return await api.withPage({ open: ['/'], focus: null }, () => measure(api, vivarium.process.pid));
   } finally {
     await vivarium.stop();
   }

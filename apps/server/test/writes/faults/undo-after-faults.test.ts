@@ -106,6 +106,13 @@ function isExcused(path: string, { before, kind, here, there }: Scenario, end: T
   return holdsRivals(path) || (original !== null && (holdsRivals(original) || isBelowDeleted(original)));
 }
 
+/** Whether a write of the rival has stopped the undo of an edit, which changes all values or none. */
+async function isUndoRefused({ kind, root }: Scenario, rival: Rival): Promise<boolean> {
+  const job = kind === 'edit' ? await lastJob(root) : undefined;
+  if (job?.kind !== 'undo' || (job.state === 'done' && job.fault === null)) return false;
+  return (await dashboard.asker.rows(job.id)).some(({ path }) => rival.touched.includes(path));
+}
+
 /** Returns the ids of the undo records that Activity offers for the writes below `root`. */
 async function offeredUndos(root: string): Promise<Set<string>> {
   const { records } = (await dashboard.asker.get('/api/audit')).json<AuditPage>();
@@ -163,7 +170,8 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     }
 
     const end = await settledTree(root);
-    expect(differences(before, end).filter((path) => !isExcused(path, scenario, end, rival))).toEqual([]);
+    const wanted = (await isUndoRefused(scenario, rival)) ? after : before;
+    expect(differences(wanted, end).filter((path) => !isExcused(path, scenario, end, rival))).toEqual([]);
     expect(rival.lostIn(end)).toEqual([]);
     // Nobody can tell a delete whose reply was lost from the rival's delete of the same znode.
     if (!DELETING.includes(kind))

@@ -105,6 +105,13 @@ function allowedBy(rows: readonly PlanRow[]): string[] {
   );
 }
 
+/** Returns the writes that bring back an emptied parent. An undo cannot tell the rival's delete from a container's end. */
+function parentWrites(rows: readonly PlanRow[], rival: Rival): string[] {
+  return [...rival.deleted]
+    .filter((gone) => rows.some(({ op, path }) => op === 'create' && isWithin(path, gone)))
+    .flatMap((gone) => [`create ${gone}`, `acl ${gone}`]);
+}
+
 /** Checks that every value and ACL is the one from before, the rival's, or the one that the plan showed. */
 function expectOnlyPlanned(before: Tree, after: Tree, rows: readonly PlanRow[], rival: Rival): void {
   for (const [path, { data, acl }] of Object.entries(after)) {
@@ -169,8 +176,11 @@ async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo 
     return id ? asker.until(id) : null;
   };
   const undone = await contested(startUndo, rival, undoWrites);
-  if (undone.job)
-    expect(allowedBy(await asker.rows(undone.job.id))).toEqual(expect.arrayContaining(undone.sent));
+  if (undone.job) {
+    const undoRows = await asker.rows(undone.job.id);
+    const allowed = [...allowedBy(undoRows), ...parentWrites(undoRows, rival)];
+    expect(allowed).toEqual(expect.arrayContaining(undone.sent));
+  }
   const end = await readTree(zk, root);
   expect(rival.lostIn(end)).toEqual([]);
   const keepsCopy = undone.job !== null && countOf(undone.job, 'kept') > 0;

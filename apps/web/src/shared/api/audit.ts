@@ -1,19 +1,17 @@
 import { infiniteQueryOptions, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
-import type { AuditPage, AuditQuery, AuditRecord } from '@vivarium/contract';
+import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { get } from '../wire/call.ts';
 
 const AUDIT = ['audit'] as const;
 /** Maximum number of pages in an export, 200 records each. */
 const PAGES_MAX = 500;
 
-const getRecords = (query: AuditQuery, signal?: AbortSignal): Promise<AuditPage> =>
-  get('/api/audit', { ...query, here: 'true' }, signal);
-
 /** The matching records, newest first. Each request searches only part of the log, so a page may be empty. */
 export const auditQuery = (query: AuditQuery) =>
   infiniteQueryOptions({
     queryKey: [...AUDIT, query],
-    queryFn: ({ pageParam, signal }) => getRecords({ ...query, partial: 'true', before: pageParam }, signal),
+    queryFn: ({ pageParam, signal }) =>
+      get('/api/audit', { ...query, partial: 'true', before: pageParam }, signal),
     initialPageParam: null as string | null,
     getNextPageParam: ({ next }) => next ?? null,
     staleTime: 0,
@@ -24,7 +22,7 @@ export const auditRecordQuery = (seq: number) =>
   queryOptions({
     queryKey: [...AUDIT, seq],
     queryFn: async ({ signal }) => {
-      const { records } = await getRecords({ partial: 'true', before: String(seq + 1) }, signal);
+      const { records } = await get('/api/audit', { partial: 'true', before: String(seq + 1) }, signal);
       return records.find((record) => record.seq === seq) ?? null;
     },
   });
@@ -40,7 +38,7 @@ async function exportLines(query: AuditQuery): Promise<{ text: string; n: number
   const lines: string[] = [];
   let before: string | undefined;
   for (let page = 0; page < PAGES_MAX; page += 1) {
-    const { records, more } = await getRecords({ ...query, before });
+    const { records, more } = await get('/api/audit', { ...query, before });
     for (const record of records) lines.push(JSON.stringify(record));
     const last: AuditRecord | undefined = records.at(-1);
     if (!more || last === undefined) return { text: textOf(lines), n: lines.length, more: false };
