@@ -133,7 +133,9 @@ async function withDashboard<T>(
   try {
     const api = await DashboardClient.enter(vivarium);
     await api.until('the dashboard has a session', ({ client }) => client.state === 'connected');
-    return await api.withPage({ open: ['/'], focus: null }, () => measure(api, vivarium.process.pid));
+    return await api.withPage({ open: ['/'], focus: null, outline: false }, () =>
+      measure(api, vivarium.process.pid),
+    );
   } finally {
     await vivarium.stop();
   }
