@@ -6,12 +6,12 @@ const AUDIT = ['audit'] as const;
 /** Maximum number of pages in an export, 200 records each. */
 const PAGES_MAX = 500;
 
-/** The matching records, newest first. Each request searches only part of the log, so a page may be empty. */
+/** This ensemble's matching records, newest first. Each request searches only part of the log, so a page may be empty. */
 export const auditQuery = (query: AuditQuery) =>
   infiniteQueryOptions({
     queryKey: [...AUDIT, query],
     queryFn: ({ pageParam, signal }) =>
-      get('/api/audit', { ...query, partial: 'true', before: pageParam }, signal),
+      get('/api/audit', { ...query, here: 'true', partial: 'true', before: pageParam }, signal),
     initialPageParam: null as string | null,
     getNextPageParam: ({ next }) => next ?? null,
     staleTime: 0,
@@ -22,7 +22,11 @@ export const auditRecordQuery = (seq: number) =>
   queryOptions({
     queryKey: [...AUDIT, seq],
     queryFn: async ({ signal }) => {
-      const { records } = await get('/api/audit', { partial: 'true', before: String(seq + 1) }, signal);
+      const { records } = await get(
+        '/api/audit',
+        { here: 'true', partial: 'true', before: String(seq + 1) },
+        signal,
+      );
       return records.find((record) => record.seq === seq) ?? null;
     },
   });
