@@ -38,6 +38,30 @@ it('reads values in place of stats only where similar znodes have proved small',
   expect(data.mock.calls.filter(([path]) => path.startsWith('/app/large'))).toEqual([]);
 });
 
+it.each([10, 30, 60].flatMap((kBs) => [0, 8_000, 16_000, 20_000].map((burst) => ({ kBs, burst }))))(
+  'requests no value of unknown size at $kBs kB/s, although $burst bytes pass at once',
+  async ({ kBs, burst }) => {
+    const tree = new ModelTree();
+    const paths = fill(tree, '/app', 1_000, 20);
+    const link = { nowMs: 0, bytes: 0 };
+    const waitedMs = (): number => {
+      link.nowMs += Math.max(0, link.bytes - burst) / kBs;
+      link.bytes = 0;
+      return link.nowMs;
+    };
+    const reader = tree.reader((_, bytes) => {
+      link.bytes += bytes;
+    });
+    const data = vi.spyOn(reader, 'data');
+    const view = indexOf(reader, { clock: { ...INSTANT, waitedMs } }).view(async (indexed) => {
+      await indexed.children('/app');
+      await Promise.all(paths.map((path) => indexed.stat(path)));
+    });
+    expect(await view.read(USER)).toMatchObject({ is: 'current' });
+    expect(data.mock.calls.length).toBe(0);
+  },
+);
+
 it.each([
   { perms: Perms.all, stats: 0 },
   { perms: Perms.admin, stats: 1 },

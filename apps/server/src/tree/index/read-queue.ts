@@ -12,6 +12,8 @@ const ROUND_MS = 250;
 const ROUND_BYTES = { least: 4 * 1024, slow: 48 * 1024, fast: 128 * 1024, most: 2 * 1024 * 1024 };
 /** A round shows what the link can carry only up to this multiple of its own size. */
 const GROWTH_MAX = 4;
+/** A link with a rate limit may pass a smaller round at once, so that it proves no speed. */
+const BURST_BYTES = ROUND_BYTES.fast / GROWTH_MAX;
 /** Smaller replies are not worth a second connection. */
 const ASIDE_BYTES = 24 * 1024;
 /** One round in this many serves the oldest reads, whatever their priority. */
@@ -55,7 +57,7 @@ export class ReadQueue {
   readonly #lanes = PRIORITIES.map(() => new Map<Read, number>());
   #round = 0;
   #roundBytes = ROUND_BYTES.least;
-  #bestRoundBytes = 0;
+  #isSlow = true;
   /** The fastest round so far, which counts as the delay of the link. */
   #delayMs = Number.POSITIVE_INFINITY;
   #isRunning = false;
@@ -77,7 +79,7 @@ export class ReadQueue {
    * busy server slows rounds down too, and needs batches most.
    */
   get isSlow(): boolean {
-    return this.#bestRoundBytes < ROUND_BYTES.slow;
+    return this.#isSlow;
   }
 
   add(read: Read, priority: Priority): void {
@@ -94,7 +96,7 @@ export class ReadQueue {
   /** Measures the link afresh. Call it for a new connection, which may take another route. */
   forgetLink(): void {
     this.#roundBytes = ROUND_BYTES.least;
-    this.#bestRoundBytes = 0;
+    this.#isSlow = true;
     this.#delayMs = Number.POSITIVE_INFINITY;
   }
 
@@ -151,7 +153,7 @@ export class ReadQueue {
     const carried = bytes * Math.min(ROUND_MS / busyMs, GROWTH_MAX);
     const next = busyMs > ROUND_MS ? carried : Math.max(carried, this.#roundBytes);
     this.#roundBytes = Math.min(Math.max(next, ROUND_BYTES.least), ROUND_BYTES.most);
-    this.#bestRoundBytes = Math.max(this.#bestRoundBytes, this.#roundBytes);
+    if (bytes >= BURST_BYTES && carried >= ROUND_BYTES.slow) this.#isSlow = false;
     if (busyMs > ROUND_MS / 2) await this.#clock.rest(Math.min(busyMs, 2 * ROUND_MS));
   }
 }
