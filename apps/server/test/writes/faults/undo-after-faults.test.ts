@@ -109,8 +109,8 @@ function isExcused(path: string, { before, kind, here, there }: Scenario, end: T
 /** Whether a write of the rival has stopped the undo of an edit, which changes all values or none. */
 async function isUndoRefused({ kind, root }: Scenario, rival: Rival): Promise<boolean> {
   const job = kind === 'edit' ? await lastJob(root) : undefined;
-  if (job?.kind !== 'undo' || (job.state === 'done' && job.fault === null)) return false;
-  return (await dashboard.asker.rows(job.id)).some(({ path }) => rival.touched.includes(path));
+  if (job?.kind !== 'undo' || job.state !== 'failed') return false;
+  return (await dashboard.asker.items(job.id)).some(({ path }) => rival.touched.includes(path));
 }
 
 /** Returns the ids of the undo records that Activity offers for the writes below `root`. */
