@@ -62,6 +62,24 @@ it.each([10, 30, 60].flatMap((kBs) => [0, 8_000, 16_000, 20_000].map((burst) => 
   },
 );
 
+it('takes a read that was abandoned before it was sent for no sign of a fast link', async () => {
+  const tree = new ModelTree();
+  fill(tree, '/app', 2, 500_000);
+  const reader = tree.reader();
+  const [stat, data] = [vi.spyOn(reader, 'stat'), vi.spyOn(reader, 'data')];
+  const index = indexOf(reader);
+  const closed = index.view(async (indexed): Promise<void> => {
+    await indexed.stat('/app/n0');
+    const queued = indexed.data('/app/n0');
+    closed.close();
+    await queued;
+  });
+  await closed.read(USER);
+  await index.view((indexed) => indexed.data('/app/n1')).read(USER);
+  expect(data).not.toHaveBeenCalledWith('/app/n0');
+  expect(stat).toHaveBeenCalledWith('/app/n1');
+});
+
 it.each([
   { perms: Perms.all, stats: 0 },
   { perms: Perms.admin, stats: 1 },

@@ -214,7 +214,8 @@ export class EntryStore {
         const facet = choose();
         try {
           resolve(await this.#read(entry, facet, tree, share));
-          return this.#sizes.note(entry, facet);
+          // A read without users is not sent, and so says nothing about the link.
+          return entry.users.length === 0 ? 0 : this.#sizes.note(entry, facet);
         } catch (error) {
           reject(error);
           return null;
