@@ -21,7 +21,7 @@ const ofKills =
 const knownOfApache: readonly RegExp[] = [
   // After a member changes its role, the old threads may still use a leader, follower or socket field that is null.
   /NullPointerException in org\.apache\.zookeeper\.server\.quorum\./,
-  /ERROR .*ZooKeeperCriticalThread - Severe unrecoverable error, from thread : (Sync|FollowerRequestProcessor)/,
+  /ERROR .*ZooKeeperCriticalThread - Severe unrecoverable error, from thread : (Sync|(Follower|Observer)RequestProcessor)/,
   /ERROR .*LearnerHandler - (Unexpected exception in LearnerHandler|Exception while sending packets)/,
   /ERROR .*LearnerHandler - Unhandled scenario for peer sid: # fall back to use snapshot/,
   /ERROR .*NIOServerCnxn - Error sending data synchronously/,
