@@ -34,7 +34,7 @@ beforeAll(async () => {
   await log.close();
 
   const members = [{ id: 1, host: '127.0.0.1', port: await freePort(), name: 'zk-1' }];
-  const watched = { members, label: 'Ours', embedded: true, canary: false };
+  const watched = { members, label: 'Ours', embedded: true, canary: false, pollIntervalMs: 500 };
   serving = await serve({ port: 0, dataDir, state: stateOf(dataDir, 'ours'), watched, log: console.error });
   const base = `http://127.0.0.1:${serving.port}`;
   asker = Asker.of(base, { cookie: await enter({ serving, base }) });
