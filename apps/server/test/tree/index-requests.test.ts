@@ -2,6 +2,7 @@ import { Perms } from '@vivarium/jute';
 import { expect, it, vi } from 'vitest';
 import { TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
+import { ModelLink } from './model-link.ts';
 import { ModelTree } from './model-tree.ts';
 
 const USER = { priority: 'user' } as const;
@@ -43,17 +44,10 @@ it.each([10, 30, 60].flatMap((kBs) => [0, 8_000, 16_000, 20_000].map((burst) => 
   async ({ kBs, burst }) => {
     const tree = new ModelTree();
     const paths = fill(tree, '/app', 1_000, 20);
-    const link = { nowMs: 0, bytes: 0 };
-    const waitedMs = (): number => {
-      link.nowMs += Math.max(0, link.bytes - burst) / kBs;
-      link.bytes = 0;
-      return link.nowMs;
-    };
-    const reader = tree.reader((_, bytes) => {
-      link.bytes += bytes;
-    });
+    const link = new ModelLink({ kBs, burst });
+    const reader = tree.reader((_, bytes) => link.carry(bytes));
     const data = vi.spyOn(reader, 'data');
-    const view = indexOf(reader, { clock: { ...INSTANT, waitedMs } }).view(async (indexed) => {
+    const view = indexOf(reader, { clock: link }).view(async (indexed) => {
       await indexed.children('/app');
       await Promise.all(paths.map((path) => indexed.stat(path)));
     });

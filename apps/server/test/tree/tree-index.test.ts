@@ -4,6 +4,7 @@ import { type Priority, ReadQueue } from '../../src/tree/index/read-queue.ts';
 import { SPOT_CHECK_MS, TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { maskedTree } from '../../src/tree/masked-tree.ts';
 import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
+import { ModelLink } from './model-link.ts';
 import { ModelTree } from './model-tree.ts';
 
 const USER = { priority: 'user' } as const;
@@ -129,21 +130,13 @@ describe('the index of the tree', () => {
     { kBs: 1_000, sizeAt: () => 50_000 },
   ])('never occupies a link of $kBs kB/s for more than 1.2 s', async ({ kBs, sizeAt }) => {
     const sizes = Array.from({ length: 900 }, (_, at) => sizeAt(at));
-    const link = { nowMs: 0, bytes: 0, longestMs: 0 };
-    const waitedMs = (): number => {
-      link.longestMs = Math.max(link.longestMs, link.bytes / kBs);
-      link.nowMs += 100 + link.bytes / kBs;
-      link.bytes = 0;
-      return link.nowMs;
-    };
+    const link = new ModelLink({ kBs, roundTripMs: 100 });
     const { view } = sizesIn(sizes, (tree) => ({
-      tree: tree.reader((_, bytes) => {
-        link.bytes += bytes;
-      }),
+      tree: tree.reader((_, bytes) => link.carry(bytes)),
       aside: tree.reader((_, bytes) => {
         link.nowMs += bytes / kBs;
       }),
-      clock: { ...INSTANT, waitedMs },
+      clock: link,
     }));
     expect(await view.read(USER)).toEqual({ is: 'current', value: sizes });
     expect(link.longestMs).toBeLessThan(1_200);
@@ -168,3 +161,26 @@ it('the read queue serves users, then verdicts, and in every fourth round the ol
   await Promise.all([read('background'), read('verdict'), user()]);
   expect(sent.join(' ')).toBe('user user user verdict user user user background user');
 });
+
+it.each([30, 300, 3_000].flatMap((kBs) => [20, 150, 300, 600].map((roundTripMs) => ({ kBs, roundTripMs }))))(
+  'an abandoned read does not slow later ones at $kBs kB/s and $roundTripMs ms',
+  async (shape) => {
+    const timeFor = async (...batches: number[][]): Promise<number> => {
+      const link = new ModelLink(shape);
+      const queue = new ReadQueue({ tree: new ModelTree().reader(), clock: link });
+      const read = (bytes: number) =>
+        new Promise<void>((resolve) => {
+          const send = async () => {
+            link.carry(bytes);
+            resolve();
+            return bytes;
+          };
+          queue.add({ expectedBytes: () => bytes, send }, 'user');
+        });
+      for (const sizes of batches) await Promise.all(sizes.map(read));
+      return link.waitedMs();
+    };
+    const sweep = Array.from({ length: 500 }, () => 1_000);
+    expect(await timeFor([100], [0], sweep)).toBe(await timeFor([100], sweep));
+  },
+);

@@ -148,6 +148,8 @@ export class ReadQueue {
 
   /** Sizes the next round. If the link limits the reads, leaves it free for a while. */
   async #pace(bytes: number, tookMs: number): Promise<void> {
+    // Abandoned reads take no time, which must not count as the delay of the link.
+    if (bytes === 0) return;
     const busyMs = tookMs - (this.#delayMs <= tookMs ? this.#delayMs : 0);
     this.#delayMs = Math.min(this.#delayMs, tookMs);
     const carried = bytes * Math.min(ROUND_MS / busyMs, GROWTH_MAX);
