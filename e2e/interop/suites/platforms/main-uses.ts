@@ -30,7 +30,10 @@ export async function checkMainUses(
   const capabilities = await browser.getCapabilities();
   report.note(`${capabilities.getBrowserName()} ${capabilities.getBrowserVersion()}`);
   await browser.get(vivarium.url);
-  await expectTexts('[data-testid=verdict]').toEqual([expect.stringContaining('3 of 3 voters')]);
+  // The link opens a page that forwards to the dashboard, and WebKit fails a script that runs at that moment.
+  await expect(async () => {
+    expect(await textsOf('[data-testid=verdict]')).toEqual([expect.stringContaining('3 of 3 voters')]);
+  }).toPass(PATIENCE);
 
   await report.check('the page shows the modes that the members report', async () => {
     await open('ensemble');
