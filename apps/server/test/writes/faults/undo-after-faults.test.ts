@@ -106,13 +106,6 @@ function isExcused(path: string, { before, kind, here, there }: Scenario, end: T
   return holdsRivals(path) || (original !== null && (holdsRivals(original) || isBelowDeleted(original)));
 }
 
-/** Whether a write of the rival has stopped the undo of an edit, which changes all values or none. */
-async function isUndoRefused({ kind, root }: Scenario, rival: Rival): Promise<boolean> {
-  const job = kind === 'edit' ? await lastJob(root) : undefined;
-  if (job?.kind !== 'undo' || job.state !== 'failed') return false;
-  return (await dashboard.asker.items(job.id)).some(({ path }) => rival.touched.includes(path));
-}
-
 /** Returns the ids of the undo records that Activity offers for the writes below `root`. */
 async function offeredUndos(root: string): Promise<Set<string>> {
   const { records } = (await dashboard.asker.get('/api/audit')).json<AuditPage>();
@@ -170,7 +163,8 @@ it.for(seeds.map((seed) => [scenarioOf(seed).kind, seed] as const))(
     }
 
     const end = await settledTree(root);
-    const wanted = (await isUndoRefused(scenario, rival)) ? after : before;
+    const isRefused = kind === 'edit' && (await rival.hasStoppedUndo(await lastJob(root), dashboard.asker));
+    const wanted = isRefused ? after : before;
     expect(differences(wanted, end).filter((path) => !isExcused(path, scenario, end, rival))).toEqual([]);
     expect(rival.lostIn(end)).toEqual([]);
     // Nobody can tell a delete whose reply was lost from the rival's delete of the same znode.

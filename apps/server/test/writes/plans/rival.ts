@@ -1,4 +1,6 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
+import type { JobView } from '@vivarium/contract';
+import type { Asker } from '../../asker.ts';
 import { entriesOf, OPEN, type Tree, type Znode } from './trees.ts';
 
 export const RIVAL_OPS = ['set', 'create', 'child', 'delete', 'acl', 'replace'] as const;
@@ -30,6 +32,12 @@ export class Rival {
         tree[path]?.[aspect as keyof Znode] === value ? [] : `${aspect} of ${path}`,
       ),
     );
+  }
+
+  /** Whether an undo has failed at one of its writes. The undo of an edit then changes no value at all. */
+  async hasStoppedUndo(job: JobView | null | undefined, asker: Asker): Promise<boolean> {
+    if (job?.kind !== 'undo' || job.state !== 'failed') return false;
+    return (await asker.items(job.id)).some(({ path }) => this.touched.includes(path));
   }
 
   /**

@@ -188,12 +188,7 @@ async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo 
   const end = await readTree(zk, root);
   expect(rival.lostIn(end)).toEqual([]);
   const keepsCopy = undone.job !== null && countOf(undone.job, 'kept') > 0;
-  // One conflict stops the whole undo of an edit.
-  const isRefused =
-    kind === 'edit' &&
-    rows.some(({ path }) => rival.touched.includes(path)) &&
-    undone.job !== null &&
-    (undone.job.state !== 'done' || undone.job.fault !== null);
+  const isRefused = kind === 'edit' && (await rival.hasStoppedUndo(undone.job, asker));
   for (const path of new Set([...Object.keys(before), ...Object.keys(end)])) {
     const isExcused =
       rival.touched.includes(path) ||
