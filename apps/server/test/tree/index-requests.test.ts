@@ -56,7 +56,7 @@ it.each([10, 30, 60].flatMap((kBs) => [0, 8_000, 16_000, 20_000].map((burst) => 
   },
 );
 
-it('takes a read that was abandoned before it was sent for no sign of a fast link', async () => {
+it('does not count an unsent read as proof of a fast link', async () => {
   const tree = new ModelTree();
   fill(tree, '/app', 2, 500_000);
   const reader = tree.reader();
@@ -72,6 +72,22 @@ it('takes a read that was abandoned before it was sent for no sign of a fast lin
   await index.view((indexed) => indexed.data('/app/n1')).read(USER);
   expect(data).not.toHaveBeenCalledWith('/app/n0');
   expect(stat).toHaveBeenCalledWith('/app/n1');
+});
+
+it.each([10, 30, 300])('measures a link of %i kB/s by a read that was abandoned on its way', async (kBs) => {
+  const tree = new ModelTree();
+  fill(tree, '/app', 1, 200_000);
+  const link = new ModelLink({ kBs });
+  const rest = vi.spyOn(link, 'rest');
+  const reader = tree.reader((_, bytes) => {
+    link.carry(bytes);
+    if (bytes > 200_000) closed.close();
+  });
+  const index = indexOf(reader, { clock: link });
+  const closed = index.view((indexed) => indexed.data('/app/n0'));
+  await closed.read(USER);
+  await index.view((indexed) => indexed.stat('/app')).read(USER);
+  expect(rest).toHaveBeenCalledOnce();
 });
 
 it.each([

@@ -163,24 +163,30 @@ it('the read queue serves users, then verdicts, and in every fourth round the ol
 });
 
 it.each([30, 300, 3_000].flatMap((kBs) => [20, 150, 300, 600].map((roundTripMs) => ({ kBs, roundTripMs }))))(
-  'an abandoned read does not slow later ones at $kBs kB/s and $roundTripMs ms',
+  'a read that is abandoned or served from memory does not slow later ones at $kBs kB/s and $roundTripMs ms',
   async (shape) => {
-    const timeFor = async (...batches: number[][]): Promise<number> => {
+    const timeFor = async (unsent: readonly number[], hasReplica = false): Promise<number> => {
       const link = new ModelLink(shape);
-      const queue = new ReadQueue({ tree: new ModelTree().reader(), clock: link });
-      const read = (bytes: number) =>
+      const queue = new ReadQueue({
+        tree: new ModelTree().reader(),
+        clock: link,
+        readsFromMemory: () => hasReplica,
+      });
+      const read = (bytes: number, sentBytes = bytes) =>
         new Promise<void>((resolve) => {
           const send = async () => {
-            link.carry(bytes);
+            link.carry(sentBytes);
             resolve();
             return bytes;
           };
           queue.add({ expectedBytes: () => bytes, send }, 'user');
         });
-      for (const sizes of batches) await Promise.all(sizes.map(read));
+      await read(100);
+      for (const bytes of unsent) await read(bytes, 0);
+      await Promise.all(Array.from({ length: 500 }, () => read(1_000)));
       return link.waitedMs();
     };
-    const sweep = Array.from({ length: 500 }, () => 1_000);
-    expect(await timeFor([100], [0], sweep)).toBe(await timeFor([100], sweep));
+    expect(await timeFor([0])).toBe(await timeFor([]));
+    expect(await timeFor([200], true)).toBe(await timeFor([]));
   },
 );

@@ -23,8 +23,6 @@ export interface EntryStoreDeps extends ReadQueueDeps {
   readonly connection?: () => unknown;
   /** Returns the newest zxid in any reply to `tree`; null if it is unknown. While it stays the same, so do all znodes. */
   readonly zxid?: () => number | null;
-  /** Whether `tree` reads from memory at present. */
-  readonly readsFromMemory?: () => boolean;
   readonly memoryBytesMax?: number;
 }
 
@@ -212,10 +210,10 @@ export class EntryStore {
     const done = new Promise<void>((resolve, reject) => {
       send = async (tree) => {
         const facet = choose();
+        const isSent = entry.users.length > 0;
         try {
           resolve(await this.#read(entry, facet, tree, share));
-          // A read without users is not sent, and so says nothing about the link.
-          return entry.users.length === 0 ? 0 : this.#sizes.note(entry, facet);
+          return isSent ? this.#sizes.note(entry, facet) : 0;
         } catch (error) {
           reject(error);
           return null;

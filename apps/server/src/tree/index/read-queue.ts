@@ -35,6 +35,8 @@ export interface ReadQueueDeps {
   readonly tree: TreeReader;
   /** Reads over another connection. Gets the replies that would block the first one for too long. */
   readonly aside?: TreeReader;
+  /** Whether `tree` reads from memory at present. */
+  readonly readsFromMemory?: () => boolean;
   readonly clock?: QueueClock;
 }
 
@@ -52,6 +54,7 @@ const SYSTEM_CLOCK: QueueClock = {
 export class ReadQueue {
   readonly #tree: TreeReader;
   readonly #aside: TreeReader | undefined;
+  readonly #readsFromMemory: () => boolean;
   readonly #clock: QueueClock;
   /** For each priority, the waiting reads with the round in which they were added, oldest first. */
   readonly #lanes = PRIORITIES.map(() => new Map<Read, number>());
@@ -63,9 +66,10 @@ export class ReadQueue {
   #isRunning = false;
   #isAsideBusy = false;
 
-  constructor({ tree, aside, clock = SYSTEM_CLOCK }: ReadQueueDeps) {
+  constructor({ tree, aside, readsFromMemory = () => false, clock = SYSTEM_CLOCK }: ReadQueueDeps) {
     this.#tree = inBulk(tree);
     this.#aside = aside;
+    this.#readsFromMemory = readsFromMemory;
     this.#clock = clock;
   }
 
@@ -148,10 +152,10 @@ export class ReadQueue {
 
   /** Sizes the next round. If the link limits the reads, leaves it free for a while. */
   async #pace(bytes: number, tookMs: number): Promise<void> {
-    // Abandoned reads take no time, which must not count as the delay of the link.
-    if (bytes === 0) return;
     const busyMs = tookMs - (this.#delayMs <= tookMs ? this.#delayMs : 0);
-    this.#delayMs = Math.min(this.#delayMs, tookMs);
+    // Reads that are abandoned, or that the replica serves, do not cross the link.
+    const wasLocal = bytes === 0 || (tookMs === 0 && this.#readsFromMemory());
+    if (!wasLocal) this.#delayMs = Math.min(this.#delayMs, tookMs);
     const carried = bytes * Math.min(ROUND_MS / busyMs, GROWTH_MAX);
     const next = busyMs > ROUND_MS ? carried : Math.max(carried, this.#roundBytes);
     this.#roundBytes = Math.min(Math.max(next, ROUND_BYTES.least), ROUND_BYTES.most);

@@ -34,7 +34,7 @@ export class Rival {
     );
   }
 
-  /** Whether an undo has failed at one of its writes. The undo of an edit then changes no value at all. */
+  /** Whether an undo has failed at a znode that the rival has touched. The undo of an edit then changes nothing. */
   async hasStoppedUndo(job: JobView | null | undefined, asker: Asker): Promise<boolean> {
     if (job?.kind !== 'undo' || job.state !== 'failed') return false;
     return (await asker.items(job.id)).some(({ path }) => this.touched.includes(path));
