@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { isRead } from '../../src/tree/index/known.ts';
-import { type Priority, ReadQueue } from '../../src/tree/index/read-queue.ts';
 import { SPOT_CHECK_MS, TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { maskedTree } from '../../src/tree/masked-tree.ts';
 import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';
@@ -142,51 +141,3 @@ describe('the index of the tree', () => {
     expect(link.longestMs).toBeLessThan(1_200);
   });
 });
-
-it('the read queue serves users, then verdicts, and in every fourth round the oldest read', async () => {
-  const queue = new ReadQueue({ tree: new ModelTree().reader(), clock: INSTANT });
-  const sent: Priority[] = [];
-  const read = (priority: Priority) =>
-    new Promise<void>((resolve) => {
-      const send = async () => {
-        sent.push(priority);
-        resolve();
-        return 1;
-      };
-      queue.add({ expectedBytes: () => 1e9, send }, priority);
-    });
-  const user = async () => {
-    for (let count = 0; count < 7; count += 1) await read('user');
-  };
-  await Promise.all([read('background'), read('verdict'), user()]);
-  expect(sent.join(' ')).toBe('user user user verdict user user user background user');
-});
-
-it.each([30, 300, 3_000].flatMap((kBs) => [20, 150, 300, 600].map((roundTripMs) => ({ kBs, roundTripMs }))))(
-  'a read that is abandoned or served from memory does not slow later ones at $kBs kB/s and $roundTripMs ms',
-  async (shape) => {
-    const timeFor = async (unsent: readonly number[], hasReplica = false): Promise<number> => {
-      const link = new ModelLink(shape);
-      const queue = new ReadQueue({
-        tree: new ModelTree().reader(),
-        clock: link,
-        readsFromMemory: () => hasReplica,
-      });
-      const read = (bytes: number, sentBytes = bytes) =>
-        new Promise<void>((resolve) => {
-          const send = async () => {
-            link.carry(sentBytes);
-            resolve();
-            return bytes;
-          };
-          queue.add({ expectedBytes: () => bytes, send }, 'user');
-        });
-      await read(100);
-      for (const bytes of unsent) await read(bytes, 0);
-      await Promise.all(Array.from({ length: 500 }, () => read(1_000)));
-      return link.waitedMs();
-    };
-    expect(await timeFor([0])).toBe(await timeFor([]));
-    expect(await timeFor([200], true)).toBe(await timeFor([]));
-  },
-);

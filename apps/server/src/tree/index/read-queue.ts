@@ -153,13 +153,20 @@ export class ReadQueue {
   /** Sizes the next round. If the link limits the reads, leaves it free for a while. */
   async #pace(bytes: number, tookMs: number): Promise<void> {
     const busyMs = tookMs - (this.#delayMs <= tookMs ? this.#delayMs : 0);
-    // Reads that are abandoned, or that the replica serves, do not cross the link.
-    const wasLocal = bytes === 0 || (tookMs === 0 && this.#readsFromMemory());
-    if (!wasLocal) this.#delayMs = Math.min(this.#delayMs, tookMs);
+    if (this.#showsDelay(bytes, tookMs)) this.#delayMs = Math.min(this.#delayMs, tookMs);
     const carried = bytes * Math.min(ROUND_MS / busyMs, GROWTH_MAX);
     const next = busyMs > ROUND_MS ? carried : Math.max(carried, this.#roundBytes);
     this.#roundBytes = Math.min(Math.max(next, ROUND_BYTES.least), ROUND_BYTES.most);
     if (bytes >= BURST_BYTES && carried >= ROUND_BYTES.slow) this.#isSlow = false;
     if (busyMs > ROUND_MS / 2) await this.#clock.rest(Math.min(busyMs, 2 * ROUND_MS));
+  }
+
+  /**
+   * Whether a round's time can count as the delay of the link. Reads that are abandoned or served from memory do not
+   * cross it. The latter also enlarge the rounds, whose time on the link is then mostly that of their bytes.
+   */
+  #showsDelay(bytes: number, tookMs: number): boolean {
+    if (bytes === 0) return false;
+    return !this.#readsFromMemory() || (tookMs > 0 && bytes <= 2 * ROUND_BYTES.least);
   }
 }
