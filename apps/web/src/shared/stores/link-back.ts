@@ -1,12 +1,19 @@
 import { live } from './live.ts';
 
-/** Calls the listener whenever the link to the server becomes live. Returns a function that unsubscribes. */
+/**
+ * Calls the listener whenever the page's link to the server becomes live, or the server's session with ZooKeeper
+ * connects. Returns a function that unsubscribes.
+ */
 export function onLinkBack(listener: () => void): () => void {
   let wasLive = false;
+  let wasConnected = false;
   return live.subscribe(() => {
-    const isLive = live.get().link.state === 'live';
-    const isBack = isLive && !wasLive;
+    const { link, ensemble } = live.get();
+    const isLive = link.state === 'live';
+    const isConnected = ensemble?.client.state === 'connected';
+    const isBack = (isLive && !wasLive) || (isConnected && !wasConnected);
     wasLive = isLive;
+    wasConnected = isConnected;
     if (isBack) listener();
   });
 }
