@@ -1,8 +1,6 @@
-import { useEffect } from 'react';
 import { useApplications } from '../shared/applications/use-applications.ts';
-import { found, searchEvery } from '../shared/recipes/found-store.ts';
 import { KIND_OF, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
-import { useStore } from '../shared/store.ts';
+import { useLiveRecipes } from '../shared/recipes/use-found.ts';
 import { useCan } from '../shared/stores/capabilities.ts';
 import { urgentCountOf, useLive } from '../shared/stores/live.ts';
 
@@ -33,9 +31,6 @@ export function useApplicationCount(): number | undefined {
 export function useRecipeCount(page?: RecipePageName): number | undefined {
   const hasFreeQueries = useCan('freeQueries');
   // If requests cost the members something, search for recipes only when the user asks.
-  useEffect(() => (hasFreeQueries ? searchEvery(COUNT_MS) : undefined), [hasFreeQueries]);
-  return useStore(
-    found,
-    ({ list }) => list?.recipes.filter(({ kind }) => page === undefined || kind === KIND_OF[page]).length,
-  );
+  const recipes = useLiveRecipes(hasFreeQueries ? COUNT_MS : null);
+  return recipes?.filter(({ kind }) => page === undefined || kind === KIND_OF[page]).length;
 }

@@ -1,5 +1,7 @@
+import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { type Found, lookEverywhere } from '../../shared/recipes/found-store.ts';
+import { lookEverywhere } from '../../shared/api/recipes.ts';
+import type { Found } from '../../shared/recipes/use-found.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -41,10 +43,11 @@ export function Finder({ found: { list, fault }, rt, ...field }: FinderProps) {
 
 /** Button that searches the rest of a large tree for recipes. That search sends one request per znode. */
 function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
+  const queries = useQueryClient();
   const [isBusy, setBusy] = useState(false);
   const scan = () => {
     setBusy(true);
-    void lookEverywhere().finally(() => setBusy(false));
+    void lookEverywhere(queries).finally(() => setBusy(false));
   };
   return (
     <Button disabled={isBusy} onClick={scan}>

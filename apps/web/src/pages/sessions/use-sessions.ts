@@ -1,10 +1,8 @@
 import { useQueries } from '@tanstack/react-query';
 import type { RecipeView, SessionList, SessionPage } from '@vivarium/contract';
-import { useEffect } from 'react';
 import { recipeQuery } from '../../shared/api/recipes.ts';
 import { parentOf } from '../../shared/path.ts';
-import { found, searchEvery } from '../../shared/recipes/found-store.ts';
-import { useStore } from '../../shared/store.ts';
+import { useLiveRecipes } from '../../shared/recipes/use-found.ts';
 
 /** Maximum number of recipes that are read for a session. */
 const RECIPES_MAX = 8;
@@ -33,9 +31,7 @@ export function isOfOwners(list: SessionPage | undefined): boolean {
 /** Returns the detected recipes (such as locks) that these ephemeral nodes belong to, at most `RECIPES_MAX`. */
 export function useHeldRecipes(paths: readonly string[]): readonly RecipeView[] {
   const parents = [...new Set(paths.map((path) => parentOf(path)))];
-  const isWanted = parents.length > 0;
-  useEffect(() => (isWanted ? searchEvery(RECIPES_MS) : undefined), [isWanted]);
-  const recipes = useStore(found, ({ list }) => list?.recipes);
+  const recipes = useLiveRecipes(parents.length > 0 ? RECIPES_MS : null);
   const known = new Set(recipes?.map(({ path }) => path));
   return useQueries({
     queries: parents

@@ -1,10 +1,24 @@
-import { queryOptions, skipToken } from '@tanstack/react-query';
+import { type QueryClient, queryOptions, skipToken } from '@tanstack/react-query';
 import type { RecipeKind } from '@vivarium/contract';
 import { get } from '../wire/call.ts';
+import { rereadQuery } from './query-client.ts';
 
-/** Searches the live tree for recipes. Without `isAll`, the server searches only part of a large tree. */
-export const fetchFoundRecipes = (isAll: boolean) =>
-  get('/api/recipes/found', { all: isAll ? 'true' : null });
+/** Whether searches of the live tree cover all of it. Otherwise the server searches only part of a large tree. */
+let isAll = false;
+
+/** The detected recipes, at the past time `at` or, if that is null, now. */
+export const foundRecipesQuery = (at: string | null) =>
+  queryOptions({
+    queryKey: ['found recipes', at],
+    queryFn: ({ signal }) =>
+      get('/api/recipes/found', { at, all: isAll && at === null ? 'true' : null }, signal),
+  });
+
+/** Searches the whole tree for recipes, however large it is. Later searches do the same until the page is reloaded. */
+export function lookEverywhere(queries: QueryClient): Promise<void> {
+  isAll = true;
+  return rereadQuery(queries, foundRecipesQuery(null));
+}
 
 /** The recipe at a path, at the past time `at` or, if that is null, now. A null `as` detects its kind. */
 export const shownRecipeQuery = (path: string | null, as: RecipeKind | null, at: string | null) =>
@@ -12,12 +26,6 @@ export const shownRecipeQuery = (path: string | null, as: RecipeKind | null, at:
     queryKey: ['shown recipe', path, as, at],
     queryFn: path === null ? skipToken : ({ signal }) => get('/api/recipes', { path, as, at }, signal),
     gcTime: 0,
-  });
-
-export const pastRecipesQuery = (at: string | null) =>
-  queryOptions({
-    queryKey: ['past recipes', at],
-    queryFn: at === null ? skipToken : ({ signal }) => get('/api/recipes/found', { at }, signal),
   });
 
 /** A recipe of the live tree, read once. `useRecipe` follows one over the WebSocket. */

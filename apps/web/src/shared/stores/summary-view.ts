@@ -109,7 +109,7 @@ const viewsOfQueries = new WeakMap<Query, SummaryView>();
 export function useSummaryView(query: KeyedQuery, need: SummaryNeed | null): void {
   const queries = useQueryClient();
   const isUrgent = useEffectEvent((change: Change) => need?.isUrgent?.(change) === true);
-  const intervalMs = need?.intervalMs;
+  const { intervalMs, isPolled = false } = need ?? {};
   // biome-ignore lint/correctness/useExhaustiveDependencies: the hash stands for the query.
   useEffect(() => {
     const cached = cachedQuery(queries, query);
@@ -118,6 +118,9 @@ export function useSummaryView(query: KeyedQuery, need: SummaryNeed | null): voi
       viewsOfQueries.get(cached) ?? new SummaryView(() => cached.fetch(undefined, { cancelRefetch: true }));
     viewsOfQueries.set(cached, view);
     const { fetchStatus, dataUpdatedAt } = cached.state;
-    return view.follow({ intervalMs, isUrgent }, fetchStatus === 'idle' ? dataUpdatedAt : Date.now());
-  }, [queries, hashOf(query), intervalMs]);
+    return view.follow(
+      { intervalMs, isUrgent, isPolled },
+      fetchStatus === 'idle' ? dataUpdatedAt : Date.now(),
+    );
+  }, [queries, hashOf(query), intervalMs, isPolled]);
 }

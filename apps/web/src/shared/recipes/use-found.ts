@@ -1,0 +1,31 @@
+import { useQuery } from '@tanstack/react-query';
+import type { Fault, FoundRecipes } from '@vivarium/contract';
+import { foundRecipesQuery } from '../api/recipes.ts';
+import { useSummaryView } from '../stores/summary-view.ts';
+import { usePastMoment } from '../url/past-moment.ts';
+import { faultOf } from '../wire/fault.ts';
+
+export interface Found {
+  readonly list: FoundRecipes | null;
+  readonly fault: Fault | null;
+}
+
+/** Interval between two searches while a page lists recipes, ms. */
+const LOOK_MS = 10_000;
+
+/** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
+export function useFound(): Found {
+  const at = usePastMoment()?.at ?? null;
+  const { data, error } = useQuery(foundRecipesQuery(at));
+  // No message announces the progress of the server's search, which the list of recipes shows.
+  useSummaryView(foundRecipesQuery(at), at === null ? { intervalMs: LOOK_MS, isPolled: true } : null);
+  return { list: data ?? null, fault: error && faultOf(error) };
+}
+
+/** Returns the recipes of the last search of the live tree. Searches at most `intervalMs` after a change; with null, never. */
+export function useLiveRecipes(intervalMs: number | null): FoundRecipes['recipes'] | undefined {
+  const query = foundRecipesQuery(null);
+  const { data } = useQuery({ ...query, enabled: intervalMs !== null, select: ({ recipes }) => recipes });
+  useSummaryView(query, intervalMs === null ? null : { intervalMs });
+  return data;
+}
