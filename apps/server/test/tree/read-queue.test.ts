@@ -68,10 +68,11 @@ it.each(linksOf([10, 30, 100]))(
     const link = new ModelLink(shape);
     const rest = vi.spyOn(link, 'rest');
     const read = readerOn(link, true);
-    for (let turn = 0; turn < 5; turn += 1) {
+    await read(500, 130, 'local');
+    for (let turn = 1; turn <= 5; turn += 1) {
+      await read(500, 130, 'remote');
       await read(500, 130, 'local');
       expect(rest).toHaveBeenCalledTimes(turn);
-      await read(500, 130, 'remote');
     }
   },
 );
