@@ -52,6 +52,8 @@ async function failOver(page: Page, demo: Vivarium, lookAround = async () => {})
   await visit(page, '/c/local');
   await page.getByRole('button', { name: `Start ${winner}` }).click();
   await expect(heading).toHaveText(new RegExp(`^${killed} is down\\. 3 of 4 members serve`));
+  // The dashboard's session returns a few seconds after the quorum. Until then, pages rightly say that it is reconnecting.
+  await expect(page.locator('span[data-link=live]')).toBeVisible();
   await lookAround();
 
   await visit(page, '/c/local/failover');
