@@ -38,14 +38,14 @@ export class SummaryView {
   #urgentAtMs: number | null = null;
 
   /** @param read shows its own failure, and rejects then */
-  constructor(read: (signal: AbortSignal) => Promise<unknown>) {
+  constructor(read: () => Promise<unknown>) {
     this.#view = new ZnodeView(() => ({
       onMissed: () => this.#notice(true),
       read: async (_, signal) => {
         this.#readAtMs = Date.now();
         this.#urgentAtMs = null;
         this.#schedule();
-        await read(signal).catch(() => this.#notice(false));
+        await read().catch(() => this.#notice(false));
         // A read is aborted when the last reader leaves, and the next reader must not wait for its result.
         if (signal.aborted) this.#notice(true);
       },
@@ -67,10 +67,6 @@ export class SummaryView {
       if (this.#needs.size === 0) for (const end of this.#unsubscribe.splice(0)) end();
       this.#schedule();
     };
-  }
-
-  reload(): Promise<void> {
-    return this.#view.reload();
   }
 
   #start(): void {
@@ -99,7 +95,7 @@ export class SummaryView {
     const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#newsAtMs + SETTLE_MS;
     const waits = needs.map(({ intervalMs, isPolled }) => (isQuiet && !isPolled ? QUIET_MS : intervalMs));
     const dueInMs = (this.#urgentAtMs ?? this.#readAtMs + Math.min(...waits)) - Date.now();
-    this.#timer = setTimeout(() => void this.reload(), Math.max(0, dueInMs));
+    this.#timer = setTimeout(() => void this.#view.reload(), Math.max(0, dueInMs));
   };
 }
 
