@@ -1,17 +1,20 @@
 import { type QueryClient, queryOptions, skipToken } from '@tanstack/react-query';
-import type { RecipeKind } from '@vivarium/contract';
+import type { FoundRecipes, RecipeKind } from '@vivarium/contract';
 import { get } from '../wire/call.ts';
 import { rereadQuery } from './query-client.ts';
 
 /** Whether searches of the live tree cover all of it. Otherwise the server searches only part of a large tree. */
 let isAll = false;
 
-/** The detected recipes, at the past time `at` or, if that is null, now. */
+/** The detected recipes, at the past time `at` or, if that is null, now. Null before the first answer. */
 export const foundRecipesQuery = (at: string | null) =>
   queryOptions({
     queryKey: ['found recipes', at],
-    queryFn: ({ signal }) =>
+    queryFn: ({ signal }): Promise<FoundRecipes | null> =>
       get('/api/recipes/found', { at, all: isAll && at === null ? 'true' : null }, signal),
+    // A query without data would drop its error at every poll.
+    initialData: null,
+    staleTime: ({ state }) => (state.data === null ? 0 : Infinity),
   });
 
 /** Searches the whole tree for recipes, however large it is. Later searches do the same until the page is reloaded. */

@@ -16,16 +16,17 @@ const LOOK_MS = 10_000;
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useFound(): Found {
   const at = usePastMoment()?.at ?? null;
-  const { data, error } = useQuery(foundRecipesQuery(at));
+  const { data, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
   // No message announces the progress of the server's search, which the list of recipes shows.
   useSummaryView(foundRecipesQuery(at), at === null ? { intervalMs: LOOK_MS, isPolled: true } : null);
-  return { list: data ?? null, fault: error && faultOf(error) };
+  // The tabs' counts keep the query, and with it the error of an earlier visit. Mounting repeats that search.
+  return { list: data, fault: error && isFetchedAfterMount ? faultOf(error) : null };
 }
 
 /** Returns the recipes of the last search of the live tree. Searches at most `intervalMs` after a change; with null, never. */
 export function useLiveRecipes(intervalMs: number | null): FoundRecipes['recipes'] | undefined {
   const query = foundRecipesQuery(null);
-  const { data } = useQuery({ ...query, enabled: intervalMs !== null, select: ({ recipes }) => recipes });
+  const { data } = useQuery({ ...query, enabled: intervalMs !== null, select: (list) => list?.recipes });
   useSummaryView(query, intervalMs === null ? null : { intervalMs });
   return data;
 }

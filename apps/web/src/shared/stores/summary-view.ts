@@ -110,8 +110,9 @@ export function useSummaryView(query: KeyedQuery, need: SummaryNeed | null): voi
   useEffect(() => {
     const cached = cachedQuery(queries, query);
     if (cached === undefined || intervalMs === undefined) return;
-    const view =
-      viewsOfQueries.get(cached) ?? new SummaryView(() => cached.fetch(undefined, { cancelRefetch: true }));
+    // A first request is never cancelled, because the page has nothing else to show.
+    const read = () => cached.fetch(undefined, { cancelRefetch: cached.state.data != null });
+    const view = viewsOfQueries.get(cached) ?? new SummaryView(read);
     viewsOfQueries.set(cached, view);
     const { fetchStatus, dataUpdatedAt } = cached.state;
     return view.follow(
