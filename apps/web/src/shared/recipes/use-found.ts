@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Fault, FoundRecipes } from '@vivarium/contract';
+import { useState } from 'react';
 import { foundRecipesQuery } from '../api/recipes.ts';
 import { useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
@@ -12,15 +13,19 @@ export interface Found {
 
 /** Interval between two searches while a page lists recipes, ms. */
 const LOOK_MS = 10_000;
+/** A page does not open with a list that is older than this, ms. */
+const CURRENT_MS = 120_000;
 
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
 export function useFound(): Found {
   const at = usePastMoment()?.at ?? null;
-  const { data, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
+  const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
+  const [openedAtMs] = useState(Date.now);
   // No message announces the progress of the server's search, which the list of recipes shows.
   useSummaryView(foundRecipesQuery(at), at === null ? { intervalMs: LOOK_MS, isPolled: true } : null);
-  // The tabs' counts keep the query, and with it the error of an earlier visit. Mounting repeats that search.
-  return { list: data, fault: error && isFetchedAfterMount ? faultOf(error) : null };
+  // The tabs' counts keep the query, and with it the list and the error of an earlier visit. Mounting repeats that search.
+  const isOutdated = at === null && dataUpdatedAt < openedAtMs - CURRENT_MS;
+  return { list: isOutdated ? null : data, fault: error && isFetchedAfterMount ? faultOf(error) : null };
 }
 
 /** Returns the recipes of the last search of the live tree. Searches at most `intervalMs` after a change; with null, never. */

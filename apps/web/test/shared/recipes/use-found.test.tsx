@@ -66,16 +66,20 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
     server.isDown = isDown;
     const { result } = open(useFound);
     expect(result.current).toEqual({ list: LIST, fault: null });
-    await pass(POLL_MS + searchMs);
+    await pass(searchMs);
     expect(result.current.fault !== null).toBe(isDown);
   });
 
-  it('a list that is an hour old is not shown as current', async () => {
+  it.each([3, 10, 60])('a list that is %i minutes old is not shown as current', async (minutes) => {
     const { open } = start(searchMs);
+    open(() => useLiveRecipes(null));
     const first = open(useFound);
     await pass(searchMs);
     first.unmount();
-    await pass(3_600_000);
-    expect(open(useFound).result.current.list).toBeNull();
+    await pass(minutes * 60_000);
+    const { result } = open(useFound);
+    expect(result.current.list).toBeNull();
+    await pass(searchMs);
+    expect(result.current.list).toEqual(LIST);
   });
 });
