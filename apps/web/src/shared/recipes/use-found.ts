@@ -20,11 +20,13 @@ const CURRENT_MS = 120_000;
 export function useFound(): Found {
   const at = usePastMoment()?.at ?? null;
   const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
-  const [openedAtMs] = useState(Date.now);
+  const [outdatedAtMs] = useState(() =>
+    Math.abs(Date.now() - dataUpdatedAt) > CURRENT_MS ? dataUpdatedAt : null,
+  );
   // No message announces the progress of the server's search, which the list of recipes shows.
   useSummaryView(foundRecipesQuery(at), at === null ? { intervalMs: LOOK_MS, isPolled: true } : null);
   // The tabs' counts keep the query, and with it the list and the error of an earlier visit. Mounting repeats that search.
-  const isOutdated = at === null && dataUpdatedAt < openedAtMs - CURRENT_MS;
+  const isOutdated = at === null && dataUpdatedAt === outdatedAtMs;
   return { list: isOutdated ? null : data, fault: error && isFetchedAfterMount ? faultOf(error) : null };
 }
 

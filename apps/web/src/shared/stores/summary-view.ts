@@ -92,6 +92,8 @@ export class SummaryView {
     clearTimeout(this.#timer);
     const needs = [...this.#needs];
     if (needs.length === 0 || document.visibilityState === 'hidden') return;
+    // If the clock was set back, the age of the last read is unknown.
+    if (this.#readAtMs > Date.now()) this.#readAtMs = Number.NEGATIVE_INFINITY;
     const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#newsAtMs + SETTLE_MS;
     const waits = needs.map(({ intervalMs, isPolled }) => (isQuiet && !isPolled ? QUIET_MS : intervalMs));
     const dueInMs = (this.#urgentAtMs ?? this.#readAtMs + Math.min(...waits)) - Date.now();

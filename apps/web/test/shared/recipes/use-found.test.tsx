@@ -82,4 +82,17 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
     await pass(searchMs);
     expect(result.current.list).toEqual(LIST);
   });
+
+  it.each([true, false])('a clock that is set back stops no search (page open: %s)', async (isOpen) => {
+    const { open } = start(searchMs);
+    open(() => useLiveRecipes(null));
+    const first = open(useFound);
+    await pass(searchMs);
+    if (!isOpen) first.unmount();
+    vi.setSystemTime(Date.now() - 3_600_000);
+    const { result } = isOpen ? first : open(useFound);
+    expect(result.current.list).toEqual(isOpen ? LIST : null);
+    await pass(POLL_MS + searchMs);
+    expect(result.current.list).toEqual(LIST);
+  });
 });
