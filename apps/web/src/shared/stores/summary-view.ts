@@ -92,8 +92,9 @@ export class SummaryView {
     clearTimeout(this.#timer);
     const needs = [...this.#needs];
     if (needs.length === 0 || document.visibilityState === 'hidden') return;
-    // If the clock was set back, the age of the last read is unknown.
+    // If the clock was set back, the age of the last read is unknown, and an urgent one must not wait.
     if (this.#readAtMs > Date.now()) this.#readAtMs = Number.NEGATIVE_INFINITY;
+    if (this.#urgentAtMs !== null) this.#urgentAtMs = Math.min(this.#urgentAtMs, Date.now() + GATHER_MS);
     const isQuiet = areAllChangesReported() && this.#readAtMs >= this.#newsAtMs + SETTLE_MS;
     const waits = needs.map(({ intervalMs, isPolled }) => (isQuiet && !isPolled ? QUIET_MS : intervalMs));
     const dueInMs = (this.#urgentAtMs ?? this.#readAtMs + Math.min(...waits)) - Date.now();

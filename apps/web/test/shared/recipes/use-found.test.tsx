@@ -83,16 +83,22 @@ describe.each([1_000, 4_000, 15_000])('if a search takes %i ms,', (searchMs) => 
     expect(result.current.list).toEqual(LIST);
   });
 
-  it.each([true, false])('a clock that is set back stops no search (page open: %s)', async (isOpen) => {
-    const { open } = start(searchMs);
-    open(() => useLiveRecipes(null));
-    const first = open(useFound);
-    await pass(searchMs);
-    if (!isOpen) first.unmount();
-    vi.setSystemTime(Date.now() - 3_600_000);
-    const { result } = isOpen ? first : open(useFound);
-    expect(result.current.list).toEqual(isOpen ? LIST : null);
-    await pass(POLL_MS + searchMs);
-    expect(result.current.list).toEqual(LIST);
-  });
+  it.each(['open', 'left', 'left during a search'])(
+    'a clock that is set back stops no search if the page is %s',
+    async (state) => {
+      const { open } = start(searchMs);
+      open(() => useLiveRecipes(null));
+      const first = open(useFound);
+      await pass(state === 'left during a search' ? Math.max(POLL_MS, searchMs) + 500 : searchMs);
+      if (state !== 'open') first.unmount();
+      await pass(searchMs);
+      vi.setSystemTime(Date.now() - 3_600_000);
+      const { result } = state === 'open' ? first : open(useFound);
+      expect(result.current.list).toEqual(state === 'open' ? LIST : null);
+      const requests = vi.spyOn(globalThis, 'fetch');
+      await pass(POLL_MS + searchMs);
+      expect(requests).toHaveBeenCalled();
+      expect(result.current.list).toEqual(LIST);
+    },
+  );
 });
