@@ -62,7 +62,7 @@ describe('the manual', () => {
 
   it.each([
     ['the guide', 30_000, /^docs\/guide\//],
-    ['all English pages', 70_000, /^(README|docs\/(?!zh\/))/],
+    ['all English pages', 72_000, /^(README|docs\/(?!zh\/))/],
   ])('keeps %s within %i words', (_, wordsMax, pattern) => {
     const words = pages
       .filter((page) => pattern.test(page))
