@@ -72,6 +72,7 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await expect(cellOf(page, 'level')).toHaveAttribute('data-editable', 'true');
   await page.getByRole('grid').focus();
   await page.keyboard.type('DEBUG\n');
+  await page.keyboard.press('ArrowRight');
   await page.getByLabel('Value of pool').evaluate((input) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', '# pool\r\nmin=1\r\nmax=2');

@@ -2,7 +2,6 @@ import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from
 import { nameOf, readable } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { draftOver, keepEdit, noteStored } from '../../../shared/stores/row-edits.ts';
-import { useFocusReturn } from '../../../shared/ui/focus-return.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
@@ -38,14 +37,17 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
   const { go } = usePlace();
   const input = useRef<HTMLTextAreaElement>(null);
   const isUntouched = useRef(cell.text === cell.opened.text);
-  // The row may be scrolled out of the document.
-  useFocusReturn(input);
   useLayoutEffect(() => {
-    input.current?.focus({ preventScroll: true });
-    input.current?.setSelectionRange(
-      isUntouched.current ? 0 : input.current.value.length,
-      input.current.value.length,
-    );
+    const field = input.current;
+    if (field === null) return;
+    const table = field.closest('table');
+    field.focus({ preventScroll: true });
+    field.setSelectionRange(isUntouched.current ? 0 : field.value.length, field.value.length);
+    return () => {
+      // Pass the focus on only if the row scrolls away while it is typed in. After a click, it belongs to the target.
+      if (document.activeElement !== field) return;
+      queueMicrotask(() => document.activeElement === document.body && table?.focus({ preventScroll: true }));
+    };
   }, []);
   const type = (text: string): void => {
     keepTyped(row, { ...cell, text });

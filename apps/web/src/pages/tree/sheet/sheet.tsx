@@ -84,7 +84,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     const row = by === 0 ? undefined : rows?.at(to);
     focus();
     setCell(null);
-    if (row !== undefined && !begin(row)) cursor.current?.moveTo(to);
+    if (row !== undefined) cursor.current?.moveTo(to);
   };
   const onKey = (event: KeyboardEvent, row: SheetRow): void => {
     // Del would act on one row instead of the many that are still being read.
@@ -120,9 +120,14 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
       ),
   };
   return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: observes the events of the table inside.
     <div
       className={css.sheet}
       data-sheet
+      // A cell that was scrolled out of view must not take the focus when it returns.
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (document.hasFocus() && !currentTarget.contains(relatedTarget)) setCell(null);
+      }}
       onPointerMove={point}
       onPointerOver={pointed < 0 ? undefined : point}
       onPointerLeave={() => setPointed(-1)}
