@@ -119,6 +119,12 @@ test('the transaction timeline explains each bar by pointer and keyboard, and li
   if (box === null) throw new Error('the transaction timeline is not drawn');
   await page.mouse.move(box.x + box.width - 6, box.y + box.height - 10);
   await expect(page.getByTestId('timeline-words')).toBeVisible();
+  expect(await height()).toBe(24);
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect.poll(height).toBe(75);
+  await page.keyboard.press('Escape');
+  await expect.poll(height).toBe(24);
   await page.mouse.move(5, 5);
   await expect(page.getByTestId('timeline-words')).toHaveCount(0);
 

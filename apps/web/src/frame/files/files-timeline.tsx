@@ -10,6 +10,7 @@ import { useAt } from '../../shared/url/moment-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import { epochOfHex } from '../../shared/zxid.ts';
 import barCss from '../timeline/timeline-bar.module.css';
+import { TimelineStrip } from '../timeline/timeline-strip.tsx';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
 
@@ -28,7 +29,7 @@ export function FilesTimeline() {
   const logs = data?.logs ?? null;
   const bars = data?.timeline.bars ?? [];
   return (
-    <section aria-label={tt('timeline.label')} className={barCss.bar}>
+    <TimelineStrip label={tt('timeline.label')}>
       <div className={barCss.side}>
         <span className={`label ${barCss.detail} cut ${css.name}`}>{t('timeline.zxid', { name: here })}</span>
         <span className={`mono ${barCss.zxid}`} data-testid="timeline-zxid">
@@ -53,7 +54,7 @@ export function FilesTimeline() {
           {logs === null ? '' : formatDate(logs.toMs, language)}
         </span>
       </div>
-    </section>
+    </TimelineStrip>
   );
 }
 

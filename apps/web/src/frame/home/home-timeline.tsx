@@ -9,6 +9,7 @@ import { count } from '../../shared/i18n/plural.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
 import barCss from '../timeline/timeline-bar.module.css';
+import { TimelineStrip } from '../timeline/timeline-strip.tsx';
 import css from './home-timeline.module.css';
 
 const MINUTES = 60;
@@ -41,7 +42,7 @@ export function HomeTimeline() {
     .join('');
   const writes = cards.reduce((sum, { writesPerSecond }) => sum + (writesPerSecond ?? 0), 0);
   return (
-    <section aria-label={et('hour')} className={barCss.bar}>
+    <TimelineStrip label={et('hour')}>
       <div className={barCss.side}>
         <span className={`label ${barCss.detail}`}>{t('nav.ensembles')}</span>
         <span className={`mono ${barCss.zxid}`}>{et('writes', { n: count(Math.round(writes)) })}</span>
@@ -74,7 +75,7 @@ export function HomeTimeline() {
           {isError ? et('lost') : t('link.live')}
         </span>
       </div>
-    </section>
+    </TimelineStrip>
   );
 }
 

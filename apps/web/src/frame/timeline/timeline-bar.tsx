@@ -13,6 +13,7 @@ import { here } from '../../shared/wire/address.ts';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
 import { type Fault, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
+import { TimelineStrip } from './timeline-strip.tsx';
 
 /** Padding on each side of the clickable area of an outage, px. Outages are often too narrow to tap without it. */
 const FAULT_MORE_PX = 9;
@@ -61,7 +62,7 @@ export function TimelineBar() {
     ? `${t('timeline.peak', { n: shape.peak, ms: span })} · ${poll.stratumMs === undefined ? t('timeline.resolution', { command: pollCommands(poll, t), ms: span }) : t('timeline.reads', { ms: span })}`
     : undefined;
   return (
-    <section aria-label={t('timeline.label')} className={css.bar}>
+    <TimelineStrip label={t('timeline.label')}>
       <div className={css.side}>
         <span className={`label ${css.detail}`}>{t('timeline.zxid')}</span>
         <span className={`mono ${css.zxid}`} data-testid="timeline-zxid">
@@ -125,7 +126,7 @@ export function TimelineBar() {
         <Liveness />
       </div>
       {link === 'stale' ? <DelayNote /> : null}
-    </section>
+    </TimelineStrip>
   );
 }
 
