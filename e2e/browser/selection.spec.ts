@@ -1,6 +1,7 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { chooseMore } from './node-menu.ts';
 import { expectClean, LAPTOP } from './page-checks.ts';
+import { pressOn } from './real-input.ts';
 import { expect, press, result, row, searchField, test, treeUrl } from './vivarium.ts';
 
 async function createFolders(other: ZooKeeper): Promise<void> {
@@ -100,4 +101,25 @@ test('open branches and scroll positions survive a reload and Back @release', as
   await page.goto(`${vivarium.origin}/c/local/tree?resume=1`);
   await expect(page.getByTestId('node-path')).toHaveText('/b');
   await expect(row(page, '/a/host')).toBeVisible();
+});
+
+test('the rows of a selected folder are counted, and stay selected after filtering @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await createFolders(other);
+  await vivarium.open(page, treeUrl('/'));
+  await pressOn(page.getByLabel('Select a', { exact: true }));
+  await pressOn(page.locator('[data-child=a] th button'));
+  for (const count of [/^2 selected/, /^3 selected/]) {
+    await pressOn(page.getByLabel('Select port'));
+    await expect(page.getByTestId('selection')).toHaveText(count);
+  }
+  await pressOn(page.getByPlaceholder('Filter this table'));
+  await page.keyboard.type('h');
+  await expect(page.locator('[data-child]')).toHaveCount(1);
+  await page.keyboard.press('Backspace');
+  await expect(page.getByLabel('Select port')).toBeChecked();
+  await expect(page.getByTestId('selection')).toHaveText(/^3 selected/);
 });

@@ -1,5 +1,6 @@
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useState } from 'react';
+import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { readable } from '../../shared/path.ts';
 import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
@@ -36,7 +37,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     id: path,
     text: readable(path),
     note: pt('bookmark'),
-    run: () => void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } }),
+    run: () => void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } })),
   }));
   const paths = usePathRows(isHome ? '' : typed);
   const { found, count } = useFoundRows(typed);

@@ -1,6 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
+import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -50,7 +51,7 @@ export function useFoundRows(typed: string): FoundRows {
   const matches = isSearching ? [] : (list?.matches?.sessions ?? []);
   const matched = matches.toSorted((a, b) => rank(a.alias) - rank(b.alias));
   const open = (search: TreeSearch) => () =>
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search });
+    void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: here }, search }));
   const nodes = paths
     .slice(0, NODES_MAX)
     .map((path) => ({ id: path, text: readable(path), run: open({ path }) }));

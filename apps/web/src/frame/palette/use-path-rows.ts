@@ -1,6 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
 import { isPublicSearch } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
+import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
 import { joinPath, nameMatcher, nameOf, parentOf, readable } from '../../shared/path.ts';
@@ -33,16 +34,19 @@ export function usePathRows(typed: string): readonly Command[] {
       isStale = true;
     };
   }, [folder]);
-  const go = (path: string) =>
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
-  const open = (path: string): Command => ({ id: path, text: readable(path), run: () => go(path) });
+  const go = (path: string) => navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
+  const open = (path: string): Command => ({
+    id: path,
+    text: readable(path),
+    run: () => void focusAfter(go(path)),
+  });
   const pasted = /^>/.test(typed) || !/[/／]/.test(typed) ? null : pastedPath(typed);
   if (pasted === null) return [];
   // A log line may contain a session id, which must not appear in the URL of a request.
   const exists = async (path: string) => isPublicSearch(path) && (await nodeExists(path, null));
   const openPasted = (likeliest: string): Command => ({
     ...open(likeliest),
-    run: () => void resolvePath({ ...pasted, likeliest }, exists).then(go),
+    run: () => void focusAfter(resolvePath({ ...pasted, likeliest }, exists).then(go)),
   });
   if (folder === null) return [openPasted(pasted.likeliest)];
   const rest = typed.endsWith('/') ? '' : nameOf(typed);

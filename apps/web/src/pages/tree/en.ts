@@ -50,6 +50,8 @@ export const en = {
   'tree.searchHint':
     'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
   'selection.count': ({ n }) => `${count(n)} selected`,
+  'selection.atLeast': ({ n }) => `At least ${count(n)} selected`,
+  'selection.inherited': ({ n }) => `including ${count(n)} under a selected parent`,
   'selection.inTable':
     'All matches of a large table are selected. Change the selection in that table, or clear it first.',
   'selection.except': ({ n }) => `(without ${count(n)} unticked)`,
@@ -139,6 +141,8 @@ export const en = {
   'create.tab': 'Tab indents. Esc and then Tab leaves the field.',
   'create.url': 'The URL becomes one name, encoded as Dubbo does.',
   'create.made': ({ path }) => `Created ${path}`,
+  'create.repeat':
+    'Enter data for the next znode, or choose “Create and add another” to create an empty one.',
   'create.ownEphemeral': 'The node is deleted when Vivarium’s ZooKeeper session ends.',
   'create.needsName': 'Enter a name. Only sequential nodes can be created without one.',
   'create.blank': 'The name begins or ends with a blank, which becomes part of it.',

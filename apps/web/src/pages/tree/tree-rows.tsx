@@ -15,11 +15,14 @@ import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selected } from './selection/selected.ts';
-import { isInCharge, NOTHING } from './selection/selection.ts';
+import { isInCharge, NOTHING, type Selectable } from './selection/selection.ts';
+import { useListedRows } from './selection/use-selection-count.ts';
+import { factsOf } from './sheet/sheet-row.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { RenderedNames, rowId, StickyParent, TreeRow } from './tree-row.tsx';
 import { useKeptTop } from './use-kept-top.ts';
+import { useLoadingAbove } from './use-loading-above.ts';
 import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
@@ -54,6 +57,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
   const onMore = (path: string): void => onAct({ act: 'more', path });
   const { awaited, isRestored } = useKeptTop({ isOn: keepsTop, list, rows, cursor, top, startAt, onMore });
   const hasTicks = useStore(selected, (now) => now !== NOTHING);
+  useListedRows(useMemo(() => (hasTicks ? rows.flatMap(selectableOf) : []), [hasTicks, rows]));
   const isCursorIdle = useStore(selected, (now) => isInCharge(now, cursor));
   // Scroll only when the cursor moves; new rows must not move what the user is reading.
   const cursorAt = useMemo(
@@ -62,6 +66,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
   );
   const parents = parentsAbove(rows, top);
   const isListed = cursorAt >= 0;
+  const loadingAbove = useLoadingAbove(list, rows, cursor, cursorAt);
   // biome-ignore lint/correctness/useExhaustiveDependencies: rows and sizes must not trigger it.
   useEffect(() => {
     if (cursorAt < 0 || isRestored) return;
@@ -75,7 +80,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
         Math.min(rows.length - 1, cursorAt + (beyond || (cursorAt > top + pageRows ? 2 : -covered))),
       ),
     );
-  }, [cursor, isListed, viewPx > 0]);
+  }, [cursor, isListed, viewPx > 0, loadingAbove]);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing || event.altKey || event.target !== list.current) return;
     const nowMs = performance.now();
@@ -160,6 +165,11 @@ function parentsAbove(rows: readonly Row[], top: number): string[] {
       return parents.slice(-count);
   }
   return [];
+}
+
+function selectableOf(row: Row): Selectable[] {
+  if (row.kind !== 'node' || row.mark === 'deleted') return [];
+  return [{ path: row.path, facts: row.stat && factsOf(row.stat) }];
 }
 
 function namesByParent(rows: readonly Row[]): Map<string, string[]> {

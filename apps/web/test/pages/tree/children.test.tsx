@@ -114,7 +114,7 @@ it('the table of children asks to delete exactly the ticked rows', async () => {
   tick('d', { shiftKey: true });
   await settle();
   tick('c');
-  expect(textOf('selection')).toMatch(/^2 selected 6 /);
+  expect(textOf('selection')).toMatch(/^At least 9 selected including 7 /);
   await press('Delete…');
   expect(asked.get()).toEqual({
     what: 'delete',

@@ -9,6 +9,8 @@ import {
   type Selectable,
   type Selection,
   scopeOfSelection,
+  totalOf,
+  withoutFilterable,
   withRows,
 } from '../../../src/pages/tree/selection/selection.ts';
 
@@ -60,6 +62,38 @@ it('sends exactly the znodes whose boxes are ticked, at any depth, each tick wit
       for (const row of rows) expect(isSent({ op: 'change', path: row.path })).toBe(hasRow(selection, row));
       for (const { path, isTicked, seen } of marks)
         if (isTicked) expect(seen?.version).toBe(rows.findIndex((row) => row.path === path));
+    }),
+  );
+});
+
+const TREE = Object.entries({ '/a': 2, '/a/b': 2, '/a/b/c': 0, '/a/b/d': 0, '/a/e': 0, '/f': 0 }).map(
+  ([path, children]): Selectable => ({ path, facts: { bytes: 0, children } }),
+);
+const selections = clicksOn(TREE).map((steps) =>
+  steps.reduce((now, [rows, isOn]) => withRows(now, rows, isOn), NOTHING),
+);
+
+it('a filter clears individually selected rows, but never deselects the children of a selected folder', () => {
+  const [, folder, ...children] = TREE.slice(0, 4);
+  fc.assert(
+    fc.property(selections, (before) => {
+      const after = withoutFilterable(before, '/a/b');
+      for (const row of TREE) {
+        const isCleared = children.includes(row) && !hasRow(before, folder!);
+        expect(hasRow(after, row)).toBe(hasRow(before, row) && !isCleared);
+      }
+    }),
+  );
+});
+
+it('counts every listed row that looks selected, and marks an incomplete count as a lower bound', () => {
+  fc.assert(
+    fc.property(selections, fc.subarray(TREE), (selection, listed) => {
+      const selectedIn = (rows: Selectable[]): number => rows.filter((row) => hasRow(selection, row)).length;
+      const { count, isLowerBound } = totalOf(selection, listed);
+      expect(count).toBeGreaterThanOrEqual(selectedIn(isLowerBound ? listed : TREE));
+      expect(count).toBeLessThanOrEqual(selectedIn(TREE));
+      expect(totalOf(selection, TREE)).toEqual({ count: selectedIn(TREE), isLowerBound: false });
     }),
   );
 });

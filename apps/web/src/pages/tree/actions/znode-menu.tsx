@@ -27,6 +27,7 @@ import {
   scopeOfSelection,
   scopeOfZnode,
 } from '../selection/selection.ts';
+import { useSelectionCount } from '../selection/use-selection-count.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import { useExpandItems } from '../use-expand-items.ts';
 import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
@@ -66,11 +67,10 @@ interface ZnodeMenuProps extends OpenMenu {
 
 /** The menu of a znode or of the selection, wherever it is opened. It leaves out what does not apply. */
 export function ZnodeMenu(props: ZnodeMenuProps) {
-  const nt = useNodeTexts();
+  const heading = useSelectionCount().label;
   const selection = useSelection();
   if (!props.isOfSelection || selection === NOTHING) return <MenuOfOne {...props} />;
   const n = countOf(selection);
-  const heading = nt('selection.count', { n });
   const [first] = selection.picked.keys();
   if (n === 1 && !selection.all && first !== undefined)
     return <MenuOfOne {...props} path={first} {...{ selection, heading }} />;

@@ -12,7 +12,6 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { parentOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useOfNow } from '../../../shared/stores/clock.ts';
@@ -26,7 +25,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { finishedWrites } from '../actions/asked.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
-import { NOTHING, withRows } from '../selection/selection.ts';
+import { hasPath, NOTHING, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';
 import { ChildrenTable, isAllTicked, ticksIn } from './children-table.tsx';
 import { useChildrenTexts } from './en.ts';
@@ -97,9 +96,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
   useEffect(() => {
     if (filtered.current === JSON.stringify(filter)) return;
     filtered.current = JSON.stringify(filter);
-    // Another filter could hide ticked rows of this folder.
-    const ticked = [...selected.get().picked.values()].filter((row) => parentOf(row.path) === path);
-    setSelection(withRows(selected.get(), ticked, false));
+    setSelection(withoutFilterable(selected.get(), path));
   });
   const newer = useHeldOrder(state, query, all, inUse, selection.all !== undefined);
   const { total, behind } = state.latest ?? listing;
@@ -134,7 +131,11 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
       {all && (
         <Gaps
           all={all}
-          leftOut={isAllTicked(selection, path, all) ? all.ephemeral - ticksIn(selection, path, true) : 0}
+          leftOut={
+            !hasPath(selection, path) && isAllTicked(selection, path, all)
+              ? all.ephemeral - ticksIn(selection, path, true)
+              : 0
+          }
         />
       )}
     </>

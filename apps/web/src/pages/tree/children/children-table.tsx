@@ -22,11 +22,13 @@ import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { finishedWrites } from '../actions/asked.ts';
 import { useSelection } from '../selection/selected.ts';
-import { NOTHING, type Selection, withRows } from '../selection/selection.ts';
+import { hasPath, NOTHING, type Selection, withRows } from '../selection/selection.ts';
+import { useListedRows } from '../selection/use-selection-count.ts';
 import css from '../sheet/sheet.module.css';
 import { Sheet } from '../sheet/sheet.tsx';
 import type { SheetRow } from '../sheet/sheet-row.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
+import { focusAfter } from '../workbench/navigation-focus.ts';
 import { useChildrenTexts } from './en.ts';
 import { useLiveRows } from './use-live-rows.ts';
 
@@ -62,6 +64,8 @@ export function isAllTicked(
   folder: string,
   { matches, ephemeral, unreadable }: ListingRows,
 ): boolean {
+  if (hasPath(selection, folder))
+    return ![...selection.unticked.keys()].some((path) => parentOf(path) === folder);
   return selection.all
     ? selection.unticked.size === 0
     : ticksIn(selection, folder, false) >= Math.max(1, matches - ephemeral - unreadable);
@@ -88,6 +92,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     const row = loaded.get(index);
     return row && current(row);
   };
+  useListedRows([...loaded.values()].map(current));
   const read = async (low: number, high: number, rowAt = at): Promise<readonly SheetRow[]> => {
     const known = Array.from({ length: high + 1 - low }, (_, nth) => rowAt(low + nth));
     if (known.every((row) => row !== undefined)) return known;
@@ -116,7 +121,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       true,
     );
   };
-  const open = (row: SheetRow): void => void go({ path: row.path, tab: undefined });
+  const open = (row: SheetRow): Promise<void> => go({ path: row.path, tab: undefined });
   const names = [...loaded.values()].map((row) => nameOf(row.path));
   return (
     <Sheet
@@ -128,7 +133,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
         width: isPhone ? 150 : nameWidthOf(all),
         title: (row) => readable(nameOf(row.path)),
         cell: (row) => (
-          <button type="button" className={css.name} {...cellControl(() => open(row))}>
+          <button type="button" className={css.name} {...cellControl(() => void open(row))}>
             <SiblingName name={nameOf(row.path)} siblings={names} />
           </button>
         ),
@@ -145,7 +150,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       onSort={({ by, isDescending }) =>
         void go({ by: CHILD_COLUMNS.find((id) => id === by), desc: isDescending ? '1' : undefined }, true)
       }
-      onOpen={open}
+      onOpen={(row) => void focusAfter(open(row))}
       onUse={props.onUse}
       picking={{
         isAll: first !== undefined && isAllTicked(selection, path, first),

@@ -55,7 +55,7 @@ export function CreateDialog({
   const [kind, setKind] = useState<CreateKind>('persistent');
   const [data, setData] = useState<string | LoadedFile>(like?.data ?? '');
   const [added, setAdded] = useState<string | null>(null);
-  /** The name that was used last. A sequential name stays, and alone it must not create an empty znode. */
+  /** The name that was used last. A sequential name stays, so a stray Enter would create an empty znode. */
   const [usedName, setUsedName] = useState<string | null>(null);
   const nameId = useId();
   const latestName = useRef(typed);
@@ -74,13 +74,13 @@ export function CreateDialog({
   const complaint = name === '' && !isSequential(kind) ? nt('create.needsName') : null;
   const isRepeat = isSequential(kind) && typed === usedName && data === '';
   const isComplete = complaint === null && !isTtlWrong && guard.isReady && acl?.length !== 0;
-  const isReady = isComplete && !isPending && !isRepeat;
+  const isReady = isComplete && !isPending;
   const load = (file: string | LoadedFile): void => {
     setData(file);
     if (typeof file !== 'string' && typed === '') setName(file.name);
   };
   const submit = (addsAnother: boolean): void => {
-    if (!isReady) return;
+    if (!isReady || (isRepeat && !addsAnother)) return;
     // Do not wait for the answer, because on a slow link the next znode is typed before it arrives.
     if (addsAnother) {
       selectField(nameId);
@@ -166,12 +166,18 @@ export function CreateDialog({
         {name.includes('/') ? null : <UndoWarning op="create" path={joinPath(parent, 'child')} />}
         <GuardFields draft={guard} />
         {complaint !== null && typed !== '' ? <p className={css.note}>{complaint}</p> : null}
+        {isRepeat ? <p className={css.note}>{nt('create.repeat')}</p> : null}
         <FaultNote fault={fault} />
         <DialogActions {...(added === null ? { onCancel: onClose } : { onClose })}>
-          <Button data-again title="Ctrl+Shift+Enter" disabled={!isReady} onClick={() => submit(true)}>
+          <Button
+            data-again
+            title="Ctrl+Shift+Enter"
+            disabled={!isReady}
+            onClick={({ detail }) => detail < 2 && submit(true)}
+          >
             {nt('create.another')}
           </Button>
-          <Button type="submit" look="primary" title="Ctrl+Enter" disabled={!isReady}>
+          <Button type="submit" look="primary" title="Ctrl+Enter" disabled={!isReady || isRepeat}>
             {nt('create.submit')}
           </Button>
         </DialogActions>

@@ -47,6 +47,8 @@ export const en = {
   advanced: 'Advanced search',
   listed: ({ n }) => many(n, 'znode', 'znodes'),
   path: 'Path',
+  edited: ({ n }) =>
+    n === 0 ? '' : ` (${many(n, 'edited row no longer matches', 'edited rows no longer match')})`,
   below: ({ path }) => (path === '/' ? '' : `, all below ${path}`),
   menu: 'Actions on the results',
   back: 'Back to the results',

@@ -35,10 +35,11 @@ import { resultsSlot } from '../workbench/workbench.tsx';
 import { useSearchTexts } from './en.ts';
 import { foundRows } from './found-rows.ts';
 import { GapNote, ReplaceButton } from './hit-acts.tsx';
-import { folderOf, HitTable, type HitTableProps, readUnread, rowOf } from './hit-table.tsx';
+import { HitTable, type HitTableProps, readUnread, rowOf } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, QUERY_MAX, searchBodyOf } from './search-body.ts';
 import { znodeIn } from './tree-search-field.tsx';
+import { useHitFolder } from './use-hit-folder.ts';
 import { type Hit, useHits } from './use-hits.ts';
 import { useMatches } from './use-matches.ts';
 
@@ -72,6 +73,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
     [found.paths, pasted, matches],
   );
   const { total, isSearching } = found;
+  const folder = useHitFolder(hits, JSON.stringify([query, under, isSearching]));
   const n = hits.length;
   const count =
     total === null
@@ -81,7 +83,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
         : t('names.all', { n });
   return (
     <Results
-      {...{ search, hits, isSearching }}
+      {...{ search, hits, folder, isSearching }}
       mark={query}
       status={pasted !== null ? t('opensPath') : isSearching ? t('searching') : found.error ? '' : count}
       action={
@@ -128,12 +130,16 @@ function ByValue({ search }: { readonly search: SearchBody }) {
   const isSearching = fault === null && !found.isLoaded;
   const isWhole = job?.state === 'done' && job.itemsFound <= job.items;
   const hidden = job === undefined ? 0 : countOf(job, 'hidden');
-  const count = t(isWhole ? 'values.all' : 'values.atLeast', { n: found.hits.length });
+  const count =
+    t(isWhole ? 'values.all' : 'values.atLeast', { n: found.hits.length }) +
+    t('edited', { n: found.rows.length - found.hits.length });
+  const folder = useHitFolder(found.rows, found.searchKey);
   return (
     <Results
       search={search}
       mark={search.query}
-      hits={found.hits}
+      hits={found.rows}
+      folder={folder}
       isSearching={isSearching}
       status={isSearching ? t('values.reading', { n: job?.done ?? 0 }) : fault ? '' : count}
       action={<ReplaceButton {...{ job, search, found, onAgain }} />}
@@ -192,7 +198,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
       <header className={css.head}>
         <p>
           {count}
-          <span className="soft">{t('below', { path: readable(folderOf(hits)) })}</span>
+          <span className="soft">{t('below', { path: readable(table.folder) })}</span>
         </p>
         {action}
         <Menu look="quiet" label={t('menu')} face={<Ellipsis size={15} />} items={items} />

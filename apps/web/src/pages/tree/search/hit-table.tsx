@@ -1,8 +1,7 @@
 import type { SearchBody } from '@vivarium/contract';
-import { commonAncestor } from '@vivarium/jute';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { fetchMatches } from '../../../shared/api/tree.ts';
-import { compareNames, nameOf, parentOf, readable } from '../../../shared/path.ts';
+import { compareNames, nameOf, readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { Marked } from '../../../shared/ui/marked.tsx';
 import type { Sort } from '../../../shared/ui/table/types.ts';
@@ -13,11 +12,13 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { finishedWrites } from '../actions/asked.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, withRows } from '../selection/selection.ts';
+import { useListedRows } from '../selection/use-selection-count.ts';
 import sheetCss from '../sheet/sheet.module.css';
 import { Sheet } from '../sheet/sheet.tsx';
 import { factsOf, type SheetRow } from '../sheet/sheet-row.ts';
 import { isLocked } from '../sheet/use-picking.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
+import { focusAfter } from '../workbench/navigation-focus.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 import type { Hit } from './use-hits.ts';
@@ -25,7 +26,9 @@ import { PATHS_PER_READ } from './use-matches.ts';
 
 export interface HitTableProps {
   readonly hits: readonly Hit[];
-  /** The search that all hits pass. */
+  /** The folder to which the paths are relative. */
+  readonly folder: string;
+  /** The search that found the hits. */
   readonly search: SearchBody;
   readonly mark: string;
   readonly isSearching: boolean;
@@ -34,10 +37,6 @@ export interface HitTableProps {
   /** Receives the hits that are in view. */
   readonly onShow: (paths: readonly string[]) => void;
 }
-
-/** Returns the folder to which the paths of hits are relative. */
-export const folderOf = (hits: readonly Hit[]): string =>
-  hits.length === 0 ? '/' : commonAncestor(hits.map(({ path }) => parentOf(path)));
 
 export const rowOf = ({ stat, text = null, ...hit }: Hit): SheetRow => ({
   ...hit,
@@ -62,7 +61,16 @@ const ORDERS: Readonly<Record<string, (a: Hit, b: Hit) => number>> = {
 };
 
 /** The results of a search, in the same table as the children of a folder. */
-export function HitTable({ hits: found, search, mark, isSearching, empty, hasSizes, onShow }: HitTableProps) {
+export function HitTable({
+  hits: found,
+  folder,
+  search,
+  mark,
+  isSearching,
+  empty,
+  hasSizes,
+  onShow,
+}: HitTableProps) {
   const t = useSearchTexts();
   const { go } = usePlace();
   const selection = useSelection();
@@ -75,12 +83,11 @@ export function HitTable({ hits: found, search, mark, isSearching, empty, hasSiz
   const [inUse, setInUse] = useState(-1);
   const [range, setRange] = useState([0, 0]);
   const onRange = useCallback((...next: number[]) => setRange(next), []);
-  const { latest, present, folder } = useMemo(() => {
+  const { latest, present } = useMemo(() => {
     const sorted = hits.toSorted(ORDERS[sort.by]).map(rowOf);
     return {
       latest: sort.isDescending ? sorted.reverse() : sorted,
       present: new Set(sorted),
-      folder: folderOf(hits),
     };
   }, [hits, sort]);
   const question = JSON.stringify([search, mark, sort]);
@@ -93,10 +100,9 @@ export function HitTable({ hits: found, search, mark, isSearching, empty, hasSiz
   const inView = JSON.stringify(rows.slice(...range).map(({ path }) => path));
   useEffect(() => onShow(JSON.parse(inView)), [onShow, inView]);
   const read = (low: number, high: number) => readUnread(search, rows.slice(low, high + 1));
-  const open = ({ path, what }: SheetRow): void =>
-    void go({ path, at: search.at, ...(what === 'data' && { tab: 'data', find: mark }) }).then(() =>
-      document.getElementById('tree')?.focus(),
-    );
+  const open = ({ path, what }: SheetRow): Promise<void> =>
+    go({ path, at: search.at, ...(what === 'data' && { tab: 'data', find: mark }) });
+  useListedRows(latest);
   return (
     <Sheet
       label={t('hits')}
@@ -112,7 +118,7 @@ export function HitTable({ hits: found, search, mark, isSearching, empty, hasSiz
             path={row.path}
             aria-label={readable(row.path)}
             className={sheetCss.name}
-            {...cellControl(() => open(row))}
+            {...cellControl(() => void open(row).then(focusTreeIfUnfocused))}
           >
             <HitPath {...{ folder, mark }} path={row.path} />
           </ZnodeLink>
@@ -139,7 +145,7 @@ export function HitTable({ hits: found, search, mark, isSearching, empty, hasSiz
       })}
       {...{ question, mark, sort, empty }}
       onSort={setSort}
-      onOpen={open}
+      onOpen={(row) => void focusAfter(open(row))}
       onUse={setInUse}
       picking={{
         isAll: latest.every((row) => hasPath(selection, row.path) || (isLocked(row) && !row.isUnread)),
@@ -150,6 +156,10 @@ export function HitTable({ hits: found, search, mark, isSearching, empty, hasSiz
       }}
     />
   );
+}
+
+function focusTreeIfUnfocused(): void {
+  if (document.activeElement === document.body) document.getElementById('tree')?.focus();
 }
 
 /** If the path is too long, its folders give way before its name does. */

@@ -11,9 +11,10 @@ import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
 import { useSearchTexts } from './en.ts';
 import { GapNote, ReplaceButton } from './hit-acts.tsx';
-import { folderOf, HitTable } from './hit-table.tsx';
+import { HitTable } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, searchBodyOf } from './search-body.ts';
+import { useHitFolder } from './use-hit-folder.ts';
 import { type HitsOptions, useHits } from './use-hits.ts';
 
 interface SearchResultsProps extends Pick<HitsOptions, 'search' | 'onAgain'> {
@@ -31,7 +32,8 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
   const isPast = usePastMoment() !== null;
   const [inView, setInView] = useState<readonly string[]>([]);
   const found = useHits({ job, search, inView, onAgain });
-  const { hits, isLoaded } = found;
+  const { hits, rows, isLoaded } = found;
+  const folder = useHitFolder(rows, found.searchKey);
   const paths = hits.map(({ path }) => path);
   const acts = (
     <>
@@ -47,7 +49,12 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
   return (
     <Pane
       title={t('hits')}
-      caption={isLoaded && t('listed', { n: hits.length }) + t('below', { path: readable(folderOf(hits)) })}
+      caption={
+        isLoaded &&
+        t('listed', { n: hits.length }) +
+          t('edited', { n: rows.length - hits.length }) +
+          t('below', { path: readable(folder) })
+      }
       end={acts}
       className={css.result}
     >
@@ -56,7 +63,8 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
         <JobProgress job={{ ...job, counts: job.counts.filter(([name]) => name === 'hidden') }} />
         <ErrorNote error={found.error} />
         <HitTable
-          hits={hits}
+          hits={rows}
+          folder={folder}
           search={search ?? searchBodyOf(EVERY_NAME)}
           mark={job.query ?? ''}
           isSearching={!isLoaded}

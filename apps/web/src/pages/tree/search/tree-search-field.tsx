@@ -43,7 +43,7 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
     // Back returns to the znode before, not to the typed path.
     await go({ ...NO_SEARCH, pane: undefined }, true);
     await go({ path, ...(isPhone && { pane: 'node' }) });
-    document.getElementById('tree')?.focus();
+    if (document.activeElement === field) document.getElementById('tree')?.focus();
   };
   const onKeyDown = ({ key, nativeEvent, currentTarget }: KeyboardEvent<HTMLInputElement>): void => {
     if (nativeEvent.isComposing) return;

@@ -1,9 +1,12 @@
 import { isReadOnlyJob, type JobView, type Match, type SearchBody } from '@vivarium/contract';
-import { useEffect, useEffectEvent, useMemo } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../../shared/source.ts';
+import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
+import { edited } from '../../../shared/stores/drafts.ts';
 import { useLive } from '../../../shared/stores/live.ts';
+import { EVERY_NAME, searchBodyOf } from './search-body.ts';
 import { useMatches } from './use-matches.ts';
 
 /** A znode that a search has found. It has no `stat` until it has been in view. */
@@ -15,6 +18,10 @@ export interface Hit extends Omit<Match, 'stat'> {
 export interface Hits {
   /** One for each znode. */
   readonly hits: readonly Hit[];
+  /** The hits, and the former hits that the user has edited. Those stay listed until the next search. */
+  readonly rows: readonly Hit[];
+  /** Changes with each search that the user starts. */
+  readonly searchKey: string;
   /** Whether the job has ended, and the page has all that it lists. */
   readonly isLoaded: boolean;
   /** Whether a value matches that the job has not found. */
@@ -63,11 +70,49 @@ export function useHits({ job, search, inView, onAgain }: HitsOptions): Hits {
     search !== null &&
     search.at === undefined &&
     (checks.hasGap || isUnannounced);
+  const [run, setRun] = useState({ jobId: job?.id, searchKey: job?.id ?? '', isRefreshing: false });
+  if (job !== undefined && job.id !== run.jobId)
+    setRun({ jobId: job.id, searchKey: run.isRefreshing ? run.searchKey : job.id, isRefreshing: false });
+  const { searchKey } = run;
+  const listed = useEditedHits(hits, inView, searchKey);
   // A large job makes more changes than the stream names.
   const onJob = useEffectEvent(({ kind, endedAtMs }: JobView) => {
-    if (hasGap() && endedAtMs !== null && !isReadOnlyJob(kind)) onAgain();
+    if (!hasGap() || endedAtMs === null || isReadOnlyJob(kind)) return;
+    setRun({ ...run, isRefreshing: true });
+    onAgain();
   });
   useEffect(() => changes.on('job', (change) => onJob(change.job)), []);
   const hasNewValues = hits.some(({ what, path }) => what === 'data' && found.get(path)?.what !== 'data');
-  return { hits, isLoaded, hasNewValues, hasGap: hasGap(), error };
+  return {
+    hits,
+    rows: listed.rows,
+    searchKey,
+    isLoaded,
+    hasNewValues,
+    hasGap: hasGap(),
+    error: error ?? listed.error,
+  };
+}
+
+/** Adds the edited znodes that no longer match to `hits`, and keeps their values current. */
+function useEditedHits(
+  hits: readonly Hit[],
+  inView: readonly string[],
+  searchKey: string,
+): Pick<Hits, 'rows' | 'error'> {
+  const unsaved = useStore(edited, (now) => now);
+  const [kept, setKept] = useState({ searchKey, paths: new Set<string>() });
+  const matching = useMemo(() => new Set(hits.map(({ path }) => path)), [hits]);
+  const added = [...unsaved].filter((path) => matching.has(path) && !kept.paths.has(path));
+  if (kept.searchKey !== searchKey) setKept({ searchKey, paths: new Set() });
+  else if (added.length > 0) setKept({ searchKey, paths: new Set([...kept.paths, ...added]) });
+  const { matches, error } = useMatches({
+    search: kept.paths.size === 0 ? null : searchBodyOf(EVERY_NAME),
+    inView: inView.filter((path) => kept.paths.has(path)),
+  });
+  const rows = useMemo(() => {
+    const former = [...kept.paths].filter((path) => !matching.has(path) && matches.get(path) !== null);
+    return hits.concat(former.map((path) => matches.get(path) ?? { path, what: 'name', detail: null }));
+  }, [hits, kept, matching, matches]);
+  return { rows, error };
 }

@@ -45,6 +45,7 @@ export const zh: Record<keyof typeof en, Message> = {
   advanced: '高级搜索',
   listed: ({ n }) => `${count(n)} 个节点`,
   path: '路径',
+  edited: ({ n }) => (n === 0 ? '' : `（另有 ${count(n)} 行修改后不再匹配）`),
   below: ({ path }) => (path === '/' ? '' : `，都在 ${path} 下`),
   menu: '对结果的操作',
   back: '返回结果',

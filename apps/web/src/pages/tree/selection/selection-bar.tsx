@@ -10,7 +10,8 @@ import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from '../sheet/sheet.module.css';
 import { selected, useSelection } from './selected.ts';
-import { bytesOf, countOf, NOTHING, scopeOfSelection } from './selection.ts';
+import { bytesOf, NOTHING, scopeOfSelection } from './selection.ts';
+import { useSelectionCount } from './use-selection-count.ts';
 
 /** Counts the selected znodes, and offers their actions. */
 export function SelectionBar() {
@@ -18,16 +19,18 @@ export function SelectionBar() {
   const nt = useNodeTexts();
   const selection = useSelection();
   const exportBlock = useRightBlock('export');
+  const { label, inherited } = useSelectionCount();
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
   const place = nt('events.under', { path: shortPath(readable(scope.path), 24) });
+  const detail = selection.isLeft ? place : bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">
       <span role="status">
-        <strong>{nt('selection.count', { n: countOf(selection) })}</strong>{' '}
+        <strong>{label}</strong>{' '}
         <span className="soft unseen-on-phone">
-          {selection.isLeft ? place : bytes > 0 && formatBytes(bytes, t)}
+          {inherited > 0 ? nt('selection.inherited', { n: inherited }) : detail}
           {selection.all || selection.unticked.size === 0
             ? null
             : ` ${nt('selection.except', { n: selection.unticked.size })}`}

@@ -8,6 +8,7 @@ export interface Selectable {
   readonly path: string;
   readonly facts: {
     readonly bytes: number;
+    readonly children?: number;
     readonly owner?: string | null;
     readonly revision?: Revision;
   } | null;
@@ -69,6 +70,42 @@ export function withRows(selection: Selection, rows: readonly Selectable[], isOn
   return next;
 }
 
+/** Deselects the individually selected children of a folder, which a filter may hide. A selected folder keeps them. */
+export function withoutFilterable(selection: Selection, folder: string): Selection {
+  const rows = [...selection.picked.values()].filter(({ path }) => parentOf(path) === folder);
+  return rows.length === 0 || hasPath(selection, folder) ? selection : withRows(selection, rows, false);
+}
+
+export interface SelectionTotal {
+  readonly count: number;
+  /** Whether the selection may have further descendants that the page has not loaded. */
+  readonly isLowerBound: boolean;
+}
+
+/** Counts the selected znodes with their descendants, as far as the `listed` rows and their child counts show them. */
+export function totalOf(selection: Selection, listed: readonly Selectable[]): SelectionTotal {
+  if (selection.all !== undefined) return { count: countOf(selection), isLowerBound: false };
+  const childCounts = new Map<string, number | undefined>();
+  const knownChildren = new Map<string, number>();
+  for (const { path, facts } of [...selection.picked.values(), ...selection.unticked.values(), ...listed]) {
+    for (let at = path; at !== '/' && !childCounts.has(at); at = parentOf(at)) {
+      childCounts.set(at, undefined);
+      knownChildren.set(parentOf(at), (knownChildren.get(parentOf(at)) ?? 0) + 1);
+    }
+    childCounts.set(path, facts?.children ?? childCounts.get(path));
+  }
+  let count = 0;
+  let isLowerBound = false;
+  for (const [path, children] of childCounts) {
+    if (!hasPath(selection, path)) continue;
+    const unlisted = Math.max(0, (children ?? 0) - (knownChildren.get(path) ?? 0));
+    count += 1 + unlisted;
+    isLowerBound ||= unlisted > 0 || children === undefined;
+  }
+  return { count, isLowerBound };
+}
+
+/** Counts the znodes that were selected themselves, not through a parent. */
 export function countOf({ picked, unticked, all }: Selection): number {
   if (all === undefined) return picked.size;
   const { matches, ephemeral, unreadable } = all.first;

@@ -12,12 +12,13 @@ import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
+import { focusAfter } from './navigation-focus.ts';
 
 /** Returns the function that opens a znode and ends the search, which could hide its row. */
-export function useJump(): (path: string) => void {
+export function useJump(): (path: string) => Promise<void> {
   const { go } = usePlace();
   const isPhone = useIsPhone();
-  return (path) => void go({ path, ...NO_SEARCH, ...(isPhone && { pane: 'node' }) });
+  return (path) => go({ path, ...NO_SEARCH, ...(isPhone && { pane: 'node' }) });
 }
 
 /** Returns the menu item that adds or removes the bookmark of a znode. */
@@ -56,7 +57,7 @@ function Bookmarks(popup: Pick<ContextMenuProps, 'at' | 'onClose'>) {
     return {
       id: each,
       text: missing.includes(each) ? nt('bookmarks.missing', { path: text }) : text,
-      run: () => onGo(each),
+      run: () => void focusAfter(onGo(each)),
     };
   });
   items.push(useBookmarkItem(path));

@@ -33,7 +33,7 @@ export function PathBar() {
     if (pasted === null) return;
     const turn = ++asked.current;
     const next = await resolvePath(pasted, (each) => nodeExists(each, at));
-    if (turn === asked.current) jump(next);
+    if (turn === asked.current) await jump(next);
   };
   const copy = () => copyText(path, t('path.copied'));
   return (

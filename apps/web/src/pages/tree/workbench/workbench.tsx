@@ -4,8 +4,10 @@ import { sourceHas } from '../../../shared/source.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
 import { isMaximised } from '../maximised.ts';
 import { Divider, liveShare, pastShare } from './divider.tsx';
+import { useNavigationFocus } from './navigation-focus.ts';
 import css from './workbench.module.css';
 
 /** The place of the node pane while it shows the results of a search. */
@@ -26,6 +28,8 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   const kept = isPast ? pastShare : liveShare;
   const share = useStore(kept, (now) => now);
   usePaneKey();
+  const { path, search } = usePlace();
+  useNavigationFocus(JSON.stringify([path, search.pane]));
   const isValueMaximised = useStore(isMaximised, (now) => now);
   return (
     <>
@@ -62,10 +66,14 @@ const FOCUSED = [
   ':is(button:enabled, a):not(:scope [data-path-bar] *)',
 ];
 
-/** Moves the focus to the next pane on F6, and to the previous one on Shift F6. */
+/** Moves the focus to the next pane on F6, and to the previous one on Shift F6. If nothing has it, Down enters the tree. */
 function usePaneKey(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
+      if (event.key === 'ArrowDown' && event.target === document.body) {
+        event.preventDefault();
+        document.getElementById('tree')?.focus();
+      }
       if (event.key !== 'F6' || event.isComposing || document.querySelector('dialog[open]') !== null) return;
       event.preventDefault();
       const stops = [

@@ -1,0 +1,78 @@
+import { LAPTOP } from './page-checks.ts';
+import { jumpTo, pressOn } from './real-input.ts';
+import { editor, expect, result, row, searchField, test, treeUrl } from './vivarium.ts';
+
+test.beforeEach(async ({ page, other }) => {
+  await page.setViewportSize(LAPTOP);
+  for (const path of ['/n', '/n/prod', '/n/test']) await other.create(path);
+  for (const path of ['/n/prod/host', '/n/test/host']) await other.create(path, 'db-old');
+});
+
+test('the focus follows each navigation, but stays in a field that was clicked meanwhile @ci', async ({
+  page,
+  vivarium,
+}) => {
+  const table = page.getByRole('grid');
+  await vivarium.open(page, treeUrl('/'));
+  await pressOn(searchField(page));
+  await jumpTo(page, '/n');
+  await expect(table.filter({ hasText: 'prod' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(table.filter({ hasText: 'host' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(editor(page)).toBeFocused();
+  await page.goBack();
+  await expect(table).toBeFocused();
+
+  let respond = (): void => {};
+  const clicked = new Promise<void>((resolve) => {
+    respond = resolve;
+  });
+  await page.route(/children\/listing/, (route) => clicked.then(() => route.continue()));
+  await jumpTo(page, '/n/test');
+  await expect(page.getByTestId('node-path')).toHaveText('/n/test');
+  await pressOn(searchField(page));
+  respond();
+  await expect(table).toBeVisible();
+  await expect(searchField(page)).toBeFocused();
+});
+
+test('a link scrolls the tree to its znode while the open branches above it load @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const folders = ['/d', '/c', '/b', '/a'];
+  for (const folder of folders) {
+    await other.create(folder);
+    await Promise.all(Array.from({ length: 30 }, (_, nth) => other.create(`${folder}/k${nth}`)));
+  }
+  await vivarium.open(page, treeUrl('/'));
+  for (const folder of folders) await pressOn(row(page, folder).locator('[data-open]'));
+  await expect(row(page, '/a/k0')).toBeVisible();
+  for (const path of ['/n', '/n/test/host', '/c/k20']) {
+    await vivarium.open(page, treeUrl(path));
+    await expect
+      .poll(() => page.getByRole('tree').evaluate((tree) => tree.scrollHeight))
+      .toBeGreaterThan(1_400);
+    await expect(page.getByRole('tree')).not.toContainText('Loading');
+    await expect(row(page, path)).toBeInViewport();
+  }
+});
+
+test('a saved search result keeps its row, and the others their labels, until the next search @release', async ({
+  page,
+  vivarium,
+}) => {
+  await vivarium.open(page, treeUrl('/', '&q=db-old&values=1'));
+  const saved = result(page, '/n/test/host');
+  await pressOn(saved.locator('[data-editable=true]'));
+  await page.keyboard.type('db-new\n');
+  await pressOn(page.getByRole('button', { name: /^Save/ }));
+  await expect(page.getByTestId('matches')).toContainText('1 edited row no longer matches');
+  await expect(saved.locator('[data-value]')).toHaveText('db-new');
+  await expect(result(page, '/n/prod/host').getByText('prod/', { exact: true })).toBeVisible();
+  await pressOn(searchField(page));
+  for (const key of ['Backspace', 'Enter']) await page.keyboard.press(key);
+  await expect(page.locator('[data-result]')).toHaveText([/prod/]);
+});
