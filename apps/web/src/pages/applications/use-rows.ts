@@ -5,10 +5,10 @@ import {
   PAGE_ROWS,
   type RowsFilter,
   type RowsOf,
-  type RowsPage,
   rowsQuery,
 } from '../../shared/api/application-page.ts';
 import type { LongTableProps } from '../../shared/ui/table/long-table.tsx';
+import { useHeldRows } from '../../shared/ui/table/use-held-rows.ts';
 
 export interface Rows<Row> {
   /** For `LongTable`. */
@@ -34,28 +34,6 @@ export function keyOf(row: AnyRow): string {
   return 'role' in row
     ? `${row.name}\0${row.role?.en ?? ''}`
     : `${row.name}\0${'part' in row ? row.part : ''}\0${row.path}`;
-}
-
-/**
- * Keeps the order of paged rows from `begin` to `release`, while their cells stay live. The table does that itself
- * only for rows that it has in full.
- */
-function useHeld<Each extends AnyRow>(pages: readonly RowsPage<Each>[], question: string) {
-  const [held, setHeld] = useState<{ question: string; pages: typeof pages } | null>(null);
-  const kept = held?.question === question ? held.pages : [];
-  const fresh = new Map(pages.flatMap(({ rows }) => rows.map((row) => [keyOf(row), row] as const)));
-  const shown = pages.map((page) => {
-    const before = kept.find(({ offset }) => offset === page.offset);
-    return before ? { ...before, rows: before.rows.map((row) => fresh.get(keyOf(row)) ?? row) } : page;
-  });
-  const isBehind = shown.some(
-    ({ rows, total }, nth) =>
-      total !== pages[nth]?.total || rows.some((row, at) => row !== pages[nth]?.rows[at]),
-  );
-  const begin = (): void => {
-    if (kept.length === 0 && (pages[0]?.total ?? 0) > PAGE_ROWS) setHeld({ question, pages });
-  };
-  return { shown, hold: { isBehind, begin, release: () => setHeld(null) } };
 }
 
 /** Fetches the first page of a table and the pages in view, and refreshes them while the application is live. */
@@ -89,13 +67,26 @@ export function useRows<Table extends keyof RowsOf>(
   const isLoaded = results[0]?.data !== undefined;
   if (isLoaded) last.current = fetched;
   const error = results.find((each) => each.error !== null)?.error ?? null;
-  const { shown: pages, hold } = useHeld(
-    isLoaded || error === null ? last.current : [],
-    isLoaded ? question : '',
-  );
+  const pages = isLoaded || error === null ? last.current : [];
   const [first] = pages;
-  const at = (row: number) =>
-    pages.find(({ offset }) => offset === row - (row % PAGE_ROWS))?.rows[row % PAGE_ROWS];
+  const offsets = pages.map(({ offset }) => offset);
+  const latest = pages.flatMap((page) => page.rows);
+  const [isPointedAt, setPointedAt] = useState(false);
+  // The table itself holds the rows of a single page.
+  const shown = useHeldRows(latest, {
+    keyOf,
+    inUse: isPointedAt && (first?.total ?? 0) > PAGE_ROWS ? Infinity : -1,
+    resetKey: JSON.stringify([question, isLoaded, offsets]),
+  }).rows;
+  const hold: Hold = {
+    isBehind: latest.some((row, nth) => row !== shown[nth]),
+    begin: () => setPointedAt(true),
+    release: () => setPointedAt(false),
+  };
+  const at = (row: number): RowsOf[Table] | undefined => {
+    const page = offsets.indexOf(row - (row % PAGE_ROWS));
+    return page < 0 ? undefined : shown[page * PAGE_ROWS + (row % PAGE_ROWS)];
+  };
   const rows = first && (first.total <= PAGE_ROWS ? first.rows : { count: first.total, at, onRange });
   return {
     table: { rows, error, isBusy: !isLoaded, question, rowKey: keyOf },

@@ -15,7 +15,7 @@ import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { useStore } from '../../../shared/store.ts';
 import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
-import { useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
+import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
@@ -192,7 +192,11 @@ function usePages({ path, query, first, inUse, isSettled, held }: ChildrenTableP
   const matches = first?.matches ?? 0;
   const isShort = matches <= LISTING_PAGE;
   const writes = useStore(finishedWrites, (now) => now);
-  const top = useHeldRows(rowsOf(path, first), isShort ? inUse : -1, [question, isSettled, writes].join());
+  const top = useHeldRows(rowsOf(path, first), {
+    keyOf: pathOf,
+    inUse: isShort ? inUse : -1,
+    resetKey: [question, isSettled, writes].join(),
+  });
   const low = Math.max(1, Math.floor(from / LISTING_PAGE));
   const length = Math.max(0, Math.ceil(Math.min(to, matches) / LISTING_PAGE) - low);
   const results = useQueries({

@@ -17,6 +17,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { Menu } from '../../../shared/ui/menu.tsx';
+import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
@@ -243,13 +244,17 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     setFollowed(cursor);
     setToggled(new Map([...toggled, ...lineageOf(parentOf(cursor)).map((path) => [path, true] as const)]));
   }
-  /** The hits when the pointer arrived. None of them loses its row under it. */
-  const [held, setHeld] = useState<readonly Hit[] | null>(null);
+  const [isPointedAt, setPointedAt] = useState(false);
+  const held = useHeldRows(hits, {
+    keyOf: pathOf,
+    inUse: isPointedAt && !isSearching ? Infinity : -1,
+    resetKey: String(isSearching),
+  }).rows;
   const rows = useMemo(() => {
     const present = new Set(hits.map(({ path }) => path));
-    const gone = (!isSearching && held?.filter(({ path }) => !present.has(path))) || [];
+    const gone = held.filter(({ path }) => !present.has(path));
     return foundRows({ text: query, hits, gone, toggled, whole });
-  }, [query, hits, held, isSearching, toggled, whole]);
+  }, [query, hits, held, toggled, whole]);
   const act = useTreeActs(rows, (path, isOpen) => {
     setToggled((now) => new Map(now).set(path, isOpen));
     if (isOpen) void tree.reveal(path).then(() => tree.open(path));
@@ -281,8 +286,8 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
   return (
     <div
       className={css.rows}
-      onPointerMove={() => held ?? (isSearching || setHeld(hits))}
-      onPointerLeave={() => setHeld(null)}
+      onPointerMove={() => setPointedAt(true)}
+      onPointerLeave={() => setPointedAt(false)}
     >
       <TreeRows rows={rows} cursor={cursor} onAct={onAct} onShow={show} />
     </div>

@@ -5,7 +5,7 @@ import { compareNames, nameOf, readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { Marked } from '../../../shared/ui/marked.tsx';
 import type { Sort } from '../../../shared/ui/table/types.ts';
-import { useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
+import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
@@ -91,11 +91,11 @@ export function HitTable({
     };
   }, [hits, sort]);
   const question = JSON.stringify([search, mark, sort]);
-  const held = useHeldRows(
-    latest,
-    isSearching ? -1 : inUse,
-    [question, isSearching, useStore(finishedWrites, (now) => now)].join(),
-  );
+  const held = useHeldRows(latest, {
+    keyOf: pathOf,
+    inUse: isSearching ? -1 : inUse,
+    resetKey: [question, isSearching, useStore(finishedWrites, (now) => now)].join(),
+  });
   const rows = held.rows.map((row): SheetRow => (present.has(row) ? row : { ...row, isDeleted: true }));
   const inView = JSON.stringify(rows.slice(...range).map(({ path }) => path));
   useEffect(() => onShow(JSON.parse(inView)), [onShow, inView]);

@@ -6,8 +6,8 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, type LineProps, TableLine, type View } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
-import { type Hold, useHold } from './use-hold.ts';
 import { type Model, useModel } from './use-model.ts';
+import { type Hold, usePointerHold } from './use-pointer-hold.ts';
 
 /** Rows that the server filters, sorts and sends in pages. With `onSort`, every column is sortable. */
 export interface PagedRows<Row> {
@@ -48,8 +48,8 @@ export function LongTable<Row>(props: LongTableProps<Row>) {
   const paged = rows !== undefined && 'onRange' in rows ? rows : undefined;
   const local = rows === undefined || 'onRange' in rows ? [] : rows;
   const model = useModel(props, local);
-  const hold = useHold([model.entries]);
-  const lines: Lines<Row> = paged ? pagedLines(paged, props.rowKey) : linesOf(hold.lists[0] ?? []);
+  const hold = usePointerHold(model.entries);
+  const lines: Lines<Row> = paged ? pagedLines(paged, props.rowKey) : linesOf(hold.rows);
   return (
     <TableStates
       props={props}

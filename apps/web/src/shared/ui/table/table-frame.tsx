@@ -10,8 +10,8 @@ import { useTableTexts } from './en.ts';
 import css from './table.module.css';
 import { classOf, type View } from './table-line.tsx';
 import type { CommonProps } from './types.ts';
-import type { Hold } from './use-hold.ts';
 import type { Model } from './use-model.ts';
+import type { Hold } from './use-pointer-hold.ts';
 
 interface StatesProps<Row> {
   readonly props: CommonProps<Row>;

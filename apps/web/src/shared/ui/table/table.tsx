@@ -4,8 +4,8 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { classOf, isGridOf, spanOf, TableLine, type View } from './table-line.tsx';
 import type { CommonProps, Group, Line, Lines } from './types.ts';
 import { useCursor } from './use-cursor.ts';
-import { useHold } from './use-hold.ts';
-import { useModel } from './use-model.ts';
+import { type Entry, useModel } from './use-model.ts';
+import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
 export { Unknown } from './table-line.tsx';
@@ -38,11 +38,12 @@ export function Table<Row>(props: TableProps<Row>) {
   const all = groups.flatMap((group) => group.rows);
   const groupAt = groups.flatMap((group, nth) => group.rows.map(() => nth));
   const model = useModel(props, all);
-  const byGroup = groups.map((): (typeof model.entries)[number][] => []);
-  for (const entry of model.entries) byGroup[groupAt[entry.from] ?? 0]?.push(entry);
-  const hold = useHold(byGroup);
+  const groupOf = ({ from }: Entry<Row>): number => groupAt[from] ?? 0;
+  const hold = usePointerHold(model.entries.toSorted((a, b) => groupOf(a) - groupOf(b)));
+  const byGroup = groups.map((): Entry<Row>[] => []);
+  for (const entry of hold.rows) byGroup[groupOf(entry)]?.push(entry);
   const sections = groups.map(({ key, head, foot }, nth): Line<Row>[] => {
-    const entries = hold.lists[nth]?.slice(0, limit) ?? [];
+    const entries = byGroup[nth]?.slice(0, limit) ?? [];
     if (entries.length === 0 && model.filter.trim() !== '') return [];
     // The key of the foot changes when it reveals rows, so that the cursor lands on the first of them.
     const last = foot ? [{ key: `\0foot ${key} ${entries.length}`, band: foot }] : [];

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useLayoutEffect, useReducer, useRef } from 'react';
 
 export interface HeldRows<Row> {
   readonly rows: readonly Row[];
@@ -11,47 +11,63 @@ export interface HeldRows<Row> {
  * Returns the `latest` rows, except that the `shown` ones stay, in their order. A new row goes before its successor,
  * and is left out if it would move the row at the index `inUse`.
  */
-export function withRowInPlace<Row extends { readonly path: string }>(
+export function withRowInPlace<Row>(
   shown: readonly Row[],
   latest: readonly Row[],
   inUse: number,
+  keyOf: (row: Row) => string,
 ): Row[] {
-  const current = new Map(latest.map((row) => [row.path, row]));
-  const places = new Map(shown.map(({ path }, at) => [path, at]));
+  const current = new Map(latest.map((row) => [keyOf(row), row]));
+  const places = new Map(shown.map((row, at) => [keyOf(row), at]));
   const before = new Map<number, Row[]>();
   let successor = shown.length;
   for (const row of latest.toReversed()) {
-    successor = places.get(row.path) ?? successor;
-    if (places.has(row.path) || successor <= inUse) continue;
+    successor = places.get(keyOf(row)) ?? successor;
+    if (places.has(keyOf(row)) || successor <= inUse) continue;
     if (!before.has(successor)) before.set(successor, []);
     before.get(successor)?.unshift(row);
   }
   return shown
-    .flatMap((row, at) => [...(before.get(at) ?? []), current.get(row.path) ?? row])
+    .flatMap((row, at) => [...(before.get(at) ?? []), current.get(keyOf(row)) ?? row])
     .concat(before.get(shown.length) ?? []);
 }
 
-/**
- * Keeps the order of znodes' rows, and those that have gone, while one is in use.
- * @param inUse the index of that row, or -1
- * @param question names what the rows answer. The hold ends when this changes.
- */
-export function useHeldRows<Row extends { readonly path: string }>(
+export interface HoldOptions<Row> {
+  readonly keyOf: (row: Row) => string;
+  /** Index of the last row that must not move: -1 for none, Infinity for all. */
+  readonly inUse: number;
+  /** The hold starts over when this changes, as it should with the filter or the sort order. */
+  readonly resetKey?: string;
+  /** Removes rows that are gone, for tables that cannot mark them. */
+  readonly dropsRemoved?: boolean;
+}
+
+export const pathOf = ({ path }: { readonly path: string }): string => path;
+
+/** Keeps loaded rows in place while one is in use. Their content stays live. */
+export function useHeldRows<Row>(
   latest: readonly Row[],
-  inUse: number,
-  question: string,
+  { keyOf, inUse, resetKey = '', dropsRemoved }: HoldOptions<Row>,
 ): HeldRows<Row> {
-  const [held, setHeld] = useState({ latest, inUse, question, rows: latest });
-  const isHeld = inUse >= 0 && held.question === question;
-  const isCurrent = held.latest === latest && held.inUse === inUse && held.question === question;
-  const update = (): readonly Row[] =>
-    isHeld && held.rows !== latest ? withRowInPlace(held.rows, latest, inUse) : latest;
-  const rows = isCurrent ? held.rows : update();
-  if (!isCurrent) setHeld({ latest, inUse, question, rows });
-  const paths = rows === latest ? null : new Set(rows.map(({ path }) => path));
-  return {
-    rows,
-    waiting: paths === null ? 0 : latest.filter(({ path }) => !paths.has(path)).length,
-    release: () => setHeld({ ...held, rows: latest }),
+  const rendered = useRef<{ readonly rows: readonly Row[]; readonly resetKey: string } | null>(null);
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  let rows = inUse >= 0 && rendered.current?.resetKey === resetKey ? rendered.current.rows : latest;
+  let waiting = 0;
+  if (rows !== latest) {
+    const keys = new Set(latest.map(keyOf));
+    const isPresent = (row: Row): boolean => keys.has(keyOf(row));
+    const shown = dropsRemoved ? rows.filter(isPresent) : rows;
+    const next = withRowInPlace(shown, latest, Math.min(inUse, shown.length - 1), keyOf);
+    // Return the same array while nothing changes, because callers memoize on it.
+    if (next.length !== rows.length || next.some((row, at) => row !== rows[at])) rows = next;
+    waiting = latest.length - rows.filter(isPresent).length;
+  }
+  useLayoutEffect(() => {
+    rendered.current = { rows, resetKey };
+  });
+  const release = (): void => {
+    rendered.current = null;
+    rerender();
   };
+  return { rows, waiting, release };
 }

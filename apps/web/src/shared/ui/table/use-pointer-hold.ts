@@ -1,0 +1,24 @@
+import { type PointerEvent, useEffect, useState } from 'react';
+import { type HeldRows, useHeldRows } from './use-held-rows.ts';
+import type { Entry } from './use-model.ts';
+
+export interface Hold<Row> extends HeldRows<Entry<Row>> {
+  readonly onPointerMove: (event: PointerEvent) => void;
+}
+
+/** Applies `useHeldRows` while the mouse is over a table. A click or a key ends that, because the user expects a change. */
+export function usePointerHold<Row>(entries: readonly Entry<Row>[]): Hold<Row> {
+  const [isHeld, setHeld] = useState(false);
+  // Listen from the start: a quick click can arrive before the render that begins the hold.
+  useEffect(() => {
+    const stop = new AbortController();
+    for (const type of ['click', 'keydown'])
+      addEventListener(type, () => setHeld(false), { capture: true, signal: stop.signal });
+    return () => stop.abort();
+  }, []);
+  return {
+    ...useHeldRows(entries, { keyOf: ({ key }) => key, inUse: isHeld ? Infinity : -1, dropsRemoved: true }),
+    onPointerMove: ({ pointerType }) => setHeld(pointerType !== 'touch'),
+    release: () => setHeld(false),
+  };
+}
