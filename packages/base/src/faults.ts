@@ -6,6 +6,7 @@ import {
   type Limit,
   limitText,
   type NodeView,
+  uploadMeaning,
 } from '@vivarium/contract';
 
 /** An error with its HTTP status and the body that explains it. */
@@ -28,7 +29,8 @@ export interface FaultFacts {
 
 export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
   const { meaning, next } = limitText(LIMIT_TEXTS, { code, ...facts }) ?? FAULT_TEXTS[code];
-  return { code, meaning: meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
+  const cause = uploadMeaning({ code, ...facts });
+  return { code, meaning: cause ?? meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
 }
 
 export function refuse(code: FaultCode, facts: FaultFacts = {}): FaultError {
@@ -87,6 +89,7 @@ const STATUS = new Map<string, number>([
   ['LOCKS_EVERYBODY', 428],
   ['LOCKS_DASHBOARD', 428],
   ['KEEPER_DROPS_ACL', 428],
+  ['LIMIT_UNKNOWN', 428],
   ['WRONG_NAME', 428],
   ['EPHEMERALS_INSIDE', 428],
   ['NO_SUCH_SESSION', 404],

@@ -43,6 +43,7 @@ export * from './shell.ts';
 export * from './storage.ts';
 export * from './ticked-rows.ts';
 export * from './transfer.ts';
+export * from './upload-text.ts';
 export * from './watch.ts';
 export * from './words.ts';
 export * from './write.ts';

@@ -251,7 +251,17 @@ describe('files of other tools', () => {
     ['PK\x03\x04 and so on', 'ZIP'],
     ['{"format":"vivarium-znodes","version":9}\n', 'VERSION 1'],
   ])('are refused with a reason: %j', async (text, about) => {
-    expect(await refusal(text)).toMatchObject({ code: 'BAD_UPLOAD', about });
+    const meaning = expect.not.stringContaining('not in a format');
+    expect(await refusal(text)).toMatchObject({ code: 'BAD_UPLOAD', about, meaning });
+  });
+
+  it.each([
+    ['a:\n\tb: 1\n', 'A tab indents line 2'],
+    ['```yaml\na: 1\n```\n', 'Line 1 is a Markdown fence'],
+    ['a:\n\u00a0\u00a0b: 1\n', 'Line 2 has a special space'],
+    ['', 'it is empty'],
+  ])('are refused with the cause in words: %j', async (text, cause) => {
+    expect(await refusal(text)).toMatchObject({ meaning: expect.stringContaining(cause) });
   });
 });
 

@@ -1,4 +1,10 @@
-import type { Fault, ImportFinding, ImportFormat, JobItem } from '@vivarium/contract';
+import {
+  type Fault,
+  type ImportFinding,
+  type ImportFormat,
+  type JobItem,
+  uploadCause,
+} from '@vivarium/contract';
 import { visible } from '../path.ts';
 import type { TranslateTransfer } from './en.ts';
 import { en } from './en.ts';
@@ -50,16 +56,9 @@ export function failedLineText(
 }
 
 /** Explains why a whole import file was rejected. Returns null if the fault's general text is sufficient. */
-export function fileFaultText({ code, about }: Fault, t: TranslateTransfer): string | null {
-  if (code !== 'BAD_UPLOAD' || about === undefined) return null;
-  const [name, line = 1, cause] = about.split(' ');
-  if (name?.startsWith('ZIP_'))
-    return say(`file.${name}`, t, { name: visible(about.slice(name.length + 1)) });
-  return (
-    say(`cause.${cause}`, t, { line }) ??
-    say(`file.${name}`, t, { line }) ??
-    say(`finding.${name}`, t, { line, about: '', times: 1 })
-  );
+export function fileFaultText(fault: Fault, t: TranslateTransfer): string | null {
+  const cause = uploadCause(fault);
+  return cause && t(cause.key, { ...cause.values, name: visible(cause.values.name) });
 }
 
 function say(key: string, t: TranslateTransfer, values: Record<string, string | number>): string | null {

@@ -15,7 +15,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'import.title': ({ path }) => `导入到 ${path}`,
   'import.stay': '上传内容中没有对应文件的节点不会被删除。',
   'import.note':
-    '文件夹或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
+    '文件夹或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件或粘贴的文本可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
+  'import.text': '或粘贴文本',
+  'import.preview': '预览',
+  'import.overwriteText': '覆盖与文本内容不同的已有节点',
   'import.file': '文件',
   'import.choose': '选择文件…',
   'import.chooseFolder': '选择文件夹…',
