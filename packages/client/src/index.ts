@@ -65,8 +65,11 @@ export { PlaceLostError, RecipeDeadlineError, SessionLostError } from './recipes
 export type { RecipeOptions } from './recipes/term.ts';
 export { type CacheChange, type CachedNode, TreeCache } from './recipes/tree-cache.ts';
 export { type ClaimedItem, ItemInDoubtError, ItemLostError, WorkQueue } from './recipes/work-queue.ts';
-export { createRequestBytes, fitsRequest, isRefusedTrial, setRequestBytes } from './request-limit.ts';
 export type { ServerChoice } from './server-choice.ts';
+export { createRequestBytes, setRequestBytes } from './size/request-bytes.ts';
+export { checkRequest, fitsRequest, type RequestCheck } from './size/request-limit.ts';
+export type { Roster, TrialServer } from './size/roster.ts';
+export { isRefusedTrial } from './size/trial.ts';
 export { NOT_FORWARDED, ProxyError, type SocksProxy } from './socks-tunnel.ts';
 export { Transaction } from './transaction.ts';
 export { isTunnel, proxyName, type Tunnel, TunnelError } from './tunnel.ts';

@@ -1,4 +1,5 @@
 import type { Endpoint } from './machine/host-list.ts';
+import type { Roster } from './size/roster.ts';
 
 /** Lets a caller that discovers members extend the connect string while the client runs. */
 export interface ServerChoice {
@@ -13,4 +14,10 @@ export interface ServerChoice {
    * @param address the IP address that was reached; null through a proxy
    */
   admits(server: Endpoint, address: string | null): Promise<boolean>;
+  /**
+   * Returns the members whose limits `checkRequest` tries; undefined for the servers that the client may dial.
+   *
+   * @param config the current text of /zookeeper/config; "" if there is none
+   */
+  roster?(config: string): Roster | undefined;
 }

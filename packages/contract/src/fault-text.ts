@@ -290,6 +290,15 @@ export const FAULT_TEXTS = {
     meaning: 'This ACL locks the dashboard out: it could neither change the ACL again nor undo this.',
     next: 'Add an entry for the dashboard, authenticate as a user in the ACL first, or confirm anyway.',
   },
+  LIMIT_UNKNOWN: {
+    meaning:
+      'The write exceeds ZooKeeper’s default size limit, and Vivarium could not check jute.maxbuffer on {about}. A member with a lower limit can stop serving.',
+    next: 'Check that every member is running and in the connection string, or verify its jute.maxbuffer yourself.',
+  },
+  JAVA_READ_LIMIT: {
+    meaning: 'By default, Java clients such as zkCli cannot read a value above 1,048,487 bytes.',
+    next: 'Set jute.maxbuffer on those clients to at least the size of the value plus 88 bytes.',
+  },
   KEEPER_DROPS_ACL: {
     meaning:
       'ClickHouse Keeper would drop entries of this ACL without an error, which changes who has access.',

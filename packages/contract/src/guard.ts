@@ -1,6 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { right, role } from './right.ts';
 import { closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
+import { writeWarnings } from './write-warnings.ts';
 
 /**
  * Write protection. `open`: writes are sent at once. `review`: the user must review each one first. `locked`: writes
@@ -187,7 +188,7 @@ export const undoView = Type.Object(
     isFinal: Type.Optional(Type.Boolean()),
     /** Up to ten parents that do not exist. With `lost`, the undo creates them; otherwise their children cannot return. */
     missingParents: Type.Optional(Type.Array(znodePath)),
-    /** Up to ten parents that the write has emptied and that are gone since. The undo creates them as they were. */
+    /** Up to ten parents that have been removed since the write. The undo creates them as they were. */
     restoredParents: Type.Optional(Type.Array(znodePath)),
     steps: Type.Array(
       Type.Object(
@@ -222,5 +223,8 @@ export type UndoBody = Static<typeof undoBody>;
  * Result of an undo. A single write is undone immediately; `undo` then offers to revert the undo itself. Several writes
  * are undone by the background job `job`, and the offer is in that job's `JobView.undo`.
  */
-export const undoResult = Type.Object({ job: orNull(Type.String()), undo: Type.Optional(undoOffer) }, closed);
+export const undoResult = Type.Object(
+  { job: orNull(Type.String()), undo: Type.Optional(undoOffer), warnings: writeWarnings },
+  closed,
+);
 export type UndoResult = Static<typeof undoResult>;

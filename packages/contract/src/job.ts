@@ -167,6 +167,8 @@ export const jobView = Type.Object(
      * within the `limit` that `watch.maxReadsPerSecond` sets.
      */
     holdsBack: Type.Optional(Type.Union([Type.Literal('latency'), Type.Literal('limit')])),
+    /** The members whose `jute.maxbuffer` is unknown, if the job plans or makes a write above its default. */
+    uncheckedMembers: Type.Optional(Type.Array(Type.String())),
     /** Present only while the job waits for approval. */
     plan: Type.Optional(jobPlan),
   },

@@ -11,6 +11,11 @@ export const LIMIT_TEXTS = {
       'The data is too large. With its path and ACL, it must fit jute.maxbuffer, which is 1,048,575 bytes by default. Vivarium writes at most 32 MiB.',
     next: 'Store large values elsewhere and keep a reference here, or raise jute.maxbuffer on every member and client.',
   },
+  TRANSACTION: {
+    meaning:
+      'These changes are saved in one transaction. Together, the new values, or the old ones needed to undo them, exceed jute.maxbuffer.',
+    next: 'Save fewer values at a time.',
+  },
   PATH_DEPTH: {
     meaning: 'A path, or the nesting in a file, may have at most 512 levels.',
     next: 'Use fewer levels.',

@@ -14,9 +14,9 @@ const planWarning = Type.Union([
   Type.Literal('denied'),
   /** The znode is below a protected path that the request does not confirm, so the job will skip it. */
   Type.Literal('belowProtected'),
-  /** The write exceeds a hard quota. Servers with `enforceQuota` refuse it. */
+  /** The write may exceed a hard quota. Servers with `enforceQuota` refuse it. */
   Type.Literal('overHardQuota'),
-  /** The write exceeds a soft quota, which servers only log. */
+  /** The write exceeds a soft quota, which servers accept. From 3.7 on, they log it only with `enforceQuota`. */
   Type.Literal('overSoftQuota'),
   /** The ACL has a scheme, such as `sasl`, that servers refuse unless they have a provider for it. */
   Type.Literal('schemeUnverified'),
@@ -36,6 +36,10 @@ const planWarning = Type.Union([
   Type.Literal('breaksJson'),
   /** A replaced text is part of a longer number or name, as `10.0.0.1` is of `10.0.0.12`. */
   Type.Literal('insideWord'),
+  /** The write exceeds the default `jute.maxbuffer`, and the job's `uncheckedMembers` have not accepted its size. */
+  Type.Literal('limitUnknown'),
+  /** The value exceeds JAVA_VALUE_BYTES_MAX. */
+  Type.Literal('javaReadLimit'),
 ]);
 export type PlanWarning = Static<typeof planWarning>;
 
@@ -49,8 +53,15 @@ export const undoForecastQuery = Type.Object(
   closed,
 );
 
-/** Why the undo of a single write would fail; null if nothing is known against it. */
-export const undoForecast = Type.Object({ warning: orNull(planWarning) }, closed);
+export const undoForecast = Type.Object(
+  {
+    /** Why the undo of a single write would fail; null if nothing is known against it. */
+    warning: orNull(planWarning),
+    /** All warnings about ACLs, quotas and the undo. `/api/tree/size-check` has those about the size. */
+    warnings: Type.Optional(Type.Array(planWarning)),
+  },
+  closed,
+);
 
 /** An excerpt of a value. The old and the new value of a step are cut at the same place, near their first difference. */
 const planValue = Type.Object(

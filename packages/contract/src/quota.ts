@@ -3,8 +3,8 @@ import { undoOffer, writeGuard } from './guard.ts';
 import { closed, orNull, znodePath } from './scalars.ts';
 
 /**
- * Limits for the number of znodes and the bytes of data in a subtree; null for no limit. Above a soft limit, a member
- * logs a warning. Above a hard limit, it refuses writes, but only with `enforceQuota=true`. Clients cannot find out
+ * Limits for the number of znodes and the bytes of data in a subtree; null for no limit. Only with `enforceQuota=true`
+ * does a member (3.7 or later) log writes above a soft limit and refuse those above a hard one. Clients cannot find out
  * whether that option is set.
  */
 export const quotaLimits = Type.Object(

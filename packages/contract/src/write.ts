@@ -1,7 +1,9 @@
 import Type, { type Static } from 'typebox';
+import { fault } from './fault.ts';
 import { undoOffer, writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { base64Bytes, closed, hex64, version, znodePath } from './scalars.ts';
+import { writeWarnings } from './write-warnings.ts';
 
 export const createKind = Type.Union([
   Type.Literal('persistent'),
@@ -35,7 +37,10 @@ export const createBody = Type.Object(
 export type CreateBody = Static<typeof createBody>;
 
 /** Path of the created node; for a sequential node it includes the number. */
-export const createResult = Type.Object({ path: znodePath, undo: Type.Optional(undoOffer) }, closed);
+export const createResult = Type.Object(
+  { path: znodePath, undo: Type.Optional(undoOffer), warnings: writeWarnings },
+  closed,
+);
 export type CreateResult = Static<typeof createResult>;
 
 export const setBody = Type.Object(
@@ -53,7 +58,10 @@ export const setBody = Type.Object(
 );
 export type SetBody = Static<typeof setBody>;
 
-export const setResult = Type.Object({ stat: statView, undo: Type.Optional(undoOffer) }, closed);
+export const setResult = Type.Object(
+  { stat: statView, undo: Type.Optional(undoOffer), warnings: writeWarnings },
+  closed,
+);
 export type SetResult = Static<typeof setResult>;
 
 export const deleteBody = Type.Object(
@@ -65,3 +73,16 @@ export type DeleteBody = Static<typeof deleteBody>;
 /** Result of a delete. `undo` is absent for an ephemeral node, which cannot be recreated for its owner's session. */
 export const deleteResult = Type.Object({ path: znodePath, undo: Type.Optional(undoOffer) }, closed);
 export type DeleteResult = Static<typeof deleteResult>;
+
+/** A single write with a value of `bytes` bytes. */
+export const sizeCheckQuery = Type.Object(
+  {
+    op: Type.Union([Type.Literal('create'), Type.Literal('setData')]),
+    path: znodePath,
+    bytes: Type.String({ pattern: '^[0-9]{1,9}$' }),
+  },
+  closed,
+);
+
+/** The warnings that the write would return, or the TOO_LARGE with which it would fail. */
+export const sizeCheck = Type.Object({ warnings: Type.Array(fault) }, closed);

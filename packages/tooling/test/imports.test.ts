@@ -111,6 +111,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
       'shared/failover',
       'shared/four-letter',
       'shared/guard',
+      'shared/large-write',
       'shared/recipes',
       'shared/ring',
       'shared/transfer',

@@ -1,30 +1,47 @@
 import {
+  checkRequest,
   createRequestBytes,
-  fitsRequest,
   setRequestBytes,
   ZooKeeper,
   ZooKeeperError,
 } from '@vivarium/client';
 
 const MARSHALLING_ERROR = -5;
+const DEFAULT_MAX_BUFFER = 1_048_575;
+/** Bytes that the reply to a read adds to the value. */
+const REPLY_BYTES = 88;
 
 /** Refuses a value that is too large for the servers, which would only close the connection. */
 export class SizeCheckedClient extends ZooKeeper {
   override async create(...call: Parameters<ZooKeeper['create']>): ReturnType<ZooKeeper['create']> {
     const [path, data, options] = call;
     const { acl, ttlMs } = typeof options === 'object' ? options : {};
-    await this.#check(path, createRequestBytes(path, Buffer.byteLength(data ?? ''), acl, ttlMs));
+    const valueBytes = Buffer.byteLength(data ?? '');
+    await this.#check(path, createRequestBytes(path, valueBytes, acl, ttlMs), valueBytes);
     return super.create(...call);
   }
 
   override async setData(...call: Parameters<ZooKeeper['setData']>): ReturnType<ZooKeeper['setData']> {
     const [path, data] = call;
-    await this.#check(path, setRequestBytes(path, Buffer.byteLength(data ?? '')));
+    const valueBytes = Buffer.byteLength(data ?? '');
+    await this.#check(path, setRequestBytes(path, valueBytes), valueBytes);
     return super.setData(...call);
   }
 
-  async #check(path: string, bytes: number): Promise<void> {
-    if (await fitsRequest(this, bytes)) return;
+  async #check(path: string, bytes: number, valueBytes: number): Promise<void> {
+    const { fits, uncheckedMembers } = await checkRequest(this, bytes);
+    if (fits) {
+      if (uncheckedMembers.length > 0)
+        process.stderr.write(
+          `Warning: could not check jute.maxbuffer on ${uncheckedMembers.join(', ')}. A member whose limit is below ${bytes} bytes can stop serving.\n`,
+        );
+      // Whoever writes more than the default has raised the limit on purpose.
+      if (bytes <= DEFAULT_MAX_BUFFER && valueBytes + REPLY_BYTES > DEFAULT_MAX_BUFFER)
+        process.stderr.write(
+          `Warning: Java clients need a jute.maxbuffer of at least ${valueBytes + REPLY_BYTES} to read this value.\n`,
+        );
+      return;
+    }
     // The shell prints only the code of an error, as zkCli.sh does.
     process.stderr.write(`A request of ${bytes} bytes exceeds jute.maxbuffer, or the limit of 32 MiB.\n`);
     throw new ZooKeeperError(MARSHALLING_ERROR, path);

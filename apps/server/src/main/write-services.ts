@@ -25,6 +25,7 @@ import { Uploads } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
 import { allWorks, planFor } from '../writes/works/all-works.ts';
+import { uncheckedMembersOf } from '../writes/works/unchecked-members.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
@@ -204,6 +205,7 @@ export async function openJobs(
     approvals,
     sides,
     pastAt: past.treeAt,
+    uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(toolsOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),

@@ -1,4 +1,5 @@
 import { type HTMLAttributes, type ReactNode, Suspense } from 'react';
+import { LargeWriteConfirmation } from '../shared/large-write/large-write-confirmation.tsx';
 import { ToastLine } from '../shared/ui/toast-line.tsx';
 import { useIsPhone } from '../shared/ui/use-is-phone.ts';
 import { Logo } from './logo.tsx';
@@ -45,6 +46,7 @@ export function Shell(props: ShellProps) {
       {timeline}
       {isPhone ? phoneTabs : null}
       <ToastLine />
+      <LargeWriteConfirmation />
     </div>
   );
 }

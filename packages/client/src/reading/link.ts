@@ -9,10 +9,11 @@ import { FollowerSession } from './follower-session.ts';
 /** Key of a client's `Link`. The package does not export it. */
 export const LINK = Symbol('link');
 
-/** The inner parts of a client that a `BulkReader` and `fitsRequest` need. */
+/** The inner parts of a client that a `BulkReader` and `checkRequest` need. */
 export interface Link {
   readonly chroot: string;
   readonly limits: MachineLimits;
+  readonly choice: ZooKeeperOptions['serverChoice'];
   readonly beforeRead: (() => Promise<void> | undefined) | undefined;
   readonly follower: FollowerSession<ZooKeeper>;
   /** Returns the server of the open connection. */
@@ -43,6 +44,7 @@ export function linkOf({ chroot, send, options, driver, siblingAt }: LinkParts):
     server: () => driver.machine.server ?? undefined,
     servers: () => [...driver.hosts, ...(options.serverChoice?.spares() ?? [])],
     limits: limitsOf(options),
+    choice: options.serverChoice,
     beforeRead: options.beforeRead,
   };
 }

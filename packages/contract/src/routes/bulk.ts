@@ -32,6 +32,7 @@ export const bulkRoutes = {
     body: copyTreeBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,
+    timeout: 'patient',
   },
   'POST /api/bulk/acl-plan': { right: 'view', body: aclPlanBody, response: jobResult },
   'POST /api/bulk/acl': {
@@ -52,6 +53,7 @@ export const bulkRoutes = {
     body: replaceBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,
+    timeout: 'patient',
   },
   'POST /api/bulk/edit-plan': {
     right: 'edit',
@@ -59,6 +61,6 @@ export const bulkRoutes = {
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,
   },
-  'POST /api/bulk/edit': { right: 'edit', body: editBody, response: jobResult },
+  'POST /api/bulk/edit': { right: 'edit', body: editBody, response: jobResult, timeout: 'patient' },
   'POST /api/bulk/sizes': { right: 'view', body: sizesBody, response: jobResult },
 } satisfies RouteTable;

@@ -35,5 +35,5 @@ export const jobsRoutes = {
   },
   'POST /api/jobs/cancel': { right: 'view', body: jobBody, response: jobResult },
   'POST /api/jobs/approve': { right: 'edit', body: approveBody, response: jobResult },
-  'POST /api/jobs/resume': { right: 'edit', body: resumeBody, response: jobResult },
+  'POST /api/jobs/resume': { right: 'edit', body: resumeBody, response: jobResult, timeout: 'patient' },
 } satisfies RouteTable;

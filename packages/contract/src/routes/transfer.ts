@@ -40,5 +40,6 @@ export const transferRoutes = {
     body: importBody,
     bodyLimit: SELECTION_BYTES_MAX,
     response: jobResult,
+    timeout: 'patient',
   },
 } satisfies RouteTable;

@@ -17,7 +17,16 @@ import {
   readDataResult,
   readNodeQuery,
 } from '../node.ts';
-import { createBody, createResult, deleteBody, deleteResult, setBody, setResult } from '../write.ts';
+import {
+  createBody,
+  createResult,
+  deleteBody,
+  deleteResult,
+  setBody,
+  setResult,
+  sizeCheck,
+  sizeCheckQuery,
+} from '../write.ts';
 import type { RouteTable } from './route.ts';
 
 /** Request body limit: 1 MB of znode data as base64, its path, and headroom. */
@@ -55,6 +64,12 @@ export const treeRoutes = {
   'POST /api/tree/data': { right: 'view', body: readDataBody, response: readDataResult },
   'GET /api/tree/largest': { right: 'view', response: largestNodes },
   'GET /api/tree/access': { right: 'view', query: nodeQuery, response: accessView },
+  'GET /api/tree/size-check': {
+    right: 'edit',
+    query: sizeCheckQuery,
+    response: sizeCheck,
+    timeout: 'patient',
+  },
   // Thousands of missing parents may have to be created.
   'POST /api/tree/create': {
     right: 'edit',
@@ -63,7 +78,13 @@ export const treeRoutes = {
     bodyLimit: WRITE_BODY_BYTES,
     timeout: 'patient',
   },
-  'POST /api/tree/set': { right: 'edit', body: setBody, response: setResult, bodyLimit: WRITE_BODY_BYTES },
+  'POST /api/tree/set': {
+    right: 'edit',
+    body: setBody,
+    response: setResult,
+    bodyLimit: WRITE_BODY_BYTES,
+    timeout: 'patient',
+  },
   'POST /api/tree/delete': { right: 'edit', body: deleteBody, response: deleteResult },
   'POST /api/tree/acl': { right: 'edit', body: aclBody, response: aclResult },
 } satisfies RouteTable;

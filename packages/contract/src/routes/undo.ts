@@ -24,5 +24,5 @@ export const undoRoutes = {
     response: changedValues,
     timeout: 'patient',
   },
-  'POST /api/undo': { right: 'edit', body: undoBody, response: undoResult },
+  'POST /api/undo': { right: 'edit', body: undoBody, response: undoResult, timeout: 'patient' },
 } satisfies RouteTable;

@@ -1,7 +1,7 @@
 import { count, many } from '@vivarium/base';
 import { isTooLargeToUndo, type JobItem, type JobView, type PlanRow } from '@vivarium/contract';
 import { type CountName, countOf } from '../../writes/jobs/job-counts.ts';
-import { TOO_LARGE_DATA } from '../../writes/znodes/write-limits.ts';
+import { sizeWarnings, TOO_LARGE_DATA } from '../../writes/znodes/write-limits.ts';
 
 const ROWS_SHOWN = 50;
 
@@ -30,6 +30,8 @@ const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
   undoOverQuota: 'its undo may exceed a hard quota',
   undoNeedsParent: 'its parent may not return',
   ttlUnverified: 'needs extendedTypesEnabled',
+  limitUnknown: 'may exceed the jute.maxbuffer of a member',
+  javaReadLimit: 'too large for Java clients with the default jute.maxbuffer',
 };
 
 function entriesOf(texts: Partial<Record<CountName, string>>): [CountName, string][] {
@@ -78,6 +80,7 @@ export function previewLines(
     ...entriesOf(WARNINGS)
       .filter(([name]) => countOf(preview, name) > 0)
       .map(([name, text]) => `Warning for ${many(countOf(preview, name), 'znode')}: ${text}.`),
+    ...sizeWarnings(preview.uncheckedMembers ?? [], 0).map(({ meaning }) => `Warning: ${meaning}`),
   ];
 }
 

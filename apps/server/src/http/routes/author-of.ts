@@ -1,10 +1,14 @@
-import { KEY_HEADER, type WriteGuard } from '@vivarium/contract';
+import querystring from 'node:querystring';
+import { CONFIRMED_MEMBERS_HEADER, KEY_HEADER, type WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import type { Author } from '../../base/author.ts';
 
 /** Returns who made a request (principal and IP address), together with their confirmations for the write (`guard`). */
-export function authorOf({ principal, ip }: FastifyRequest, guard?: WriteGuard): Author {
-  return { ...principal, from: ip, guard };
+export function authorOf({ principal, ip, headers }: FastifyRequest, guard?: WriteGuard): Author {
+  const confirmed = headers[CONFIRMED_MEMBERS_HEADER];
+  const confirmedMembers =
+    typeof confirmed === 'string' ? querystring.unescape(confirmed).split(', ') : undefined;
+  return { ...principal, from: ip, guard, confirmedMembers };
 }
 
 /**

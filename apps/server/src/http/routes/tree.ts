@@ -66,6 +66,9 @@ interface TreeRouteDeps extends TreeReadingDeps {
 export const treeRoutes = (deps: TreeRouteDeps): Routes =>
   implement('tree', {
     ...treeReading(deps),
+    'GET /api/tree/size-check': async ({ query: { op, path, bytes } }) => ({
+      warnings: await deps.writer.forecastSize(op, path, Number(bytes)),
+    }),
     'POST /api/tree/create': async (request) => {
       const { acl, ...rest } = request.body;
       const body = acl === undefined ? rest : { ...rest, acl: withHashes(acl) };

@@ -1,4 +1,4 @@
-import type { UndoOffer } from '@vivarium/contract';
+import type { Fault, UndoOffer } from '@vivarium/contract';
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
@@ -12,7 +12,7 @@ import type { JobSpec } from '../../writes/jobs/job-spec.ts';
 import type { Sides } from '../../writes/jobs/sides.ts';
 import { type ChangedValuesDeps, changedValues, stepsAt } from '../../writes/own-changes/changed-values.ts';
 import { ownHistory } from '../../writes/own-changes/own-history.ts';
-import { singleUndoWarning } from '../../writes/planners/single-write.ts';
+import { singleWriteWarnings, undoWarningIn } from '../../writes/planners/single-write.ts';
 import { missingParentsOf, needsJob, undoLimits } from '../../writes/planners/undo-plan.ts';
 import type { ShellSessions } from '../../writes/shell/shell-sessions.ts';
 import { permitUndo } from '../../writes/undo/permit-undo.ts';
@@ -56,13 +56,12 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { op, path, bytes = '0' } = request.query;
       const { sides, writes, identity, quotas } = deps;
       const tools = { ...sides.here, writes, identity, quotas };
-      return {
-        warning: await singleUndoWarning(
-          tools,
-          { op, path, bytes: Number(bytes), acl: null },
-          authorOf(request),
-        ),
-      };
+      const warnings = await singleWriteWarnings(
+        tools,
+        { op, path, bytes: Number(bytes), acl: null },
+        authorOf(request),
+      );
+      return { warning: undoWarningIn(warnings), warnings };
     },
     'GET /api/undo/history': async ({ query: { path } }) => {
       const now = await orRefusal(() => deps.reader.stat(path));
@@ -108,14 +107,16 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       deps.checks.permit(spec);
       if (reveals) await recordReveal(deps, step.path, author);
       let undo: UndoOffer | undefined;
+      let warnings: Fault[] | undefined;
       try {
-        undo = step.op === 'setQuota' ? await quotas.undo(step, author) : await writer.undo(step, author);
+        if (step.op === 'setQuota') undo = await quotas.undo(step, author);
+        else ({ undo, warnings } = await writer.undo(step, author));
       } catch (error) {
         if (await lacksParent()) return startJob();
         throw error;
       }
       if (undo !== undefined) deps.shells.noteUndo(id, undo.id, author);
       await deps.undo.markUndone(id);
-      return { job: null, ...(undo === undefined ? {} : { undo }) };
+      return { job: null, ...(undo === undefined ? {} : { undo }), ...(warnings && { warnings }) };
     },
   });

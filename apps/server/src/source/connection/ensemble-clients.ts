@@ -6,6 +6,7 @@ import {
   formatEndpoint,
   parseConnectString,
   type ResolveHost,
+  type Roster,
   type Route,
   rotatingLookup,
   ZooKeeper,
@@ -65,6 +66,8 @@ export class EnsembleClients {
   readonly resolver: MemberResolver;
   /** The members that sessions use besides `servers`; null unless a dashboard looks for them. */
   found: FoundServers | null = null;
+  /** Lists the members that must accept a large write; null unless a dashboard watches them. */
+  roster: ((config: string) => Roster) | null = null;
   readonly #trustsFound: boolean;
   readonly #choices = new WeakMap<ZooKeeper, SessionServers>();
   readonly #quietUntilMs = new Map<string, number>();
@@ -145,6 +148,7 @@ export class EnsembleClients {
     const connection = { connectString, options: this.login, trustFoundMembers: this.#trustsFound };
     const clients = new EnsembleClients(connection, this.own, this.resolver);
     clients.found = this.found;
+    clients.roster = this.roster;
     return clients;
   }
 

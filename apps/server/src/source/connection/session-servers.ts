@@ -1,4 +1,4 @@
-import { type Endpoint, formatEndpoint, type ServerChoice } from '@vivarium/client';
+import { type Endpoint, formatEndpoint, type Roster, type ServerChoice } from '@vivarium/client';
 import type { MemberList } from './members-file.ts';
 import type { ServerIdentity } from './same-ensemble.ts';
 
@@ -14,6 +14,7 @@ export interface FoundServers {
 
 interface Connection {
   readonly found: FoundServers | null;
+  readonly roster: ((config: string) => Roster) | null;
   /** Whether an address, as `host:port`, is in the connect string. */
   isGiven(address: string): boolean;
 }
@@ -37,6 +38,10 @@ export class SessionServers implements ServerChoice {
 
   spares(): readonly Endpoint[] {
     return this.isConfined ? [] : (this.#connection.found?.addresses ?? []);
+  }
+
+  roster(config: string): Roster | undefined {
+    return this.#connection.roster?.(config);
   }
 
   async admits(server: Endpoint, address: string | null): Promise<boolean> {

@@ -6,6 +6,7 @@ import { MembersFile } from '../connection/members-file.ts';
 import { ProvenMembers } from '../connection/proven-members.ts';
 import { reporterTo } from './event-reporter.ts';
 import { watchSetUp } from './members/config-check.ts';
+import { memberRoster, OWN_SERVER_ONLY } from './members/member-roster.ts';
 import { Membership } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
 import type { QuorumObserver } from './quorum/quorum-observer.ts';
@@ -61,6 +62,8 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
   });
   // The configuration of this process's members is known, and they report its problems themselves.
   const isExternal = watched.ensemble === undefined;
+  clients.roster = (config) =>
+    isExternal ? memberRoster(clients, members, observer.view.members, config) : OWN_SERVER_ONLY;
   const endSetUp = isExternal
     ? watchSetUp({
         members,

@@ -1,4 +1,4 @@
-import { type JobKind, writtenPaths } from '@vivarium/contract';
+import { type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { forPast, isMovedUnder } from '../../auth/access/past-rules.ts';
@@ -11,6 +11,7 @@ import type { JobGate } from '../jobs/job-runner.ts';
 import type { JobSpec } from '../jobs/job-spec.ts';
 import type { Sides } from '../jobs/sides.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
+import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
 
 /** Kinds of jobs that show or copy znode data. */
@@ -23,6 +24,7 @@ export interface JobChecksOptions extends MaskDeps {
   readonly approvals: Approvals;
   readonly sides: Sides;
   readonly pastAt: (at: string) => Promise<PastTree>;
+  readonly uncheckedMembersOf: (spec: JobSpec, resumedId?: string) => Promise<string[] | null>;
 }
 
 /** Decides whether a job may run. `JobRunner` asks at each start, at each resume, and again after an approval. */
@@ -70,6 +72,19 @@ export class JobChecks implements JobGate {
     for await (const nodes of pastNodes(await pastAt(at), path, below))
       if (nodes.some((node) => !rules.hides(node.path) && isMovedUnder(rules, 'hides', node.path)))
         throw refuse('NO_RIGHT', { about: 'reveal' });
+  }
+
+  /**
+   * Lets the page confirm a job's large writes before its first write. Each is checked again when it is sent.
+   *
+   * @throws LIMIT_UNKNOWN
+   */
+  async permitSize(spec: JobSpec, resumed?: JobView): Promise<void> {
+    if (spec.author.confirmedMembers === undefined) return;
+    const planned = await this.#options.uncheckedMembersOf(spec, resumed?.id);
+    // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
+    const stoppedBy = resumed?.fault?.code === 'LIMIT_UNKNOWN' ? resumed.fault.about?.split(', ') : undefined;
+    requireConfirmed(planned ?? stoppedBy ?? [], spec.author);
   }
 
   /**

@@ -40,6 +40,8 @@ export interface JobGate {
   /** Is asked at each start and resume. */
   permit(spec: JobSpec): void;
   permitRestored(spec: JobSpec): Promise<void>;
+  /** @param resumed the job's last state, if it has run before */
+  permitSize(spec: JobSpec, resumed?: JobView): Promise<void>;
   /** Resolves once a job that has started may do its work. */
   admit(job: Job): Promise<void>;
 }
@@ -161,6 +163,7 @@ export class JobRunner {
       throw refuse(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
     await this.#options.checks?.permitRestored(spec);
     await verify?.();
+    await this.#options.checks?.permitSize(spec);
     return this.#begin(newId(this.#options.wallMs()), spec, session);
   }
 
@@ -187,6 +190,9 @@ export class JobRunner {
     const guard = author.guard ?? confirmedBefore(before.author, author);
     const spec = { ...before, ...scope, author: { ...author, guard } };
     this.#options.checks?.permit(spec);
+    await this.#options.checks?.permitSize(spec, this.view(id));
+    // Another request may have resumed the job meanwhile.
+    if (!this.view(id).canResume) throw refuse('JOB_ENDED');
     return this.#begin(id, spec);
   }
 

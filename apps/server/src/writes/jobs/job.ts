@@ -43,6 +43,7 @@ export class Job<Kind extends JobKind = JobKind> {
   #done = 0;
   #total: number | null = null;
   #itemsFound = 0;
+  readonly #uncheckedMembers = new Set<string>();
   readonly #inDoubt = new Set<string>();
   #fault: Fault | null = null;
   #digest: string | null = null;
@@ -104,6 +105,7 @@ export class Job<Kind extends JobKind = JobKind> {
         this.#fault?.code !== 'NO_UNDO' &&
         isResumable(spec),
       undo: this.#undo,
+      ...(this.#uncheckedMembers.size > 0 && { uncheckedMembers: [...this.#uncheckedMembers] }),
       ...(holdsBack === undefined ? {} : { holdsBack }),
       ...(this.#plan === null ? {} : { plan: this.#plan }),
     };
@@ -169,6 +171,11 @@ export class Job<Kind extends JobKind = JobKind> {
     this.#inDoubt.add(path);
     this.add('inDoubt');
     this.item('inDoubt', path);
+  }
+
+  /** Records members that could not be asked whether they accept a large write. */
+  addUnchecked(members: readonly string[]): void {
+    for (const name of members) this.#uncheckedMembers.add(name);
   }
 
   digest(digest: string): void {

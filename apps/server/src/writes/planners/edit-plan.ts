@@ -1,7 +1,7 @@
 import { setRequestBytes } from '@vivarium/client';
 import type { EditPlanBody } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { refuse, tooLarge } from '../../base/faults.ts';
+import { refuse } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import { type Live, liveReaderOf } from '../plans/live-node.ts';
@@ -9,7 +9,6 @@ import type { Planning } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatch } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
-import { transactionBytes } from '../znodes/write-limits.ts';
 import { breaksJson } from './replace-plan.ts';
 
 const CHUNK = 32;
@@ -41,7 +40,7 @@ export async function planEdit({ job, tools, draft }: Planning<'editPlan' | 'edi
       draft.report.add('change');
       draft.report.item('change', path, { detail: 'data' });
     }
-    if (!(await checks.fits(transactionBytes(requests, tools.chroot)))) throw tooLarge('DATA_BYTES');
+    await checks.requireTransaction(requests, tools.chroot);
     job.advance(chunk.length);
   }
 }
@@ -62,6 +61,7 @@ async function stepOf(
     path,
     perms: Perms.write,
     of: node.acl,
+    isAtomic: true,
     bytes: after.length - before.length,
     undo: toUndoChange(path, before.length),
   });

@@ -1,4 +1,4 @@
-import { type AclView, UNDO_WARNINGS, type UndoWarning } from '@vivarium/contract';
+import { type AclView, type PlanWarning, UNDO_WARNINGS, type UndoWarning } from '@vivarium/contract';
 import { Perms, parentOf } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
@@ -16,25 +16,25 @@ export type SingleWrite = { readonly path: string } & (
   | { readonly op: 'delete' }
 );
 
-/** Checks the undo of a write that has no plan, as a plan would. */
-export async function singleUndoWarning(
+/** Checks a write that has no plan, as a plan would. */
+export async function singleWriteWarnings(
   tools: Sources & CheckTools,
   write: SingleWrite,
   author: Author,
-): Promise<UndoWarning | null> {
+): Promise<PlanWarning[]> {
   const { path } = write;
   const [checks, now] = await Promise.all([
     StepChecks.open(ONCE, tools, path),
     readLive(tools, write.op === 'create' ? parentOf(path) : path, false),
   ]);
-  if (now === null || now === 'NOAUTH') return null;
+  if (now === null || now === 'NOAUTH') return [];
   const { stat, made, acl } = now;
   if (write.op === 'delete') {
     const { warnings } = await judgeDeletes(ONCE, tools, checks, [{ path, stat, made }], {
       target: null,
       mayEdit: (each) => tools.writes.mayEdit(each, author),
     });
-    return undoWarningIn(warnings.get(path));
+    return [...(warnings.get(path) ?? [])];
   }
   const needs =
     write.op === 'create'
@@ -44,9 +44,9 @@ export async function singleUndoWarning(
           bytes: write.bytes - stat.dataLength,
           undo: toUndoChange(path, stat.dataLength),
         };
-  return undoWarningIn(await checks.warningsOf({ path, of: acl, ...needs }));
+  return checks.warningsOf({ path, of: acl, ...needs });
 }
 
-function undoWarningIn(warnings: readonly string[] = []): UndoWarning | null {
+export function undoWarningIn(warnings: readonly PlanWarning[]): UndoWarning | null {
   return UNDO_WARNINGS.find((each) => warnings.includes(each)) ?? null;
 }

@@ -21,6 +21,8 @@ const summary = Type.Object({
   /** Number of steps, without checks and those for sequence counters. */
   znodes: Type.Integer(),
   checks: Type.Optional(Type.Integer()),
+  /** Whether a request exceeds ZooKeeper's default limit. */
+  hasLargeWrites: Type.Optional(Type.Boolean()),
   /** Hash of the file of steps. */
   sha256: Type.String(),
 });

@@ -10,6 +10,7 @@ import type { Tools } from '../jobs/tools.ts';
 import { Counts, PlanDraft, type Planner } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
 import type { Step } from './step.ts';
+import { StepSizes, withSizeWarnings } from './step-sizes.ts';
 import { storeTicked } from './ticked-plan.ts';
 
 /** The plan of a job that writes. */
@@ -26,13 +27,21 @@ export async function makePlan(job: Job, tools: Tools, planner: Planner): Promis
   const report = isReadOnlyJob(job.spec.kind) ? job : new Counts();
   const writer = await PlanWriter.open(jobs.folder(job.id));
   try {
-    const draft = new PlanDraft(report, (steps) => writer.append(steps));
+    const sizes = new StepSizes(tools.chroot);
+    const draft = new PlanDraft(report, async (steps) =>
+      writer.append(await withSizeWarnings({ job, tools, report, sizes }, steps)),
+    );
     await planner({ job, tools, draft });
     await draft.finish();
     // A refusal that is only predicted stops no script: the record is whole, and the servers may not check at all.
     const lacksRecord = report.counted('noUndo') > 0 || isTooLargeToUndo(report.counts);
     if (lacksRecord && !mayLackUndo(job.spec, jobs)) throw refuse('NO_UNDO');
-    const plan = await writer.complete({ counts: report.counts, znodes: draft.znodes, checks: draft.checks });
+    const plan = await writer.complete({
+      counts: report.counts,
+      znodes: draft.znodes,
+      checks: draft.checks,
+      hasLargeWrites: sizes.large.size > 0,
+    });
     job.expect(job.view.done);
     const ended = jobs.list().filter(({ endedAtMs, canResume }) => endedAtMs !== null && !canResume);
     await prunePlans([job, ...ended.reverse()].map(({ id }) => jobs.folder(id)));

@@ -9,11 +9,13 @@ import {
 } from '@vivarium/contract';
 import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
+import { tooLarge } from '../../base/faults.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
 import { permits, proven, type Standing } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
+import { transactionBytes } from '../znodes/write-limits.ts';
 import { QuotaForecast } from './quota-forecast.ts';
 
 /** Schemes that every server has, and those whose ids follow known rules. */
@@ -31,6 +33,8 @@ export interface Needs {
   /** Growth of the tree. */
   readonly nodes?: number;
   readonly bytes?: number;
+  /** Whether all steps of the plan share one transaction. */
+  readonly isAtomic?: boolean;
   /** Requirements of the reverse step, which takes back the growth. */
   readonly undo?: UndoNeeds | undefined;
 }
@@ -84,6 +88,13 @@ export class StepChecks {
       Promise.all([tools.identity.standing(), ...roots.map((root) => tools.quotas.around(root))]),
     );
     return new StepChecks(job, tools, us, quotas.flat(), roots);
+  }
+
+  /** @throws TOO_LARGE unless these requests fit one transaction. It says whether saving fewer of them would help. */
+  async requireTransaction(requests: readonly number[], chroot: string): Promise<void> {
+    if (await this.fits(transactionBytes(requests, chroot))) return;
+    const eachFits = await this.fits(transactionBytes([Math.max(...requests)], chroot));
+    throw tooLarge(eachFits ? 'TRANSACTION' : 'DATA_BYTES');
   }
 
   /** Notes the ACL of an existing znode, which proves that the servers accept its schemes. */
@@ -141,7 +152,8 @@ export class StepChecks {
     const isSkipped = warnings.includes('denied') || warnings.includes('belowProtected');
     const undoWarning = isSkipped ? null : await this.undoWarningOf(needs);
     // A write that is not made frees no space.
-    const excess = isSkipped && nodes + bytes < 0 ? null : this.#quotas.add(path, { nodes, bytes });
+    const excess =
+      isSkipped && nodes + bytes < 0 ? null : this.#quotas.add(path, { nodes, bytes }, needs.isAtomic);
     return [...warnings, excess, undoWarning].filter((each) => each !== null);
   }
 

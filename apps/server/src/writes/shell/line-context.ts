@@ -1,4 +1,4 @@
-import type { ShellConsent, ShellQuestion, UndoOffer } from '@vivarium/contract';
+import type { Fault, ShellConsent, ShellQuestion, UndoOffer } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -18,6 +18,8 @@ export interface LineContext {
   /** Aborts at the line's time limit. */
   readonly signal: AbortSignal;
   readonly made: { undo?: UndoOffer; job?: string };
+  /** Printed after the command's output. */
+  readonly warnings: Fault[];
 }
 
 /** Ends a line before its first write, because the user must be asked. */

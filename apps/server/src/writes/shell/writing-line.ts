@@ -1,4 +1,4 @@
-import type { ShellConsent } from '@vivarium/contract';
+import type { Fault, ShellConsent, ShellLine } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Plan, TreeWriter } from '@vivarium/shell';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
@@ -40,13 +40,15 @@ export async function runWriting(
   permit(deps, asked);
   const { writes, jobs } = deps;
   const made: LineContext['made'] = {};
+  const warnings: Fault[] = [];
   const writerOf = (signal: AbortSignal): TreeWriter => {
-    const context = { writes, jobs, session: shell.session, author, consent, signal, made };
+    const context = { writes, jobs, session: shell.session, author, consent, signal, made, warnings };
     return { ...znodeWrites(context), ...subtreeWrites(context) };
   };
   try {
     if (plan.right === 'operate') return await changeEnsemble(writes, shell, asked);
-    return { ...(await shell.run(line, plan, writerOf)), ...made };
+    const answer = await shell.run(line, plan, writerOf);
+    return { ...answer, ...made, lines: [...answer.lines, ...warnings.map(warningLine)] };
   } catch (error) {
     if (error instanceof Unconfirmed) return { ...shell.notRun(), question: error.question };
     throw error;
@@ -54,6 +56,10 @@ export async function runWriting(
     const id = made.job ?? made.undo?.id;
     if (id !== undefined) shell.made.add(id);
   }
+}
+
+function warningLine({ meaning, next }: Fault): ShellLine {
+  return { stream: 'err', parts: [`Warning: ${meaning} ${next}`] };
 }
 
 /** Refuses a line before it reads anything. Its writes are checked again when they are sent. */

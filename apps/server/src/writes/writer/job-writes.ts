@@ -1,5 +1,5 @@
 import { inParallel } from '@vivarium/base';
-import { fitsRequest, type ZooKeeper } from '@vivarium/client';
+import { checkRequest, fitsRequest, type ZooKeeper } from '@vivarium/client';
 import type { WritingJob } from '@vivarium/contract';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
@@ -12,7 +12,7 @@ import { cheapStat } from '../plans/live-node.ts';
 import { type Expected, mismatch } from '../plans/step.ts';
 import type { Inverse } from '../undo/inverse.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
-import { TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
+import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
 import { type AtomicPart, asTransaction, ROLLED_BACK } from './atomic-writes.ts';
 import { fitsMulti, JoinedWrites, largestMulti, type Operation } from './joined-writes.ts';
 import { type JobWritten, WriteTracker } from './write-tracker.ts';
@@ -54,7 +54,7 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
  * sent again singly. The ledger gets the undo step of each write that has or may have happened, also if the job is
  * cancelled meanwhile.
  *
- * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, AUDIT_FAILED and those of
+ * @throws errors that affect all writes: NO_RIGHT, LOCKED, REVIEW_NEEDED, LIMIT_UNKNOWN, AUDIT_FAILED and those of
  * `UndoLedger.plan`; the signal's reason if cancelled
  */
 export async function writeAll<T>(
@@ -79,9 +79,15 @@ export async function writeAll<T>(
   // A server answers a request that is too large by closing the connection, so repeating it would never end.
   const refuseOversized = (isSuspect: boolean): Promise<void> =>
     job.patiently(async () => {
-      for (const write of tracker.pending)
-        if (!(await fitsRequest(client(), write.atomic ? atomicBytes : write.requestBytes, isSuspect)))
-          tracker.settle(write, { code: TOO_LARGE_DATA });
+      const check = (bytes: number) => checkRequest(client(), bytes, isSuspect);
+      const ofTransaction = planned[0]?.atomic && (await check(atomicBytes));
+      for (const write of tracker.pending) {
+        const { fits, uncheckedMembers } = ofTransaction ?? (await check(write.requestBytes));
+        if (!fits) tracker.settle(write, { code: TOO_LARGE_DATA });
+        // A member may have gone down since the job was confirmed.
+        requireConfirmed(uncheckedMembers, job.author);
+        job.addUnchecked(uncheckedMembers);
+      }
     });
   await refuseOversized(false);
   // All or none are joined: a single write would fail for good if it depended on one that is rolled back.

@@ -1,6 +1,7 @@
-import { fitsRequest, type ZooKeeper } from '@vivarium/client';
-import { PATH_BYTES_MAX, PATH_DEPTH_MAX } from '@vivarium/contract';
-import { tooLarge } from '../../base/faults.ts';
+import { checkRequest, type ZooKeeper } from '@vivarium/client';
+import { type Fault, JAVA_VALUE_BYTES_MAX, PATH_BYTES_MAX, PATH_DEPTH_MAX } from '@vivarium/contract';
+import type { Author } from '../../base/author.ts';
+import { faultOf, refuse, tooLarge } from '../../base/faults.ts';
 
 /** Returns the limit that the path of a new znode exceeds; null if there is none. */
 export function limitOfPath(path: string): 'PATH_DEPTH' | 'PATH_BYTES' | null {
@@ -22,9 +23,29 @@ export function checkNewPath(path: string): void {
 /** The reason for a row of a plan or a job whose request the servers do not accept. */
 export const TOO_LARGE_DATA = 'TOO_LARGE DATA_BYTES';
 
-/** @throws TOO_LARGE unless the connection can send a request of this size */
-export async function checkSize(client: ZooKeeper, requestBytes: number): Promise<void> {
-  if (!(await fitsRequest(client, requestBytes))) throw tooLarge('DATA_BYTES');
+/**
+ * Returns the members that could not be asked whether they accept a request of this size.
+ * @throws TOO_LARGE if the connection cannot send it
+ */
+export async function checkSize(client: ZooKeeper, requestBytes: number): Promise<readonly string[]> {
+  const { fits, uncheckedMembers } = await checkRequest(client, requestBytes);
+  if (!fits) throw tooLarge('DATA_BYTES');
+  return uncheckedMembers;
+}
+
+/** @throws LIMIT_UNKNOWN unless the author is a script, or has confirmed each of these members */
+export function requireConfirmed(uncheckedMembers: readonly string[], { confirmedMembers }: Author): void {
+  if (confirmedMembers !== undefined && uncheckedMembers.some((name) => !confirmedMembers.includes(name)))
+    throw refuse('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') });
+}
+
+/** Returns the warnings of a single write. */
+export function sizeWarnings(uncheckedMembers: readonly string[], valueBytes: number): Fault[] {
+  const warnings: Fault[] = [];
+  if (uncheckedMembers.length > 0)
+    warnings.push(faultOf('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') }));
+  if (valueBytes > JAVA_VALUE_BYTES_MAX) warnings.push(faultOf('JAVA_READ_LIMIT'));
+  return warnings;
 }
 
 /** Returns the size of a multi of these requests. Each gets a header of 9 bytes instead of its own 8, and the chroot. */

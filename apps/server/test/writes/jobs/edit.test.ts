@@ -119,7 +119,11 @@ it('undoes nothing once one of the saved values has changed again', async () => 
 });
 
 it('refuses values that fit a request only one by one', async () => {
-  expect((await preview('x'.repeat(600_000))).fault?.code).toBe('TOO_LARGE');
+  expect((await preview('x'.repeat(600_000))).fault).toMatchObject({
+    code: 'TOO_LARGE',
+    next: 'Save fewer values at a time.',
+  });
+  expect((await preview('x'.repeat(1_100_000))).fault?.about).toBe('DATA_BYTES');
 });
 
 it('obeys the safe mode, and asks to confirm a protected path that only one value lies in', async () => {

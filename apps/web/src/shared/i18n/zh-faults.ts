@@ -199,6 +199,15 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '设置后仪表盘将无法再修改此 ACL，也无法撤销这次更改。',
     next: '为仪表盘添加一个条目，或先以此 ACL 中的用户身份认证；也可以直接确认。',
   },
+  LIMIT_UNKNOWN: {
+    meaning:
+      '这次写入超过了 ZooKeeper 默认的大小上限，而 Vivarium 未能检查 {about} 的 jute.maxbuffer。上限较低的成员可能因此停止服务。',
+    next: '请确保每个成员都在运行且已写入连接串，或自行核实其 jute.maxbuffer。',
+  },
+  JAVA_READ_LIMIT: {
+    meaning: 'zkCli 等 Java 客户端默认无法读取超过 1,048,487 字节的值。',
+    next: '请调大这些客户端的 jute.maxbuffer，至少比该值大 88 字节。',
+  },
   KEEPER_DROPS_ACL: {
     meaning: 'ClickHouse Keeper 会丢弃此 ACL 中的部分条目且不报错，实际的访问权限会因此改变。',
     next: '请只使用 digest 和 auth 条目，或单独使用 world:anyone:cdrwa。从 25.7 起，Keeper 也会保留权限不全的 world 条目。',
@@ -301,6 +310,10 @@ export const zhLimits: Record<Limit, FaultText> = {
     meaning:
       '数据过大：连同路径和 ACL 不能超过 jute.maxbuffer（默认 1,048,575 字节）。Vivarium 最多写入 32 MiB。',
     next: '把大数据存到别处，这里只留引用；或者调大所有成员和客户端的 jute.maxbuffer。',
+  },
+  TRANSACTION: {
+    meaning: '这些修改要在一个事务中保存，但新值（或撤销所需的旧值）合计超过了 jute.maxbuffer。',
+    next: '请分几次保存，每次少改几个值。',
   },
   PATH_DEPTH: { meaning: '路径或文件中的嵌套最多 512 层。', next: '请减少层级。' },
   PATH_BYTES: { meaning: '路径过长：所有名称合计最多 8,192 字节（UTF-8）。', next: '请使用更短的名称。' },

@@ -249,9 +249,13 @@ export const en = {
   'warn.belowProtected': ({ n }) =>
     `The job will skip ${many(n, 'znode', 'znodes')} below a protected path. To write there, start a job at that path.`,
   'warn.overHardQuota': ({ n }) =>
-    `${many(n, 'write exceeds', 'writes exceed')} a hard quota. Servers with enforceQuota refuse such writes.`,
+    `${many(n, 'write', 'writes')} may exceed a hard quota. Servers with enforceQuota reject such writes, even if they shrink a value. Raise the quota or delete znodes first.`,
   'warn.overSoftQuota': ({ n }) =>
-    `${many(n, 'write exceeds', 'writes exceed')} a soft quota. Servers accept such writes, and log a warning.`,
+    `${many(n, 'write exceeds', 'writes exceed')} a soft quota. Servers accept such writes. ZooKeeper 3.7 and later log a warning only with enforceQuota.`,
+  'warn.limitUnknown': ({ n, members }) =>
+    `${many(n, 'write exceeds', 'writes exceed')} ZooKeeper’s default size limit, and Vivarium could not check jute.maxbuffer on ${members}. A member with a lower limit can stop serving.`,
+  'warn.javaReadLimit': ({ n }) =>
+    `${many(n, 'value is', 'values are')} above 1,048,487 bytes. Java clients such as zkCli can read such values only with a raised jute.maxbuffer.`,
   'warn.schemeUnverified': ({ n }) =>
     `${many(n, 'ACL uses', 'ACLs use')} a scheme such as sasl or x509. The write fails unless the servers are set up for that scheme.`,
   'warn.ttlUnverified': ({ n }) =>
@@ -264,8 +268,10 @@ export const en = {
   'flag.insideWord': 'part of a longer number or name',
   'flag.denied': 'no permission',
   'flag.belowProtected': 'below a protected path',
-  'flag.overHardQuota': 'exceeds a hard quota',
+  'flag.overHardQuota': 'may exceed a hard quota',
   'flag.overSoftQuota': 'exceeds a soft quota',
+  'flag.limitUnknown': 'may be too large for a member',
+  'flag.javaReadLimit': 'may be too large for Java clients',
   'flag.schemeUnverified': 'the server may refuse the scheme',
   'flag.noUndo': 'cannot be undone',
   'flag.undoDenied': 'no permission to undo',

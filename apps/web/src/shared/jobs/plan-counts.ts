@@ -3,6 +3,7 @@ import { isReadOnlyJob } from '@vivarium/contract';
 
 /** Whether each warning says that access widens, in the order in which the page shows them. */
 const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
+  limitUnknown: false,
   wider: true,
   widerThanParent: true,
   noUndo: false,
@@ -18,6 +19,7 @@ const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
   overSoftQuota: false,
   schemeUnverified: false,
   ttlUnverified: false,
+  javaReadLimit: false,
 };
 
 export const PLAN_WARNINGS = Object.keys(WIDENS) as readonly PlanWarning[];

@@ -40,6 +40,7 @@ export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewPr
       <PlanWarnings
         counts={planCounts(job)}
         ticked={counts}
+        uncheckedMembers={job.uncheckedMembers ?? preview?.uncheckedMembers ?? []}
         isDeleting={isDeleting}
         only={only}
         onFilter={setOnly}

@@ -17,6 +17,7 @@ export interface PlanWarningsProps {
   /** The counts of all rows, and of the ticked ones. */
   readonly counts: Counts;
   readonly ticked: Counts;
+  readonly uncheckedMembers: readonly string[];
   /** A plan that deletes has a row with a warning for each unreadable znode, and leaves none out. */
   readonly isDeleting: boolean;
   readonly only: RowFilter | null;
@@ -24,12 +25,22 @@ export interface PlanWarningsProps {
 }
 
 /** Shows a sentence for each warning of a plan and for what it leaves out, each with a button that filters the rows. */
-export function PlanWarnings({ counts, ticked, isDeleting, only, onFilter }: PlanWarningsProps) {
+export function PlanWarnings({
+  counts,
+  ticked,
+  uncheckedMembers,
+  isDeleting,
+  only,
+  onFilter,
+}: PlanWarningsProps) {
   const t = useJobTexts();
+  const members = uncheckedMembers.join(', ');
   const sentences = PLAN_WARNINGS.flatMap((filter): Sentence[] => {
     const n = sumOf(ticked, filter);
     if (n > 0)
-      return [{ filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n }) }];
+      return [
+        { filter, level: widens(filter) ? 'danger' : 'warning', text: t(`warn.${filter}`, { n, members }) },
+      ];
     // The line stays, so that the rows do not move under the pointer.
     const text = t('warn.unticked', { flag: t(`flag.${filter}`) });
     return sumOf(counts, filter) === 0 ? [] : [{ filter, level: 'note', text }];

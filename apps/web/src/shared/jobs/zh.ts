@@ -226,8 +226,14 @@ export const zh: Record<keyof typeof en, Message> = {
   'warn.denied': ({ n }) => `预计 ${count(n)} 次写入会失败：ACL 没有授予仪表盘所需的权限。`,
   'warn.belowProtected': ({ n }) =>
     `任务将跳过受保护路径下的 ${count(n)} 个节点。如需写入，请在该路径上另行发起任务。`,
-  'warn.overHardQuota': ({ n }) => `${count(n)} 次写入会超出硬配额，开启 enforceQuota 的服务器将拒绝。`,
-  'warn.overSoftQuota': ({ n }) => `${count(n)} 次写入会超出软配额，服务器仍会接受，只记录警告。`,
+  'warn.overHardQuota': ({ n }) =>
+    `${count(n)} 次写入可能超出硬配额。开启 enforceQuota 的服务器会拒绝这类写入，即使是把值改小。请先调高配额或删除一些节点。`,
+  'warn.overSoftQuota': ({ n }) =>
+    `${count(n)} 次写入会超出软配额，服务器仍会接受。ZooKeeper 3.7 及以上版本只有开启 enforceQuota 才会记录警告。`,
+  'warn.limitUnknown': ({ n, members }) =>
+    `${count(n)} 次写入超过了 ZooKeeper 默认的大小上限，而 Vivarium 未能检查 ${members} 的 jute.maxbuffer。上限较低的成员可能因此停止服务。`,
+  'warn.javaReadLimit': ({ n }) =>
+    `${count(n)} 个值超过 1,048,487 字节，zkCli 等 Java 客户端需要调大 jute.maxbuffer 才能读取。`,
   'warn.schemeUnverified': ({ n }) =>
     `${count(n)} 个 ACL 使用了 sasl、x509 之类的 scheme。如果服务器没有配置该 scheme，写入会失败。`,
   'warn.ttlUnverified': ({ n }) => `${count(n)} 个节点带 TTL，未开启 extendedTypesEnabled 的服务器将拒绝。`,
@@ -239,8 +245,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'flag.insideWord': '位于更长的数字或名称中',
   'flag.denied': '没有权限',
   'flag.belowProtected': '位于受保护的路径下',
-  'flag.overHardQuota': '超出硬配额',
+  'flag.overHardQuota': '可能超出硬配额',
   'flag.overSoftQuota': '超出软配额',
+  'flag.limitUnknown': '可能超出某个成员的上限',
+  'flag.javaReadLimit': 'Java 客户端可能无法读取',
   'flag.schemeUnverified': '服务器可能不接受该 scheme',
   'flag.noUndo': '无法撤销',
   'flag.undoDenied': '无权撤销',

@@ -1,8 +1,14 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import type { RouteBody, RoutePath, RouteResponse } from '@vivarium/contract';
+import {
+  CONFIRMED_MEMBERS_HEADER,
+  type RouteBody,
+  type RoutePath,
+  type RouteResponse,
+} from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
-import { ApiFault, callFault, responseError } from './fault.ts';
+import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
+import { confirmLargeWrite } from './large-write-prompt.ts';
 
 interface Ask extends RequestInit {
   readonly headers?: Readonly<Record<string, string>>;
@@ -67,18 +73,32 @@ export async function getText<Path extends RoutePath<'GET'>>(
   return (await send(getAddress(path, ...query), { method: 'GET' })).text().catch(throwUnreachable);
 }
 
-/** Sends a POST request, for changes and for queries that are too long for a URL. Rejects with `ApiFault`. */
-export function post<Path extends PostPath>(
+/**
+ * Sends a POST request, for changes and for queries that are too long for a URL. If the server holds back a large write
+ * because a member's limit is unknown, asks the user and sends it again. Rejects with `ApiFault`.
+ */
+export async function post<Path extends PostPath>(
   path: Path,
   body: RouteBody<`POST ${Path}`>,
   signal?: AbortSignal,
 ): Promise<RouteResponse<`POST ${Path}`>> {
-  return call(postAddress(path), {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(body),
-    signal: signal ?? null,
-  });
+  const address = postAddress(path);
+  // Some proxies drop a header with an empty value.
+  let confirmed = 'none';
+  for (;;) {
+    try {
+      return await call(address, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json', [CONFIRMED_MEMBERS_HEADER]: confirmed },
+        body: JSON.stringify(body),
+        signal: signal ?? null,
+      });
+    } catch (error) {
+      const fault = faultOf(error);
+      if (fault.code !== 'LIMIT_UNKNOWN' || !(await confirmLargeWrite(fault))) throw error;
+      confirmed = encodeURIComponent(fault.about ?? confirmed);
+    }
+  }
 }
 
 /** Returns the mutation that sends its variables as the body of a POST request. */

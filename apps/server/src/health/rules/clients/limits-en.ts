@@ -143,7 +143,7 @@ export const limitsEn = {
         consequence:
           v.refused > 0
             ? 'Those writes fail with QuotaExceeded.'
-            : 'Beyond a hard quota writes fail. Beyond a soft quota the leader only logs a warning.',
+            : 'With enforceQuota=true, writes over a hard quota fail, and those over a soft quota are logged.',
         fix: `${QUOTA_FIX} /zookeeper/quota lists the paths that have one.`,
       };
     },

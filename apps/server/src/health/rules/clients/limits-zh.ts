@@ -121,7 +121,7 @@ export const limitsZh: typeof limitsEn = {
         consequence:
           v.refused > 0
             ? '这些写入会因 QuotaExceeded 而失败。'
-            : '超过硬配额后写入会失败；超过软配额时 leader 只记录警告。',
+            : '设置了 enforceQuota=true 时，超过硬配额后写入会失败；超过软配额时 leader 只记录警告。',
         fix: `${QUOTA_FIX}/zookeeper/quota 列出了设有配额的路径。`,
       };
     },

@@ -5,6 +5,7 @@ import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
 import { joinPath, visible } from '../../../shared/path.ts';
 import { ALL_PERMS, aclText } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -163,6 +164,11 @@ export function CreateDialog({
             {nt('create.made', { path: visible(added) })}
           </p>
         ) : null}
+        <SizeWarnings
+          op="create"
+          path={path}
+          bytes={(typeof data === 'string' ? bytesOfText(data) : data.bytes).length}
+        />
         {name.includes('/') ? null : <UndoWarning op="create" path={joinPath(parent, 'child')} />}
         <GuardFields draft={guard} />
         {complaint !== null && typed !== '' ? <p className={css.note}>{complaint}</p> : null}

@@ -1,0 +1,72 @@
+import { checkRequest, createRequestBytes, setRequestBytes } from '@vivarium/client';
+import { JAVA_VALUE_BYTES_MAX, type PlanWarning, WRITE_BYTES_MAX } from '@vivarium/contract';
+import type { Job } from '../jobs/job.ts';
+import type { Tools } from '../jobs/tools.ts';
+import { transactionBytes } from '../znodes/write-limits.ts';
+import type { Report } from './plan-draft.ts';
+import { isAtomic, type Step } from './step.ts';
+
+/** Finds the steps of a plan whose request exceeds ZooKeeper's default limit. */
+export class StepSizes {
+  /** The sizes of all such requests so far. */
+  readonly large = new Set<number>();
+  readonly #chroot: string;
+  readonly #atomicRequests: number[] = [];
+
+  constructor(chroot: string) {
+    this.#chroot = chroot;
+  }
+
+  /** Adds the next steps. Returns the request size of each large one; an atomic step has that of its transaction. */
+  add(steps: readonly Step[]): Map<Step, number> {
+    this.#atomicRequests.push(...steps.filter(isAtomic).map(requestBytesOf));
+    const atomicBytes = transactionBytes(this.#atomicRequests, this.#chroot);
+    const maxBytes = WRITE_BYTES_MAX - Buffer.byteLength(this.#chroot);
+    const found = new Map<Step, number>();
+    for (const step of steps) {
+      const bytes = isAtomic(step) ? atomicBytes : requestBytesOf(step);
+      if (bytes <= maxBytes) continue;
+      found.set(step, bytes);
+      this.large.add(bytes);
+    }
+    return found;
+  }
+}
+
+interface SizeContext {
+  readonly job: Job;
+  readonly tools: Pick<Tools, 'client'>;
+  readonly report: Report;
+  readonly sizes: StepSizes;
+}
+
+/** Adds and counts the size warnings of the next steps, and gives the job the names of the unchecked members. */
+export async function withSizeWarnings(
+  { job, tools, report, sizes }: SizeContext,
+  steps: readonly Step[],
+): Promise<Step[]> {
+  const large = sizes.add(steps);
+  const uncheckedSizes = new Set<number | undefined>();
+  for (const bytes of new Set(large.values())) {
+    const { uncheckedMembers } = await job.patiently(() => checkRequest(tools.client(), bytes));
+    job.addUnchecked(uncheckedMembers);
+    if (uncheckedMembers.length > 0) uncheckedSizes.add(bytes);
+  }
+  return steps.map((step) => {
+    const added: PlanWarning[] = [];
+    if (uncheckedSizes.has(large.get(step))) added.push('limitUnknown');
+    if (valueBytesOf(step) > JAVA_VALUE_BYTES_MAX) added.push('javaReadLimit');
+    for (const warning of added) report.add(warning);
+    return added.length === 0 ? step : { ...step, warnings: [...(step.warnings ?? []), ...added] };
+  });
+}
+
+function valueBytesOf(step: Step): number {
+  if (step.op === 'create') return Buffer.byteLength(step.data ?? '', 'base64');
+  return step.op === 'change' ? Buffer.byteLength(step.data?.after ?? '', 'base64') : 0;
+}
+
+function requestBytesOf(step: Step): number {
+  if (step.op === 'create') return createRequestBytes(step.path, valueBytesOf(step), step.acl, step.ttlMs);
+  return step.op === 'change' ? setRequestBytes(step.path, valueBytesOf(step)) : 0;
+}

@@ -1,0 +1,52 @@
+import { checkRequest } from '@vivarium/client';
+import { isReadOnlyJob, tickedBy } from '@vivarium/contract';
+import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
+import type { Tools } from '../jobs/tools.ts';
+import { stepOf } from '../planners/undo-plan.ts';
+import { StoredPlan } from '../plans/plan-file.ts';
+import { stepFor } from '../plans/plan-of-job.ts';
+import type { Step } from '../plans/step.ts';
+import { StepSizes } from '../plans/step-sizes.ts';
+import { rowOf } from '../plans/ticked-plan.ts';
+
+/**
+ * Returns the members that cannot be asked now whether they accept the large writes of a job that is about to start.
+ * Returns null if it plans no such write.
+ *
+ * @param resumedId the job's id, if it has run before
+ */
+export async function uncheckedMembersOf(
+  tools: Tools,
+  spec: JobSpec,
+  resumedId?: string,
+): Promise<string[] | null> {
+  if (isReadOnlyJob(spec.kind)) return null;
+  const sizes = new StepSizes(tools.chroot);
+  for await (const steps of plannedSteps(tools, spec, resumedId)) sizes.add(steps);
+  for (const bytes of [...sizes.large].sort((a, b) => b - a)) {
+    const { fits, uncheckedMembers } = await checkRequest(tools.client(), bytes);
+    if (fits) return [...uncheckedMembers];
+  }
+  return null;
+}
+
+/** Yields the steps that a job will carry out, unless its plan is known to have no large ones. */
+async function* plannedSteps(
+  { jobs, undo }: Tools,
+  spec: JobSpec,
+  resumedId?: string,
+): AsyncGenerator<Step[]> {
+  if (spec.kind === 'undo') {
+    const { steps } = await undo.record(spec.body.id);
+    const parents = new Set<string>();
+    yield steps.filter((step) => step.op !== 'setQuota').map((step) => stepOf(step, parents));
+    return;
+  }
+  const planOf = async (id?: string): Promise<StoredPlan | null> =>
+    id === undefined ? null : StoredPlan.open(jobs.folder(id));
+  const plan = (await planOf(resumedId)) ?? (await planOf(previewOf(spec)));
+  if (plan === null || plan.summary.hasLargeWrites === false) return;
+  const isTicked = tickedBy(ticksOf(spec) ?? {});
+  for await (const lines of plan.lines())
+    yield lines.map((line) => stepFor(spec, plan.parse(line))).filter((step) => isTicked(rowOf(spec, step)));
+}

@@ -1,0 +1,25 @@
+import { useStore } from '../store.ts';
+import { lazyPart } from '../ui/lazy-part.tsx';
+import { Part } from '../ui/part.tsx';
+import { largeWritePrompt } from '../wire/large-write-prompt.ts';
+
+const LargeWriteDialog = lazyPart(async () => {
+  try {
+    return (await import('./large-write-dialog.tsx')).LargeWriteDialog;
+  } catch (error) {
+    // Without its dialog, the write would wait forever.
+    largeWritePrompt.get()?.answer(false);
+    throw error;
+  }
+});
+
+/** Shows the dialog of a large write that is waiting for confirmation, whichever page sent it. */
+export function LargeWriteConfirmation() {
+  const prompt = useStore(largeWritePrompt, (now) => now);
+  if (prompt === null) return null;
+  return (
+    <Part fallback={null}>
+      <LargeWriteDialog {...prompt} />
+    </Part>
+  );
+}

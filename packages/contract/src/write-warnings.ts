@@ -1,0 +1,17 @@
+import Type from 'typebox';
+import { closed } from './scalars.ts';
+
+/** The risks of a large write that was made, in the form of errors: LIMIT_UNKNOWN, JAVA_READ_LIMIT. Absent if none. */
+export const writeWarnings = Type.Optional(
+  Type.Array(
+    Type.Object(
+      {
+        code: Type.String(),
+        meaning: Type.String(),
+        next: Type.String(),
+        about: Type.Optional(Type.String()),
+      },
+      closed,
+    ),
+  ),
+);
