@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { OPEN_ACL, type ZooKeeper } from '@vivarium/client';
 import { openPage } from './menu.ts';
+import { chooseMore } from './node-menu.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, keepMessages, test, treeUrl, type Vivarium } from './vivarium.ts';
 
@@ -227,4 +228,33 @@ test('the Undo of a message says first that it would widen ACLs @release', async
   expect((await other.getACL('/pay')).acl).toEqual(RESTRICTED);
   await toast.getByRole('button', { name: 'Undo anyway' }).click();
   await expect.poll(async () => (await other.getACL('/pay')).acl).toEqual(OPEN_ACL);
+});
+
+test('imports pasted spreadsheet columns, and plans again after the text is edited @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const { keyboard } = page;
+  await other.create('/pasted');
+  await vivarium.open(page, treeUrl('/pasted'));
+  await page.locator('#node-acts').click();
+  await chooseMore(page, 'Import…');
+  await page.getByLabel('Or paste text').fill('dir\tC:\\new\ncity\t杭州');
+  for (const key of ['ControlOrMeta+a', 'ControlOrMeta+x']) await keyboard.press(key);
+  await page.getByRole('button', { name: 'Choose a file…' }).focus();
+  await keyboard.press('ControlOrMeta+v');
+  const start = page.getByRole('button', { name: 'Import (2 writes)' });
+  await expect(start).toBeEnabled();
+  await keyboard.type('!');
+  await expect(start).toHaveCount(0);
+  await keyboard.press('Control+Enter');
+  await start.click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await other.sync('/');
+  for (const [name, value] of [
+    ['dir', 'C:\\new'],
+    ['city', '杭州!'],
+  ])
+    expect(Buffer.from((await other.getData(`/pasted/${name}`)).data ?? []).toString()).toBe(value);
 });

@@ -51,7 +51,7 @@ export const en = {
     'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
   'selection.count': ({ n }) => `${count(n)} selected`,
   'selection.atLeast': ({ n }) => `At least ${count(n)} selected`,
-  'selection.inherited': ({ n }) => `including ${count(n)} under a selected parent`,
+  'selection.inherited': ({ n }) => `including ${many(n, 'descendant', 'descendants')}`,
   'selection.inTable':
     'All matches of a large table are selected. Change the selection in that table, or clear it first.',
   'selection.except': ({ n }) => `(without ${count(n)} unticked)`,

@@ -24,13 +24,13 @@ export function SelectionBar() {
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
   const place = nt('events.under', { path: shortPath(readable(scope.path), 24) });
-  const detail = selection.isLeft ? place : bytes > 0 && formatBytes(bytes, t);
+  const detail = selection.isLeft ? place : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">
       <span role="status">
         <strong>{label}</strong>{' '}
         <span className="soft unseen-on-phone">
-          {inherited > 0 ? nt('selection.inherited', { n: inherited }) : detail}
+          {[inherited > 0 && nt('selection.inherited', { n: inherited }), detail].filter(Boolean).join(' · ')}
           {selection.all || selection.unticked.size === 0
             ? null
             : ` ${nt('selection.except', { n: selection.unticked.size })}`}

@@ -11,9 +11,12 @@ import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
+import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { resolvedPath, withSlash } from '../node/typed-paths.ts';
+import { fileOfText, PasteField } from './paste-field.tsx';
+import type { Picked } from './picked-folder.ts';
 import { ReadAs } from './read-as.tsx';
 import { SourcePicker } from './source-picker.tsx';
 import { obviousTarget, TargetChoice } from './target-choice.tsx';
@@ -29,11 +32,24 @@ export interface ImportDialogProps {
   readonly onDone: (target: string) => void;
 }
 
-/** Imports a file or a folder. Shows a plan first; nothing is written before the user has seen it. */
+/** Imports a file, a folder or pasted text. Shows a plan first; nothing is written before the user has seen it. */
 export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const t = useTransferTexts();
   const jt = useJobTexts();
-  const { picked, choice, share, result, fault = null, send } = useUpload();
+  const { picked, choice, share, result, fault = null, send, clear } = useUpload();
+  /** Null once a file or folder is chosen instead. */
+  const [text, setText] = useState<string | null>('');
+  const isText = text !== null;
+  const onText = (next: string, isPasted: boolean): void => {
+    setText(next);
+    // Typed text waits for Preview: the server keeps only its latest uploads, which other imports may still need.
+    if (isPasted && next.trim() !== '') void send(fileOfText(next), {});
+    else clear();
+  };
+  const onPick = (next: Picked): void => {
+    setText(null);
+    void send(next, {});
+  };
   const refusal = fault === 'unreadable' ? null : fault;
   const sent = result?.otherFormat === undefined ? result : undefined;
   const isFiles = isFolderFormat(sent?.format);
@@ -66,7 +82,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const form = (
     <>
       <div className={css.ends}>
-        <SourcePicker picked={picked} onPick={(next) => void send(next, {})} />
+        <SourcePicker picked={isText ? null : picked} onPick={onPick} />
         <Field
           label={t('import.target')}
           value={typed ?? withSlash(obvious ?? path)}
@@ -74,6 +90,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
           onText={setTyped}
         />
       </div>
+      {isText ? <PasteField text={text} onText={onText} /> : null}
       {picked === null ? (
         <p className="soft">{t('import.note')}</p>
       ) : (
@@ -89,12 +106,12 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       )}
       {fault === 'unreadable' ? <p role="alert">{t('import.unreadable')}</p> : null}
       {refusal === null ? null : <FaultNote fault={refusal} cause={fileFaultText(refusal, t)} />}
-      {sent && <UploadNotes upload={sent} target={target ?? path} />}
+      {sent && <UploadNotes upload={sent} target={target ?? path} isText={isText} />}
       {sent && target === null ? <TargetChoice upload={sent} clicked={path} onChoose={setTyped} /> : null}
       {hasOptions ? (
         <div className={css.options}>
           <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
-            {t('import.overwrite')}
+            {t(isText ? 'import.overwriteText' : 'import.overwrite')}
           </Checkbox>
           {isFiles ? (
             <span className="soft">{t('import.stay')}</span>
@@ -124,20 +141,33 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       overwrite={overwrite}
       nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
       action={plan === undefined ? null : action}
+      acts={
+        picked === null && text?.trim() ? (
+          <Button look="primary" onClick={() => void send(fileOfText(text), {})}>
+            {t('import.preview')}
+          </Button>
+        ) : null
+      }
       onStart={start}
       onClose={onClose}
     />
   );
 }
 
+interface UploadNotesProps {
+  readonly upload: UploadResult;
+  readonly target: string;
+  readonly isText: boolean;
+}
+
 /** Says what a file holds, and lists what the import ignores or changes. */
-function UploadNotes({ upload, target }: { readonly upload: UploadResult; readonly target: string }) {
+function UploadNotes({ upload, target, isText }: UploadNotesProps) {
   const t = useTransferTexts();
   const { nodes, root, isRelative, format, whole, findings = [] } = upload;
   const notes = findings.filter(({ code }) => NOTES.includes(code));
   return (
     <>
-      <p data-testid="upload">
+      <p data-testid="upload" hidden={isText && whole}>
         {t(holdsKey(upload), {
           n: nodes,
           root: visible(isRelative ? target : root),

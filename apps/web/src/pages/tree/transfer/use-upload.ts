@@ -16,6 +16,7 @@ interface UploadState {
 /** Uploads a file or a folder. Only the last upload counts, so the user can choose another at any time. */
 export function useUpload(): UploadState & {
   readonly send: (picked: Picked, choice: UploadChoice) => Promise<void>;
+  readonly clear: () => void;
 } {
   const [state, setState] = useState<UploadState>({ picked: null, choice: {} });
   const turns = useRef(0);
@@ -34,5 +35,9 @@ export function useUpload(): UploadState & {
       (error: unknown) => show({ fault: faultOf(error) }),
     );
   };
-  return { ...state, send };
+  const clear = (): void => {
+    turns.current += 1;
+    setState({ picked: null, choice: {} });
+  };
+  return { ...state, send, clear };
 }

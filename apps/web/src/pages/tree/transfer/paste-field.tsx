@@ -1,0 +1,54 @@
+import { type ChangeEvent, type KeyboardEvent, useEffect, useRef } from 'react';
+import { useTransferTexts } from '../../../shared/transfer/en.ts';
+
+interface PasteFieldProps {
+  readonly text: string;
+  readonly onText: (text: string, isPasted: boolean) => void;
+}
+
+/** The text to import instead of a file. It also receives what is pasted outside the dialog's other fields. */
+export function PasteField({ text, onText }: PasteFieldProps) {
+  const t = useTransferTexts();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const lastKey = useRef('');
+  useEffect(() => {
+    const onKey = ({ key, ctrlKey, metaKey, target }: globalThis.KeyboardEvent): void => {
+      const isInField = target instanceof Element && target.matches('input:read-write, textarea');
+      if (key.toLowerCase() === 'v' && (ctrlKey || metaKey) && !isInField) field.current?.focus();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    // Only a second Esc closes the dialog and discards the text.
+    if (event.key === 'Escape' && text !== '' && lastKey.current !== 'Escape') event.preventDefault();
+    lastKey.current = event.key;
+  };
+  const onChange = ({ target, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void =>
+    onText(target.value, nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertFromPaste');
+  return (
+    <label className="field">
+      <span className="label">{t('import.text')}</span>
+      <textarea
+        ref={field}
+        className="mono"
+        rows={4}
+        value={text}
+        placeholder={'db.host=db1\ndb.port=5432'}
+        spellCheck={false}
+        autoCapitalize="off"
+        onKeyDown={onKeyDown}
+        onChange={onChange}
+      />
+    </label>
+  );
+}
+
+/** Wraps the text for upload. Two spreadsheet columns, which are copied as `name<Tab>value`, become properties. */
+export function fileOfText(text: string): File {
+  const isColumns = text.split('\n').every((line) => line.trim() === '' || /^[^\s=:]+\t/.test(line));
+  // Unlike properties, cells have no escapes.
+  if (isColumns)
+    return new File([text.replaceAll('\\', '\\\\').replace(/^(\S+)\t/gm, '$1=')], 'pasted.properties');
+  return new File([text], 'pasted.txt');
+}
