@@ -65,7 +65,7 @@ test('a write refused by the ACL keeps its text and offers to authenticate @ci',
   const editor = page.getByLabel('Data of the node, editable');
   await editor.fill('as I would have it');
   await editor.press('Control+s');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();
   await expect(editor).toHaveText('as I would have it');
   await expect(page.getByRole('button', { name: 'Authenticate as…' })).toBeVisible();

@@ -78,7 +78,7 @@ async function checkEditor(page: Page, check: Check, other: ZooKeeper): Promise<
   await isEditing();
   await check('Tab', () => expect.poll(() => editor(page).textContent()).toBe('db10  '));
   for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
-  await expect(page.getByRole('button', { name: 'Review changes' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Save all' })).toBeFocused();
   await editor(page).fill('db10');
   await check('Control+f', () => expect(page.getByRole('textbox', { name: 'Find' })).toBeFocused());
   await check('Escape', isEditing);
@@ -151,12 +151,15 @@ async function checkTree(page: Page, check: Check): Promise<void> {
 async function checkTable(page: Page, check: Check): Promise<void> {
   await page.getByRole('tab', { name: 'Children' }).click();
   await page.getByRole('grid').focus();
+  await page.keyboard.press('ArrowRight');
   await check('ArrowRight', () => expect(page.getByLabel('Value of host')).toBeFocused());
   await page.keyboard.type('db2');
-  await check('Enter', () => expect(page.getByLabel('Value of port')).toBeFocused());
+  await check('Enter', () =>
+    expect(page.locator('[data-child=port]')).toHaveAttribute('data-cursor', 'true'),
+  );
   await page.keyboard.type('1');
   await check('Escape', () => expect(page.locator('[data-value]')).toHaveText(['db1 → db2', 'empty']));
-  await check('Control+s', () => expect(page.getByText('Saved 1 value')).toBeVisible());
+  await check('Control+s', () => expect(page.getByText('Saved host as version')).toBeVisible());
 }
 
 /** Checks the path bar and the transaction timeline. */

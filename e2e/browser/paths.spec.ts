@@ -31,8 +31,8 @@ test('nodes with unusual names survive the URL, a reload and an edit @release', 
       await expect.poll(() => new URL(page.url()).searchParams.get('path')).toBe(path);
       await expect(editor(page)).toHaveText('before');
       await editor(page).fill('after');
-      await page.getByRole('button', { name: 'Review' }).click();
-      await page.getByRole('button', { name: 'Save' }).click();
+      await page.getByRole('button', { name: 'Save all' }).click();
+      await page.getByRole('button', { name: 'Save', exact: true }).click();
       await expect(page.getByTestId('node-version')).toHaveText('version 1');
       expect(Buffer.from((await other.getData(path)).data ?? []).toString()).toBe('after');
     });

@@ -22,9 +22,7 @@ test('writing is off with the reason without a quorum, and on again when the quo
   await vivarium.open(page, treeUrl('/lost'));
   await expect(editor(page)).toHaveText('kept');
   await editor(page).fill('typed');
-  const writes = ['Create child', 'Review changes'].map((name) =>
-    page.getByRole('button', { name, exact: true }),
-  );
+  const writes = ['Create child', 'Save all'].map((name) => page.getByRole('button', { name, exact: true }));
   for (const write of writes) await expect(write).toBeEnabled();
   try {
     await control(page, vivarium, { action: 'kill', member: 1 });
@@ -65,8 +63,8 @@ test('writing is off with the reason without a quorum, and on again when the quo
   await row(page, '/lost').click();
   await expect(editor(page)).toHaveText('typed');
   for (const write of writes) await expect(write).toBeEnabled();
-  await page.getByRole('button', { name: 'Review changes' }).click();
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   expect(await other.exists('/lost/never')).toBeNull();
 });

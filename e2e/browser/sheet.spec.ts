@@ -1,7 +1,8 @@
+import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
 import { expectClean, inBothStyles, LAPTOP, PHONE } from './page-checks.ts';
-import { expect, keepMessages, press, result, row, test, treeUrl } from './vivarium.ts';
+import { expect, keepMessages, press, result, row, searchField, test, treeUrl } from './vivarium.ts';
 
 const URL = 'jdbc:mysql://db-old.example.internal:3306/orders?useUnicode=true&characterEncoding=utf8';
 const cellOf = (page: Page, name: string) => page.locator(`[data-child="${name}"] [data-value]`);
@@ -54,7 +55,7 @@ test('cells are edited by keyboard, survive a reload, and are saved and undone t
   await page.keyboard.press('Escape');
   await page.reload();
   await expect(cells).toHaveText(['a → b', '1 → 2', 'app']);
-  await press(page, 'Save');
+  await press(page, 'Save all');
   await expect(page.getByText('Saved 2 values')).toBeVisible();
   await expect(cells).toHaveText(['b', '2', 'app']);
   await expect(page.getByRole('grid')).toBeFocused();
@@ -71,6 +72,7 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await vivarium.open(page, treeUrl('/app'));
   await expect(cellOf(page, 'level')).toHaveAttribute('data-editable', 'true');
   await page.getByRole('grid').focus();
+  await page.keyboard.press('ArrowRight');
   await page.keyboard.type('DEBUG\n');
   await page.keyboard.press('ArrowRight');
   await page.getByLabel('Value of pool').evaluate((input) => {
@@ -82,8 +84,8 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await page.keyboard.type('0');
   await expect(page.locator('.cm-line')).toHaveText(['# pool', 'min=1', 'max=20']);
   await other.setData('/app/level', 'WARN');
-  await expect(page.getByTestId('edits').getByRole('button', { name: 'Save' })).toBeDisabled();
-  await page.getByTestId('edits').getByRole('link').click();
+  await expect(page.getByTestId('edits')).toContainText('1 conflict');
+  await press(page, '1 is in app');
   await expect(cellOf(page, 'level')).toHaveText('WARN → DEBUG');
   await inBothStyles(page, async (style) => {
     if (style === 'Chinese, light') await page.setViewportSize(PHONE);
@@ -131,4 +133,99 @@ test('all of 150 filtered rows stay ticked in their versions after a look at one
   await press(page.getByTestId('selection'), 'Delete…');
   await expect(page.getByTestId('will-delete')).toContainText('149 znodes');
   await expect(page.locator('[data-what=changedSince]')).toHaveAttribute('data-path', '/app/job149');
+});
+
+test('a long value opens over the rows without moving them, and a click takes the keyboard @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await plant(other, { a: URL + URL, b: '1', c: '2', d: '3', e: 'orders ' });
+  await other.create('/app/gbk', Buffer.from('c5e4d6c3', 'hex'));
+  await page.setViewportSize(LAPTOP);
+  await vivarium.open(page, treeUrl('/app'));
+  await expect(cellOf(page, 'a')).toHaveAttribute('data-editable', 'true');
+  const before = await cellOf(page, 'e').boundingBox();
+  await cellOf(page, 'a').click({ delay: 80 });
+  expect(await cellOf(page, 'e').boundingBox()).toEqual(before);
+  await page.keyboard.type('x');
+  await cellOf(page, 'd').click({ delay: 80 });
+  await page.keyboard.type('4');
+  await searchField(page).click({ delay: 80 });
+  await expect(searchField(page)).toBeFocused();
+  expect(await cellOf(page, 'e').boundingBox()).toEqual(before);
+  await expect(page.locator('[data-value]')).toHaveText([/ → x$/, '1', '2', '3 → 4', 'orders·', '配置']);
+  await expect(cellOf(page, 'gbk')).toHaveAttribute('data-editable', 'false');
+
+  await vivarium.open(page, treeUrl('/app', '&tab=children'));
+  await page.setViewportSize(PHONE);
+  await cellOf(page, 'b').click();
+  await page.keyboard.insertText(URL);
+  for (const part of [page.getByLabel('Value of b'), page.getByRole('button', { name: 'Save all' })])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  expect(await page.locator('[data-long]').evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});
+
+test('cell and editor changes share one transaction, and a rejected save or undo changes nothing @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await plant(other, { a: '1' });
+  await other.create('/app/b', '2', { acl: [{ scheme: 'world', id: 'anyone', perms: 1 }] });
+  await other.create('/app/packed', gzipSync('port: 80\n'));
+  const versions = async () => {
+    await other.sync('/');
+    return Promise.all(
+      ['a', 'b', 'packed'].map(async (name) => (await other.exists(`/app/${name}`))?.version),
+    );
+  };
+  await keepMessages(page);
+  await vivarium.open(page, treeUrl('/app/packed'));
+  await page.locator('.cm-content[contenteditable=true]').click();
+  await page.keyboard.type('x: 1');
+  await row(page, '/app').click();
+  await cellOf(page, 'a').click();
+  await page.keyboard.type('10\n20\n');
+  await page.keyboard.press('Control+s');
+  await press(page, 'Save 3 changes');
+  await expect(page.getByTestId('save-failure')).toContainText(/^Nothing was changed.*\/app\/b was rejected/);
+  expect(await versions()).toEqual([0, 0, 0]);
+  await page.getByLabel('Include /app/b').click();
+  await press(page, 'Save 2 changes');
+  await expect(page.getByTestId('edits')).toContainText('1 unsaved change');
+  expect(await versions()).toEqual([1, 0, 1]);
+  const { data, stat } = await other.getData('/app/packed');
+  expect([String(gunzipSync(data!)), stat.mzxid]).toEqual([
+    'port: 80\nx: 1',
+    (await other.exists('/app/a'))?.mzxid,
+  ]);
+  await other.setData('/app/a', 'theirs');
+  await press(page, 'Undo');
+  await expect(page.getByTestId('toast')).toContainText(/Nothing was changed.*\/app\/a has since/);
+  expect(await versions()).toEqual([2, 0, 1]);
+});
+
+test('changes that are too large for one transaction are saved one after the other @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const text = 'a line of a large value\n'.repeat(25_000);
+  await plant(other, { a: text, b: text });
+  await vivarium.open(page, treeUrl('/app/a'));
+  for (const path of ['/app/a', '/app/b']) {
+    await row(page, path).click();
+    await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
+    await page.locator('.cm-line').first().click();
+    await page.keyboard.type('123');
+  }
+  await page.keyboard.press('Control+s');
+  await expect(page.getByTestId('review')).toContainText('too large for one transaction');
+  await page.getByLabel('Include /app/b').click();
+  for (const name of ['Save 1 change', 'Save all', 'Save']) await press(page, name);
+  await expect(page.getByTestId('edits')).toHaveCount(0);
+  await other.sync('/');
+  for (const path of ['/app/a', '/app/b'])
+    expect((await other.exists(path))?.dataLength).toBe(text.length + 3);
 });

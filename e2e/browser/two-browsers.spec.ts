@@ -14,17 +14,17 @@ test('two browsers that edit one node get a conflict, merge, and lose no text @c
   await editor(mine).fill('my line\nsecond line\n');
   await editor(theirs).fill('first line\ntheir line\n');
 
-  await theirs.getByRole('button', { name: 'Review' }).click();
-  await theirs.getByRole('button', { name: 'Save' }).click();
+  await theirs.getByRole('button', { name: 'Save all' }).click();
+  await theirs.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(theirs.getByTestId('node-version')).toHaveText('version 1');
   const conflict = mine.getByTestId('conflict');
   await expect(conflict).toContainText('it is at version 1, you started from version 0.');
   await expect(editor(mine)).toContainText('my line');
 
   await conflict.getByRole('button', { name: 'Keep my text and replace version 1' }).click();
-  await mine.getByRole('button', { name: 'Review' }).click();
+  await mine.getByRole('button', { name: 'Save all' }).click();
   await expect(mine.getByTestId('review')).toContainText('− version 1');
-  await mine.getByRole('button', { name: 'Save' }).click();
+  await mine.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(mine.getByTestId('node-version')).toHaveText('version 2');
   await expect(theirs.getByTestId('node-version')).toHaveText('version 2');
   await expect(editor(theirs)).toContainText('my line');

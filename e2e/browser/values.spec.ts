@@ -55,7 +55,10 @@ test('Latin-1 is edited only after a question, and never gets a character that i
   await expect(page.locator('#editor')).toBeFocused();
   await append(page, 'town=Zürich€');
   await expect(page.getByTestId('problem')).toContainText('Latin-1 has no character “€” (U+20AC, line 3)');
-  await expect(button(page, 'Review changes')).toBeDisabled();
+  await page.keyboard.press('Control+s');
+  await expect(page.getByTestId('review').getByTestId('problem')).toBeVisible();
+  await expect(button(page, 'Save')).toBeDisabled();
+  await page.keyboard.press('Escape');
   await page.keyboard.press('Backspace');
   await page.keyboard.press('Control+s');
   await save(page, 1);
@@ -158,7 +161,7 @@ test('a phone shows the warning about a broken text together with the operation 
     await expect(editor(page)).toBeVisible();
     await expect(page.getByText('Ctrl+S')).toBeHidden();
     await append(page, typed);
-    await button(page, 'Review changes').click();
+    await button(page, 'Save all').click();
     await expect(page.getByTestId('problem')).toContainText(warning);
     for (const part of [page.getByTestId('problem'), button(page, 'Save')]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });

@@ -82,7 +82,7 @@ test('XML is formatted as an edit, and the root can be copied @release', async (
 }) => {
   await other.create('/xml', '<a><b> c </b></a>');
   await vivarium.open(page, treeUrl('/xml'));
-  for (const name of ['Format XML', 'Review changes', 'Save'])
+  for (const name of ['Format XML', 'Save all', 'Save'])
     await page.getByRole('button', { name, exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   await row(page, '/').click({ button: 'right' });

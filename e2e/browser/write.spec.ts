@@ -44,9 +44,9 @@ test('a conflict keeps the text that was typed', async ({ page, vivarium, other 
   await expect(conflict).toContainText('it is at version 1, you started from version 0.');
   await expect(editor(page)).toHaveText('mine');
   await conflict.getByRole('button', { name: 'Keep my text and replace version 1' }).click();
-  await page.getByRole('button', { name: 'Review' }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
   await expect(page.getByTestId('review')).toContainText('− version 1');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 2');
   expect(Buffer.from((await other.getData('/conflict')).data ?? []).toString()).toBe('mine');
 });
@@ -56,8 +56,8 @@ test('a reload before the answer to a save shows no conflict @ci', async ({ page
   await vivarium.open(page, treeUrl('/unanswered'));
   await editor(page).fill('mine');
   await page.route('**/tree/set', () => other.setData('/unanswered', 'mine'));
-  await page.getByRole('button', { name: 'Review' }).click();
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   await page.reload();
   await expect(page.getByText('Version 1 already has your changes')).toBeVisible();
@@ -111,10 +111,10 @@ test('edits of different lines by two users are merged without a loss @ci', asyn
   await expect(conflict.getByTestId('theirs')).toContainText('theirs');
   await expect(conflict.getByTestId('mine')).toContainText('mine');
   await conflict.getByRole('button', { name: 'Merge both' }).click();
-  await page.getByRole('button', { name: 'Review' }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
   await page.getByText('Add a reason or ticket').click();
   await page.getByLabel('Reason').fill('both were right');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 2');
   const { data } = await other.getData('/merge');
   expect(Buffer.from(data ?? []).toString()).toBe('mine\ntwo\nthree\nfour\ntheirs');
@@ -291,7 +291,7 @@ test('no data and empty data are shown apart, and a restored version keeps the d
   await expect(page.getByTestId('history')).toContainText('This version has no data (null).');
   await page.getByRole('button', { name: 'Restore this version…' }).click();
   await expect(page.getByTestId('review')).toContainText(/· 0 .*Your change · no data \(null\)/);
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('guess')).toHaveText('no data (null)');
   await other.sync('/bare');
   expect((await other.getData('/bare')).data).toBeNull();

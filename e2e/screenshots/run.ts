@@ -52,10 +52,10 @@ async function takeEdit(page: Page, origin: string): Promise<void> {
   await page.goto(`${origin}/c/local/tree?path=/demo/config/app.json`);
   const settings = { workers: 8, timeoutMs: 1_500, logLevel: 'debug' };
   await page.getByLabel('Data of the node, editable').fill(`${JSON.stringify(settings, null, 2)}\n`);
-  await page.getByRole('button', { name: 'Review changes' }).click();
+  await page.getByRole('button', { name: 'Save all' }).click();
   await page.getByTestId('review').waitFor();
   await capture(page, 'tree');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.getByRole('button', { name: 'Undo' }).first().waitFor();
 }
 

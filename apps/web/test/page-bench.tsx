@@ -10,7 +10,9 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { FAULT_TEXTS, type Fault, type GuardView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { onTestFinished, vi } from 'vitest';
+import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
 import { createQueryClient } from '../src/shared/api/query-client.ts';
+import { changes } from '../src/shared/stores/changes.ts';
 import { type Live, live } from '../src/shared/stores/live.ts';
 import { toast } from '../src/shared/ui/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
@@ -52,6 +54,7 @@ export class PageBench {
   /** Answers by route, as JSON or as a `Response`. Other requests stay pending. */
   readonly answers: Record<string, (query: URLSearchParams) => unknown> = {
     '/applications/meaning': () => ({ own: null, below: [] }),
+    '/undo/forecast': () => ({ warning: null }),
   };
   readonly #history = createMemoryHistory();
 
@@ -64,6 +67,9 @@ export class PageBench {
     report({ link: { state: 'live' }, ensemble: ensemble(), guard: OPEN });
     onTestFinished(() => {
       cleanup();
+      // With no view left, this empties the store of znodes.
+      changes.tell({ kind: 'reread' });
+      savingDrafts.set(new Map());
       live.set(initial);
       toast.set(null);
       vi.useRealTimers();

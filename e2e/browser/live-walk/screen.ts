@@ -35,7 +35,7 @@ function inPage() {
     tabCount: count(text('[role=tablist]')),
     version: text('[data-testid=node-version]'),
     value: all('.cm-placeholder').length > 0 ? '' : text('.cm-content'),
-    hasDraft: main.includes('Unsaved changes'),
+    hasDraft: all('[data-testid=editor-state]:not([data-state=clean])').length > 0,
     stat: Object.fromEntries(all('[data-stat]').map((each) => [each.dataset.stat, each.textContent])),
     aclEntries: all('[data-testid=acl-perms]').length,
     table:

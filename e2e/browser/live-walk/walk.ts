@@ -194,14 +194,15 @@ export class Walk {
       expect(new URL(page.url()).searchParams.get('path')).toBe(this.#root);
     }).toPass({ timeout: 2 * QUIET_MS });
     await page.locator('.cm-content[contenteditable=true]').fill(value);
-    for (const name of ['Review changes', 'Save'])
-      await page.getByRole('button', { name, exact: true }).click();
+    for (const name of ['Save all', 'Save']) await page.getByRole('button', { name, exact: true }).click();
     // Another walk may kill the leader during the write, and the page then offers no undo.
     const undo = page.getByRole('button', { name: 'Undo', exact: true });
     await (this.#site.killLeader ? undo.or(page.getByRole('alert')) : undo).first().waitFor();
+    // The review of a failed save stays open.
+    if (await page.getByTestId('review').isVisible()) await page.keyboard.press('Escape');
     if (!isUndone || !(await this.#click('button', '^Undo$'))) return;
     // An undo that arrived during the next edit would be a conflict.
-    await page.getByText(/^(Undone|Not undone)/).waitFor();
+    await page.getByText(/^(Undone|Not undone|Nothing was changed)/).waitFor();
     this.#count('undos', 1);
   }
 

@@ -18,8 +18,8 @@ test('the first change of a znode that is older than the history shows the old d
     await expect(page.getByTestId('data-source-observer-tap')).toHaveAttribute('data-state', 'on');
     await vivarium.open(page, treeUrl('/older'));
     await editor(page).fill('second');
-    await page.getByRole('button', { name: 'Review' }).click();
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save all' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await expect(page.getByTestId('node-version')).toHaveText('version 1');
 
     await page.getByRole('tab', { name: 'History' }).click();

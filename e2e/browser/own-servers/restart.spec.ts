@@ -28,7 +28,7 @@ test('after a server restart an open page keeps its draft and shows the changes 
     await editor(page).fill('typed before the restart');
     await first.stop();
     await expect(page.getByRole('alert').filter({ hasText: 'Vivarium server unreachable' })).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Review' })).toBeDisabled();
+    await expect(page.getByRole('button', { name: 'Save all' })).toBeDisabled();
     await expect(editor(page)).toHaveText('typed before the restart');
 
     second = await Vivarium.on(Number(new URL(first.origin).port), first.dataDir, ['--no-demo']);
@@ -44,8 +44,8 @@ test('after a server restart an open page keeps its draft and shows the changes 
     await expect(page.getByRole('alert')).toHaveCount(0);
     await expect(row(page, '/kept/meanwhile')).toBeVisible();
     await expect(editor(page)).toHaveText('typed before the restart');
-    await page.getByRole('button', { name: 'Review' }).click();
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save all' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await expect(page.getByTestId('node-version')).toHaveText('version 1');
   } finally {
     await second?.stop();

@@ -25,7 +25,7 @@ test('says so when it falls behind on a slow link, keeps the open znode current,
     }
     await editor(page).fill('edited');
     await editor(page).press('Control+s');
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     await expect(page.getByTestId('node-version')).toHaveText('version 3');
   } finally {
     await client.close();

@@ -105,7 +105,7 @@ async function connectAndEdit(page: Page, url: string): Promise<void> {
   await row(page, '/flag').click();
   await expect(page.locator('.cm-content')).toHaveText('before');
   await page.locator('.cm-content').fill('after');
-  await press(page, 'Review changes');
+  await press(page, 'Save all');
   await press(page, 'Save');
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
 }

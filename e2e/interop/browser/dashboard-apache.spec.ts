@@ -45,9 +45,9 @@ test('a znode is edited against its version @release', async ({ page }) => {
   const text = `written over version ${version}`;
   await expect(page.getByTestId('node-version')).toHaveText(`version ${version}`);
   await editor(page).fill(text);
-  await page.getByRole('button', { name: 'Review changes', exact: true }).click();
+  await page.getByRole('button', { name: 'Save all', exact: true }).click();
   await expect(page.getByTestId('review')).toContainText(`− version ${version}`);
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText(`version ${version + 1}`);
   // Leaving before the answer would keep the draft, which the next visit would show as a conflict.
   const state = page.getByTestId('editor-state');

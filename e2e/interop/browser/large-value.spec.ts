@@ -53,7 +53,7 @@ test('a value of 5 MB is opened, edited, deleted, undone and restored, byte for 
   await editor(page).focus();
   await page.keyboard.press('Control+End');
   await page.keyboard.insertText('last');
-  await press('Review changes');
+  await press('Save all');
   await press('Save');
   await expect.poll(stored).toBe(hashOf(`${TEXT}last`));
   await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');

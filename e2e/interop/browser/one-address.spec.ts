@@ -87,7 +87,7 @@ async function edit(page: Page, set: StatefulSet, value: string): Promise<void> 
   await row(page, '/flag').click();
   await expect(page.locator('.cm-content')).toHaveText(before.text);
   await page.locator('.cm-content').fill(value);
-  await press(page, 'Review changes');
+  await press(page, 'Save all');
   await press(page, 'Save');
   await expect(page.getByTestId('node-version')).toHaveText(`version ${before.version + 1}`);
   expect((await read()).text).toBe(value);

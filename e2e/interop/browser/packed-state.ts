@@ -28,9 +28,9 @@ export async function editPackedState(page: Page, vivarium: Vivarium, other: Zoo
   await line.click();
   for (const key of ['End', 'ArrowLeft', 'ArrowLeft', 'Control+Backspace']) await page.keyboard.press(key);
   await page.keyboard.type('down');
-  await page.getByRole('button', { name: 'Review changes', exact: true }).click();
+  await page.getByRole('button', { name: 'Save all', exact: true }).click();
   await expect(page.getByTestId('diff').locator('mark').last()).toHaveText('down');
-  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');
   await other.sync(PATH);
   const saved = Buffer.from((await other.getData(PATH)).data ?? []);

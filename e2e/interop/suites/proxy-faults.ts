@@ -43,7 +43,7 @@ export async function checkProxyFaults(report: SuiteReport, page: Page, member: 
   const review = async (name: string, text: string): Promise<void> => {
     await page.goto(`${origin}/c/one/tree?path=/${name}`);
     await page.locator('.cm-content[contenteditable=true]').fill(text);
-    await page.getByRole('button', { name: 'Review changes' }).click();
+    await page.getByRole('button', { name: 'Save all' }).click();
   };
   const save = () => page.getByRole('button', { name: 'Save', exact: true }).click();
   const saved = () => expect(page.getByTestId('node-version')).toHaveText('version 1');

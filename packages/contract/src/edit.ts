@@ -1,5 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
+import { EDITS_MAX } from './limits.ts';
 import { planTicks } from './plan-ticks.ts';
 import { base64Bytes, closed, hex64, version, znodePath } from './scalars.ts';
 
@@ -9,10 +10,23 @@ import { base64Bytes, closed, hex64, version, znodePath } from './scalars.ts';
  */
 export const editPlanBody = Type.Object(
   {
-    edits: Type.Array(Type.Object({ path: znodePath, data: base64Bytes, czxid: hex64, version }, closed), {
-      minItems: 1,
-      maxItems: 1_000,
-    }),
+    edits: Type.Array(
+      Type.Object(
+        {
+          path: znodePath,
+          data: base64Bytes,
+          /** With empty `data`: stores no data (null). */
+          isNull: Type.Optional(Type.Boolean()),
+          czxid: hex64,
+          version,
+        },
+        closed,
+      ),
+      {
+        minItems: 1,
+        maxItems: EDITS_MAX,
+      },
+    ),
   },
   closed,
 );

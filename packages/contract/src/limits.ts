@@ -103,6 +103,8 @@ export const LISTING_PAGE = 100;
 /** Most children that a selection names one by one, and the largest request that contains one, bytes. */
 export const SELECTED_NAMES_MAX = 10_000;
 export const SELECTION_BYTES_MAX = 4_194_304;
+/** Most values that one transaction saves. */
+export const EDITS_MAX = 1_000;
 export const UNCHANGED_DAYS_MAX = 36_500;
 /** Default and highest rate limit of a clean-up, deletes per second. */
 export const CLEANUP_RATE = 500;

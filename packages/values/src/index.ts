@@ -1,9 +1,10 @@
 export { contentOf, type Decoded, decode, isEncoded, STEPS_MAX, UNPACKED_MAX } from './chain.ts';
-export { latin1, utf8 } from './charsets.ts';
+export { gbk, latin1, utf8 } from './charsets.ts';
 export { compareValues } from './compare.ts';
 export { isGzip, isZlib, openGzip, openZlib } from './deflate.ts';
 export { isText } from './detect.ts';
 export { FORMATS, type Format, type Language, languageOf } from './formats.ts';
+export { guessCharset } from './guess-charset.ts';
 export { asciiOf, bytesOfHex, HEX_LINE_BYTES, hexOf, integersOf } from './hex.ts';
 export { javaOutline } from './java-outline.ts';
 export { isJson, layOutJson, layOutValidJson } from './json/json-layout.ts';
@@ -31,6 +32,7 @@ export {
   type Opened,
   openValue,
   replacement,
+  stepsOf,
   viewOf,
 } from './view.ts';
 export { ZipWriter } from './zip-writer.ts';

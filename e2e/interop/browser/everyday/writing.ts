@@ -8,7 +8,7 @@ async function retype(user: User, path: string, end: string, typed: string): Pro
   await user.page.keyboard.press('End');
   for (const _ of end) await user.page.keyboard.press('Backspace');
   await user.page.keyboard.insertText(typed);
-  await user.press('Review changes');
+  await user.press('Save all');
   await user.press('Save');
 }
 
@@ -45,7 +45,7 @@ export const WRITING: Tasks = {
     await user.press('redis-a');
     await user.page.keyboard.type('redis-b\n6380');
     await user.page.keyboard.press('Control+s');
-    await user.press('Save 2 values', user.dialog);
+    await user.press('Save 2 changes', user.dialog);
     await user.stored('/redis/host', 'redis-b');
     await user.stored('/redis/port', '6380');
     expect((await user.other.exists('/redis/host'))?.mzxid).toBe(

@@ -147,8 +147,7 @@ async function useDashboard(
       await page.goto(`${url}c/orders/tree?path=/flag`);
       await expect(page.locator('.cm-content')).toHaveText('before');
       await page.locator('.cm-content').fill('after');
-      for (const name of ['Review changes', 'Save'])
-        await page.getByRole('button', { name, exact: true }).click();
+      for (const name of ['Save all', 'Save']) await page.getByRole('button', { name, exact: true }).click();
       await expect(page.getByTestId('node-version')).toHaveText('version 1');
       expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('after');
       await other.delete('/flag');

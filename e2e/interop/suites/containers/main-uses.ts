@@ -69,8 +69,7 @@ export async function checkMainUses(
     await open(page, 'tree?path=/flag');
     await expect(page.locator('.cm-content')).toHaveText('before');
     await page.locator('.cm-content').fill('after');
-    for (const name of ['Review changes', 'Save'])
-      await page.getByRole('button', { name, exact: true }).click();
+    for (const name of ['Save all', 'Save']) await page.getByRole('button', { name, exact: true }).click();
     await expect(page.getByTestId('node-version')).toHaveText('version 1');
     expect(await engine.shell(`${members.cli} get /flag`)).toMatch(/^after$/m);
   });

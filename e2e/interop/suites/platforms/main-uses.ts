@@ -51,7 +51,7 @@ export async function checkMainUses(
       await click({ css: '.cm-content[contenteditable=true] .cm-line' });
       await browser.actions().sendKeys(END_KEY, ' and after').perform();
       await expectTexts('.cm-content').toEqual(['before and after']);
-      await press('Review changes');
+      await click({ css: '#save-all:enabled' });
       await press('Save');
       await expectTexts('[data-testid=node-version]').toEqual(['version 1']);
       expect(Buffer.from((await other.getData('/flag')).data ?? []).toString()).toBe('before and after');

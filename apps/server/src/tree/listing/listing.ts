@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   type ChildColumn,
@@ -11,6 +12,7 @@ import {
   SELECTED_NAMES_MAX,
 } from '@vivarium/contract';
 import { compareNames, containsOrFits, hex64, joinPath, nameMatcher, type Stat } from '@vivarium/jute';
+import { gbk, guessCharset } from '@vivarium/values';
 import type { Hides } from '../masked-tree.ts';
 import { isSession } from '../node-kind.ts';
 import { ChangeTimes } from './change-times.ts';
@@ -136,7 +138,7 @@ export class Listing {
     const hasText = (child: Child): boolean => {
       if (text === '' || matches(child.name)) return true;
       const value = this.#value(child);
-      if (value !== null && fits(value.toString())) return true;
+      if (value !== null && fits((isUtf8(value) ? null : gbkTextOf(value)) ?? value.toString())) return true;
       if (value === null || value.length < (child.stat?.dataLength ?? 0)) counts.unsearched += 1;
       return false;
     };
@@ -279,7 +281,7 @@ export function previewOf(value: Uint8Array, { dataLength }: Stat): Pick<Listing
   return lines > 1 ? { text, lines } : { text };
 }
 
-/** Returns the beginning of a value; null unless it is UTF-8 without control characters. */
+/** Returns the beginning of a value; null unless it is UTF-8 or GBK without control characters. */
 export function beginningOf(value: Uint8Array): string | null {
   const start = value.subarray(0, SHOWN_BYTES);
   if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return null;
@@ -288,8 +290,16 @@ export function beginningOf(value: Uint8Array): string | null {
     return new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: start.length === SHOWN_BYTES });
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
-    return null;
+    // The cut may have split the last character.
+    return gbkTextOf(start) ?? (start.length === SHOWN_BYTES ? gbkTextOf(start.subarray(0, -1)) : null);
   }
+}
+
+function gbkTextOf(bytes: Uint8Array): string | null {
+  const guess = guessCharset(bytes);
+  const text = guess?.step === 'gbk' && guess.isSure ? gbk.decode(bytes) : null;
+  // The page takes a text with the value's length for UTF-8, and would save it as such.
+  return text !== null && Buffer.byteLength(text) > bytes.length ? text : null;
 }
 
 async function inSlices<T>(all: readonly T[], visit: (each: T) => void): Promise<void> {

@@ -47,7 +47,7 @@ export async function planEdit({ job, tools, draft }: Planning<'editPlan' | 'edi
 
 /** Returns the step of an edit, or the code that says why there is none. */
 async function stepOf(
-  { path, data, czxid, version }: EditPlanBody['edits'][number],
+  { path, data, isNull, czxid, version }: EditPlanBody['edits'][number],
   node: Live,
   checks: StepChecks,
 ): Promise<ChangeStep | string> {
@@ -70,7 +70,7 @@ async function stepOf(
     op: 'change',
     path,
     expects: contentOf(node.stat),
-    data: { before: oldValueOf(before, after), after: data },
+    data: { before: oldValueOf(before, after), after: isNull && data === '' ? null : data },
     isAtomic: true,
     // The request for the job confirms the protected path of each znode.
     ...warned(warnings.filter((warning) => warning !== 'belowProtected')),

@@ -118,6 +118,12 @@ it('undoes nothing once one of the saved values has changed again', async () => 
   expect([(await undo(job)).state, await readBoth()]).toEqual(['failed', 'new,theirs']);
 });
 
+it('stores null and empty data apart in one transaction', async () => {
+  const edits = (await editsOf('')).map((edit) => ({ ...edit, isNull: edit.path === host }));
+  await save(await asker.run('/api/bulk/edit-plan', { edits }));
+  expect([(await zk.getData(host)).data, (await zk.getData(port)).data?.length]).toEqual([null, 0]);
+});
+
 it('refuses values that fit a request only one by one', async () => {
   expect((await preview('x'.repeat(600_000))).fault).toMatchObject({
     code: 'TOO_LARGE',

@@ -15,8 +15,8 @@ import { asked, type NodeAct } from './actions/asked.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import { useLiveNode } from './node/use-live-node.ts';
+import { SaveBar } from './save/save-bar.tsx';
 import { SelectionBar } from './selection/selection-bar.tsx';
-import { EditBar } from './sheet/edit-bar.tsx';
 import { TreePane } from './tree-pane.tsx';
 import { TreeEvents } from './workbench/tree-events.tsx';
 import { resultsSlot, Workbench } from './workbench/workbench.tsx';
@@ -102,7 +102,7 @@ function LiveTreePage() {
               />
             )}
             <SelectionBar />
-            <EditBar />
+            <SaveBar />
           </>
         }
         below={

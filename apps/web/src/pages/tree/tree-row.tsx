@@ -43,7 +43,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
   // Only its table knows which rows such a selection has.
   const hasNoBox = useStore(selected, (now) => now.all !== undefined);
   const isPast = row.since !== undefined;
-  const hasDraft = useHasDraft(row.path) && !isPast;
+  const hasDraft = useHasDraft(row.path, !row.open) && !isPast;
   const isBookmarked = useIsBookmarked(row.path);
   const openMenu = (event: MouseEvent): void => {
     event.preventDefault();

@@ -64,6 +64,10 @@ export const en = {
     `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again, and is too large to be undone in turn.`,
   'undo.final': 'Not undone yet: this undo is too large to be undone in turn.',
   'undo.anyway': 'Undo anyway',
+  'undo.conflict': ({ path }) =>
+    `Nothing was changed. The undo was rejected because ${path} has since been modified or deleted.`,
+  'undo.rejected': ({ path, code, meaning }) =>
+    `Nothing was changed. The undo was rejected at ${path}. ${code}: ${meaning}`,
   undone: 'Undone',
   'undo.incomplete': 'Not everything was undone. Changes, under Activity, shows what was left, and why.',
   undoing: 'Undo started. Changes, under Activity, shows its progress.',

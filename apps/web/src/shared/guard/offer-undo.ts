@@ -1,11 +1,14 @@
-import type { JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
+import type { Fault, JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { readUndo, sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
-import { live } from '../stores/live.ts';
+import { readable } from '../path.ts';
 import { say } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
+import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';
+
+const CONFLICT_CODES: readonly string[] = ['BADVERSION', 'RECREATED', 'NONODE'];
 
 /**
  * Shows a message about a finished write, with an Undo button for ten seconds. The undo fails if the node has changed
@@ -14,7 +17,17 @@ import { useGuardTexts } from './en.ts';
 export function useOfferUndo() {
   const t = useGuardTexts();
   const faultText = useFaultText();
-  return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}): void => {
+  const rejectionText = (path: string, fault: Fault, code: string = fault.code): string =>
+    CONFLICT_CODES.includes(code)
+      ? t('undo.conflict', { path: readable(path) })
+      : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning });
+  const outcomeText = async (job: JobView): Promise<string> => {
+    if (job.state === 'done' && job.fault === null) return t('undone');
+    if (job.fault === null || !wroteNothing(job)) return t('undo.incomplete');
+    const [culprit] = await failedItemsOf(job);
+    return rejectionText(culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
+  };
+  return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {
     if (!offer) {
       say(text);
       return;
@@ -35,26 +48,14 @@ export function useOfferUndo() {
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
         if (job === null) return;
-        const { state, fault } = await endOf(job);
-        say(t(state === 'done' && fault === null ? 'undone' : 'undo.incomplete'));
+        say(await outcomeText(await endOf(job)), null, UNDO_OFFER_MS);
       } catch (error) {
         const fault = faultOf(error);
-        say(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
+        if (path !== undefined && !isOutcomeUnknown(fault))
+          say(rejectionText(path, fault), null, UNDO_OFFER_MS);
+        else say(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
       }
     };
     say(text, { text: t('undo'), run: () => void undo(false) }, UNDO_OFFER_MS);
   };
-}
-
-function endOf(id: string): Promise<JobView> {
-  return new Promise((resolve) => {
-    const check = (): void => {
-      const ended = live.get().jobs.find((job) => job.id === id && job.endedAtMs !== null);
-      if (ended === undefined) return;
-      unsubscribe();
-      resolve(ended);
-    };
-    const unsubscribe = live.subscribe(check);
-    check();
-  });
 }

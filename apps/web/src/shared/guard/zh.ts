@@ -58,6 +58,8 @@ export const zh: Record<keyof typeof en, Message> = {
     `尚未撤销：撤销会重新放宽 ${n} 个节点的 ACL，而且数据太大，执行后无法再撤销。`,
   'undo.final': '尚未撤销：涉及的数据太大，执行后无法再撤销。',
   'undo.anyway': '仍然撤销',
+  'undo.conflict': ({ path }) => `未更改任何数据。${path} 此后已被修改或删除，因此无法撤销。`,
+  'undo.rejected': ({ path, code, meaning }) => `未更改任何数据。撤销 ${path} 时被拒绝。${code}：${meaning}`,
   undone: '已撤销',
   'undo.incomplete': '未能全部撤销，详情和原因见“活动”的“变更”页。',
   undoing: '已开始撤销，可在“活动”的“变更”页查看进度。',

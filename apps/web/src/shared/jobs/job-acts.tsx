@@ -11,6 +11,7 @@ import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
 import { cancelSentence, neededPaths } from './job-words.ts';
 import css from './jobs.module.css';
+import { isRejectedTransaction } from './outcome.ts';
 import { ResumeDialog } from './resume-dialog.tsx';
 import { useDownload } from './use-download.ts';
 import { useJobSubmit, useUndoState } from './use-job.ts';
@@ -71,8 +72,11 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
           {undone === null ? t('undo', { n: undo.writes }) : t('undo.rest')}
         </Button>
       )}
-      {/* A resumed job carries out the same plan, so it cannot get past a changed subtree. */}
-      {job.canResume && job.fault?.code !== 'SUBTREE_CHANGED' ? (
+      {/* A resumed job carries out the same plan, so it cannot get past a changed subtree. A save is repeated in Tree. */}
+      {job.canResume &&
+      job.kind !== 'edit' &&
+      !isRejectedTransaction(job) &&
+      job.fault?.code !== 'SUBTREE_CHANGED' ? (
         <Button look="primary" block={editBlock} onClick={() => setAsked('resume')}>
           {t('resume')}
         </Button>

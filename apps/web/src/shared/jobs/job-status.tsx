@@ -10,7 +10,7 @@ import { JobCounts } from './job-counts.tsx';
 import { PlanFacts } from './job-plan.tsx';
 import { countersOf, isHeld, stateKey } from './job-words.ts';
 import css from './jobs.module.css';
-import { resultCounts } from './outcome.ts';
+import { isRejectedTransaction, resultCounts } from './outcome.ts';
 import { isPreview, sumOf } from './plan-counts.ts';
 import { PlanView } from './plan-view.tsx';
 import { useUndoState } from './use-job.ts';
@@ -59,6 +59,7 @@ function Outcome({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
   const counts = resultCounts(job);
   if (isPreview(job.kind) && job.state !== 'failed') return <JobCounts counts={counts} />;
+  if (isRejectedTransaction(job) && job.items > 0) return <p className={css.warn}>{t('edit.rejected')}</p>;
   const isOver = job.endedAtMs !== null;
   const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;

@@ -1,4 +1,5 @@
 import type { Fault, JobItem, JobView } from '@vivarium/contract';
+import { wroteNothing } from '../guard/write-outcome.ts';
 import { type Counts, sumOf } from './plan-counts.ts';
 
 /** Codes with which a job lists a znode that has changed since its plan. */
@@ -45,4 +46,10 @@ export function isOutdated(job: JobView | undefined, refusal: Fault | null): boo
   const code = (refusal ?? job?.fault)?.code;
   if (code === 'SUBTREE_CHANGED' || code === 'PLAN_NOT_READY') return true;
   return job !== undefined && job.endedAtMs !== null && sumOf(job.counts, 'changedSince') > 0;
+}
+
+/** Whether a job is a save, or the undo of one, that was rejected as a whole. */
+export function isRejectedTransaction(job: JobView): boolean {
+  const isTransaction = job.kind === 'edit' || (job.kind === 'undo' && sumOf(job.counts, 'kept') > 0);
+  return isTransaction && job.state === 'failed' && wroteNothing(job);
 }

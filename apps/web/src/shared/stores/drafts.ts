@@ -1,5 +1,8 @@
+import { useMemo } from 'react';
 import { tabStorage } from '../browser-storage.ts';
+import { compareNames, isWithin } from '../path.ts';
 import { createStore, useStore } from '../store.ts';
+import { usePastMoment } from '../url/past-moment.ts';
 import type { View } from '../url/tree-search.ts';
 import { keyHere } from '../wire/address.ts';
 
@@ -14,27 +17,37 @@ export interface Draft {
   readonly baseIsNull?: boolean;
   readonly baseVersion: number;
   readonly baseCzxid: string;
-  /** Set if the edit was made in a row of a table. Such edits are saved together. */
-  readonly isInRow?: true;
-  /** Of such an edit: what another client has stored since; null if it has deleted the znode. */
-  readonly theirs?: StoredValue | null;
+  /** The stored bytes in base64, if the view has decoding steps. Encoding needs their headers and options. */
+  readonly baseData?: string | undefined;
 }
 
-export interface StoredValue {
-  /** Null unless the whole value is known, and is one line of text. */
-  readonly text: string | null;
-  readonly czxid: string;
-  readonly version: number;
-}
+/** Drafts by path. */
+export type DraftMap = ReadonlyMap<string, Draft>;
 
 /** A draft with more characters than this is kept only in memory and does not survive a reload. */
 const KEPT_CHARS_MAX = 1_048_576;
 const PREFIX = `${keyHere('vivarium.draft')} `;
 
-/** The paths that have a draft. It is another set after each change of an edit in a row. */
+/** The paths that have a draft, with the most recently edited one last. It is a new set after each edit. */
 export const edited = createStore<ReadonlySet<string>>(new Set(keptPaths()));
 
-export const useHasDraft = (path: string): boolean => useStore(edited, (paths) => paths.has(path));
+export function useHasDraft(path: string, includesDescendants = false): boolean {
+  return useStore(edited, (paths) =>
+    includesDescendants ? [...paths].some((each) => isWithin(each, path)) : paths.has(path),
+  );
+}
+
+/** Returns the draft of a znode. A page that shows the past has none. */
+export function useDraftOf(path: string): Draft | undefined {
+  const isLive = usePastMoment() === null;
+  return useStore(edited, (paths) => (isLive && paths.has(path) ? drafts.get(path) : undefined));
+}
+
+/** Returns all drafts, sorted by path. */
+export function useDrafts(): DraftMap {
+  const paths = useStore(edited, (now) => now);
+  return useMemo(() => drafts.pick([...paths].sort(compareNames)), [paths]);
+}
 
 function keptPaths(): string[] {
   return tabStorage.keys().flatMap((key) => (key.startsWith(PREFIX) ? key.slice(PREFIX.length) : []));
@@ -49,15 +62,23 @@ class Drafts {
     return this.#drafts.get(path) ?? this.#read(path);
   }
 
+  pick(paths: readonly string[]): DraftMap {
+    return new Map(
+      paths.flatMap((path) => {
+        const draft = this.get(path);
+        return draft === undefined ? [] : [[path, draft] as const];
+      }),
+    );
+  }
+
   set(path: string, draft: Draft): void {
-    const isInRow = draft.isInRow ?? this.get(path)?.isInRow;
     this.#drafts.set(path, draft);
-    this.#unkept.add(path);
-    if (isInRow || !edited.get().has(path)) edited.set(new Set(edited.get()).add(path));
     // An older copy must not come back after a reload, as if it were the whole draft.
     tabStorage.remove(PREFIX + path);
-    if (draft.text.length + draft.baseText.length > KEPT_CHARS_MAX) return;
-    if (tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
+    const fits = draft.text.length + draft.baseText.length <= KEPT_CHARS_MAX;
+    if (fits && tabStorage.set(PREFIX + path, JSON.stringify(draft))) this.#unkept.delete(path);
+    else this.#unkept.add(path);
+    edited.set(new Set([...edited.get()].filter((each) => each !== path)).add(path));
   }
 
   delete(path: string): void {
@@ -82,5 +103,5 @@ class Drafts {
 
 export const drafts = new Drafts();
 
-// Make the browser ask before it drops a draft, also while another znode is shown.
-globalThis.addEventListener?.('beforeunload', (event) => drafts.isSomeUnkept() && event.preventDefault());
+// Closing the tab drops the drafts, and a page cannot tell that from a reload.
+globalThis.addEventListener?.('beforeunload', (event) => edited.get().size > 0 && event.preventDefault());

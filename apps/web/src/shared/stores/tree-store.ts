@@ -1,12 +1,13 @@
-import type { ChildrenPage, ChildrenQuery, StatView } from '@vivarium/contract';
+import type { ChildrenPage, ChildrenQuery } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
 import { fetchChildLists, fetchChildren } from '../api/tree.ts';
-import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
+import { compareNames, isWithin, joinPath, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
 import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 import { type ZnodeNews, ZnodeView } from './znode-view.ts';
+import { znodes } from './znodes.ts';
 
 /** Query parameters that request each sort order from the server. */
 const ORDERS: Readonly<Record<ChildrenOrder, Pick<ChildrenQuery, 'order' | 'descending'>>> = {
@@ -29,9 +30,10 @@ const KEPT_LISTS_MAX = 100;
 const SHOW_MS = 80;
 
 /** A change to a znode or one of its children that arrived while the list of children was being fetched. */
-type Missed =
-  | { readonly kind: 'created' | 'deleted' | 'children'; readonly path: string }
-  | { readonly kind: 'stat'; readonly path: string; readonly stat: StatView | null };
+interface Missed {
+  readonly kind: 'created' | 'deleted' | 'children';
+  readonly path: string;
+}
 
 /** A pending request for children. `missed` holds the changes received meanwhile, which the response may lack. */
 interface Load {
@@ -123,19 +125,20 @@ export class TreeStore {
 
   /** Reads a single row. Paging up to it could take hundreds of requests, and a read for each sibling. */
   async #pin(path: string): Promise<void> {
-    const load: Load = { path, missed: [] };
-    this.#loads.add(load);
     try {
       this.model.pin(path, await this.#fetch(path, undefined));
-      for (const missed of load.missed)
-        if (missed.kind === 'stat') this.model.missedStat(missed.path, missed.stat);
+      this.#applyStoredStats([path]);
     } catch (error) {
       const { code } = faultOf(error);
       if (code === 'NOAUTH' || code === 'NONODE')
         this.model.pin(path, code === 'NOAUTH' ? { stat: null } : null);
-    } finally {
-      this.#loads.delete(load);
     }
+  }
+
+  /** Updates the rows of a response that the stream has overtaken. */
+  #applyStoredStats(paths: readonly string[]): void {
+    if (this.#at !== null) return;
+    for (const path of paths) this.model.missedStat(path, znodes.get(path)?.stat ?? null);
   }
 
   async open(path: string): Promise<void> {
@@ -257,10 +260,14 @@ export class TreeStore {
       this.model.page(page, after, Date.now());
       this.readAtMs.set(page.readAtMs);
       for (const missed of load.missed) {
-        if (missed.kind === 'stat') this.model.missedStat(missed.path, missed.stat);
-        else if (missed.kind === 'children') void this.reload(path);
+        if (missed.kind === 'children') void this.reload(path);
         else this.model[missed.kind](missed.path, Date.now());
       }
+      const named = [
+        ...page.rows.map(({ name }) => joinPath(path, name)),
+        ...load.missed.map((each) => each.path),
+      ];
+      this.#applyStoredStats([path, ...named]);
       this.#settle();
       return page;
     } catch (error) {
@@ -278,8 +285,7 @@ export class TreeStore {
    */
   #noteMissed(change: Missed): void {
     const parent = change.kind === 'children' ? change.path : parentOf(change.path);
-    for (const { path, missed } of this.#loads)
-      if (path === parent || (path === change.path && change.kind === 'stat')) missed.push(change);
+    for (const { path, missed } of this.#loads) if (path === parent) missed.push(change);
   }
 
   #change(news: ZnodeNews): void {
@@ -297,7 +303,6 @@ export class TreeStore {
   #stat(news: ZnodeNews): void {
     const { path, stat, isCheck } = news;
     const isDenied = news.isDenied === true && stat === null;
-    this.#noteMissed({ kind: 'stat', path, stat });
     const node = this.model.node(path);
     if (node === undefined) return;
     const isAccessChanged = isDenied

@@ -1,4 +1,5 @@
-import { visible, visibleName } from '../path.ts';
+import { visible } from '../path.ts';
+import { EdgeSpaces } from './edge-spaces.tsx';
 import css from './line-change.module.css';
 
 /** Lines of up to this many characters are shown whole. */
@@ -15,8 +16,8 @@ interface ChangedPart {
 }
 
 /** Splits two versions of a line into their common ends and the words between those. */
-export function changedPart(before: string, after: string): ChangedPart {
-  if (Math.max(before.length, after.length) <= WHOLE_MAX)
+export function changedPart(before: string, after: string, wholeMax = WHOLE_MAX): ChangedPart {
+  if (Math.max(before.length, after.length) <= wholeMax)
     return { lead: '', removed: before, added: after, tail: '' };
   const removed = [...(before.match(WORDS) ?? [])];
   const added = [...(after.match(WORDS) ?? [])];
@@ -29,16 +30,29 @@ export function changedPart(before: string, after: string): ChangedPart {
   return { lead, removed: removed.join(''), added: added.join(''), tail };
 }
 
+interface LineChangeProps {
+  readonly before: string;
+  readonly after: string;
+  /** Set for a line of a longer text. Only its changed words are marked, however short it is. */
+  readonly isExcerpt?: boolean;
+}
+
 /** Shows the change of one line as `old → new`. */
-export function LineChange({ before, after }: { readonly before: string; readonly after: string }) {
-  const { lead, removed, added, tail } = changedPart(before, after);
+export function LineChange({ before, after, isExcerpt = false }: LineChangeProps) {
+  const { lead, removed, added, tail } = changedPart(before, after, isExcerpt ? 0 : WHOLE_MAX);
   const head = [...lead].slice(-AROUND).join('');
   const end = [...tail].slice(0, AROUND).join('');
   return (
-    <span className={`mono ${css.change}`} title={`− ${before}\n+ ${after}`}>
-      {visible(head === lead ? lead : `…${head}`)}
-      <del>{visibleName(removed)}</del> → <ins>{visibleName(added)}</ins>
-      {visible(end === tail ? tail : `${end}…`)}
+    <span className={`mono ${css.change}`} title={`− ${before}\n+ ${after}`} data-line-change>
+      <span>{visible(head === lead ? lead.trimStart() : `…${head}`)}</span>
+      <del>
+        <EdgeSpaces text={visible(removed)} />
+      </del>
+      {' → '}
+      <ins>
+        <EdgeSpaces text={visible(added)} />
+      </ins>
+      <span>{visible(end === tail ? tail : `${end}…`)}</span>
     </span>
   );
 }

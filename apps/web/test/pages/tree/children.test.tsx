@@ -7,15 +7,16 @@ import { asked } from '../../../src/pages/tree/actions/asked.ts';
 import { ChildrenPart } from '../../../src/pages/tree/children/children-part.tsx';
 import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.tsx';
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';
+import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
 import { selected } from '../../../src/pages/tree/selection/selected.ts';
 import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
-import { EditBar } from '../../../src/pages/tree/sheet/edit-bar.tsx';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { drafts, edited } from '../../../src/shared/stores/drafts.ts';
 import { toast } from '../../../src/shared/ui/toast.ts';
-import { button, fill, OPEN, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
+import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
+import { heldJob } from '../../shared/jobs/held-job.ts';
 import { mockTableHeight } from '../../table-height.ts';
 import { base64, nodeOf } from './node/nodes.ts';
 
@@ -74,7 +75,7 @@ async function showTable(search = '', total = ROWS.length): Promise<void> {
     <>
       <ChildrenPart node={nodeOf('', 3, { numChildren: 3 })} />
       <SelectionBar />
-      <EditBar />{' '}
+      <SaveBar />{' '}
     </>,
     `tree?path=/a${search}`,
   );
@@ -189,10 +190,11 @@ it.each(['open', 'review'] as const)(
     edit('d', 'too');
     await save();
     expect(bench.posts).toHaveLength(mode === 'open' ? 2 : 1);
-    if (mode === 'review') await press('Save 2 values');
+    if (mode === 'review') await press('Save 2 changes');
     const edits = Object.entries({ '/a/b': 'mine', '/a/d': 'too' }).map(([path, text]) => ({
       path,
       data: base64(text),
+      isNull: false,
       czxid,
       version: 3,
     }));
@@ -216,42 +218,137 @@ it('a value that another client changes under an open cell is not saved until th
     expect.stringContaining('theirs → mineChanged from one meanwhile.'),
   ]);
   fireEvent.click(within(row('b') as HTMLElement).getByText('Use mine'));
-  await save();
-  expect(bench.posts[0]).toMatchObject(['/bulk/edit-plan', { edits: [{ path: '/a/b', version: 4 }] }]);
+  await settle();
+  await press('Save');
+  expect(bench.posts[0]).toMatchObject(['/tree/set', { path: '/a/b', version: 4 }]);
 });
 
 it.each([
-  ['Save 2 values', 'mine → one'],
-  ['Cancel', 'one'],
-])('the old value that is typed during a save is right after "%s"', async (button, shown) => {
+  ['succeeds', () => ({ stat: nodeOf('mine', 4).stat }), 'mine → one'],
+  ['is rejected', () => refusal('NOAUTH'), 'one'],
+])('the old value that is typed during a save is right after it %s', async (_, result, shown) => {
+  let answer: (result: unknown) => void = ignore;
+  bench.answers['/tree/set'] = () =>
+    new Promise((resolve) => {
+      answer = resolve;
+    });
+  await showTable();
+  edit('b', 'mine');
+  await save();
+  edit('b', 'one');
+  answer(result());
+  await settle();
+  const draft = drafts.get('/a/b');
+  expect(draft ? `${draft.baseText} → ${draft.text}` : 'one').toBe(shown);
+});
+
+const OFF_SCREEN = { view: 'text', text: 'new', baseText: 'old', baseCzxid: czxid, baseVersion: 3 };
+
+it.each<[string, () => void, string]>([
+  ['a change is off screen', () => drafts.set('/x/y', OFF_SCREEN), '/x/yold → new'],
+  ['an edit breaks JSON', () => drafts.set('/a/d', { ...OFF_SCREEN, baseText: '{"a":1}' }), 'not valid JSON'],
+  [
+    'a value is masked',
+    () => {
+      drafts.set('/a/d', OFF_SCREEN);
+      changes.tell({
+        kind: 'znode',
+        change: 'stat',
+        path: '/a/d',
+        stat: nodeOf('old').stat,
+        text: null,
+        isMasked: true,
+      });
+    },
+    'cannot share one transaction',
+  ],
+  [
+    'two protected paths are changed',
+    () => {
+      drafts.set('/a/d', OFF_SCREEN);
+      report({ guard: { ...OPEN, prefixes: ['/a/b', '/a/d'] } });
+    },
+    'cannot share one transaction',
+  ],
+])('a direct save shows the review if %s', async (_, arrange, text) => {
+  await showTable();
+  edit('b', 'mine');
+  act(arrange);
+  await save();
+  expect(textOf('review')).toContain(text);
+  expect(bench.posts.filter(([route]) => route !== '/bulk/edit-plan')).toEqual([]);
+});
+
+it('a truncated GBK value is not editable in its cell, although its preview has the same size in UTF-8', async () => {
+  await showTable();
+  store('/a/b', '配'.repeat(100), 4);
+  expect(row('b')?.querySelector('[data-editable=true]')).toBeNull();
+});
+
+it('a save that needs approval says so, and ends its drafts although the review was closed', async () => {
   await showTable();
   report({ guard: { ...OPEN, mode: 'review' } });
   edit('b', 'mine');
   edit('d', 'too');
   await save();
-  edit('b', 'one');
-  await press(button);
-  const draft = drafts.get('/a/b');
-  expect(draft ? `${draft.baseText} → ${draft.text}` : 'one').toBe(shown);
+  bench.answers['/bulk/edit'] = () => ({ job: { ...heldJob, id: 'edit', kind: 'edit' } });
+  await press('Save 2 changes');
+  expect(textOf('review')).toContain('A second person must approve');
+  await press('Close');
+  report({ jobs: [finishedJob('edit', { changed: 2 }).job] });
+  await settle();
+  expect([textOf('edits'), toast.get()?.text]).toEqual([undefined, 'Saved 2 values']);
+});
+
+it('Ctrl+C copies the cell under the cursor, Ctrl+Z discards an edit, and a read-only cell says why', async () => {
+  const copy = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  const key = (key: string, ctrlKey = false) => fireEvent.keyDown(screen.getByRole('grid'), { key, ctrlKey });
+  await showTable();
+  store('/a/c', 'two\nlines', 4);
+  edit('b', 'mine');
+  key('x');
+  expect(toast.get()?.text).toContain('This value has line breaks');
+  for (const letter of 'czc') key(letter, true);
+  key('ArrowLeft');
+  key('c', true);
+  expect([copy.mock.calls.flat(), edited.get().size]).toEqual([['two\nlines', 'one', '/a/b'], 0]);
 });
 
 it('a letter begins the edit of a row, but a question mark still lists the shortcuts', async () => {
   await showTable();
   const reachesPage = (key: string): boolean => fireEvent.keyDown(screen.getByRole('grid'), { key });
   reachesPage('Home');
+  reachesPage('g');
+  expect([edited.get().size, toast.get()?.text]).toEqual([0, expect.stringContaining('move to the value')]);
+  reachesPage('ArrowRight');
   expect(reachesPage('?')).toBe(true);
   expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);
 });
 
-it('an edit shows another client’s change that only its row has learnt of', async () => {
-  await showTable();
-  edit('b', 'mine');
-  list('l2', [rowOf('b', 'theirs', { revision: { ...revision, version: 4 } }), ...ROWS.slice(1)]);
-  changes.tell({ kind: 'listing', path: '/a' });
-  await settle();
-  await settle();
-  expect(row('b')?.textContent).toContain('theirs → mine');
-});
+it.each(
+  [0, 1, 2, 3].flatMap(
+    (keys) =>
+      [
+        ['Changed', keys],
+        ['Deleted', keys],
+      ] as const,
+  ),
+)(
+  'a cell shows the conflict "%s" that arose after %i keys, although its text passed through the old value',
+  async (what, keys) => {
+    await showTable();
+    fireEvent.click(screen.getByText('one'));
+    const steps = ['on', 'one', 'ones'].map((text) => () => fill('Value of b', text));
+    const stat = what === 'Changed' ? nodeOf('theirs', 4).stat : null;
+    steps.splice(keys, 0, () =>
+      act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a/b', stat })),
+    );
+    for (const step of steps) step();
+    expect(textOf('edits')).toContain('1 conflict');
+    await save();
+    expect([textOf('review'), bench.posts]).toEqual([expect.stringContaining(what), []]);
+  },
+);
 
 it('all matches are ticked in the versions that matched, beside the ticks of another folder', async () => {
   await showTable('&has=o');
@@ -267,10 +364,10 @@ it('an edit outlasts its znode, and a discard can be taken back', async () => {
   await showTable();
   edit('b', 'mine');
   act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a/b', stat: null }));
-  await press('Discard');
+  await press('Discard all');
   expect(textOf('edits')).toBeUndefined();
   act(() => toast.get()?.action?.run());
-  expect(textOf('edits')).toMatch(/\/a\/b.* → mineDeleted meanwhile/);
+  expect(row('b')?.textContent).toContain('one → mineDeleted meanwhile');
 });
 
 it('a clean-up deletes by the rule that was previewed, at the chosen rate', async () => {

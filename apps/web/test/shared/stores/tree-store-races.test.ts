@@ -172,6 +172,8 @@ it('ends with the stored tree, in whatever order events, stats and pages overtak
       expectStored(store, server.tree);
     } finally {
       store.stop();
+      // The next tree is unrelated, so empty the store of znodes.
+      changes.tell({ kind: 'reread' });
     }
   });
   await fc.assert(property, { numRuns: runs(300) });

@@ -37,6 +37,8 @@ beforeEach(() => {
 });
 afterEach(() => {
   store.stop();
+  // The next tree is unrelated, so empty the store of znodes.
+  changes.tell({ kind: 'reread' });
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });

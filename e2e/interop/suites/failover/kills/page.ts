@@ -159,8 +159,8 @@ class Viewer implements Watcher {
     const { stat } = await withClient(ensemble, (client) => client.getData(path));
     await expect(page.getByTestId('node-version')).toHaveText(`version ${stat.version}`);
     await page.locator(EDITOR).fill(text);
-    await page.getByRole('button', { name: 'Review changes', exact: true }).click();
-    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('button', { name: 'Save all', exact: true }).click();
+    await page.getByRole('button', { name: 'Save', exact: true }).click();
     // Leaving before the answer would keep the draft, which the next visit would show as a conflict.
     await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
     await withClient(ensemble, (client) =>

@@ -87,7 +87,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     placeholderData: keepPreviousData,
   }).data;
   const followed = [...inView, ...rowsOf(path, props.followsAll ? all : undefined)].map((row) => row.path);
-  const { current, subscribe } = useLiveRows(path, query.listing, followed);
+  const { current, subscribe } = useLiveRows(followed);
   const at = (index: number): SheetRow | undefined => {
     const row = loaded.get(index);
     return row && current(row);

@@ -4,7 +4,7 @@ import { Maximize2, Minimize2 } from 'lucide-react';
 import { useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from '../../../shared/store.ts';
-import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
+import { type Draft, drafts, edited } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { View } from '../../../shared/url/tree-search.ts';
@@ -12,7 +12,9 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
-import { completeDrafts, isEdited, replacingDraft } from './draft.ts';
+import { saveRequest } from '../save/save-state.ts';
+import { useDiscard } from '../save/use-discard.ts';
+import { isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
 import css from './node.module.css';
 import { ChainBar } from './value/chain-bar.tsx';
@@ -37,7 +39,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
   const vt = useValueTexts();
   const { search, go } = usePlace();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const draft = isPast ? undefined : drafts.get(node.path);
+  const draft = useStore(edited, () => (isPast ? undefined : drafts.get(node.path)));
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
   const { loaded, refusal, onFile, onRefuse } = useLoading(node);
   const shows = useShows(opened, show);
@@ -58,10 +60,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
   const isEditing = text !== null && !isPast && !isStranded && !isAsking;
   // The hex editor shows the number of its own bytes.
   const mayBeNumber = isHex ? !isEditing : isAsking || text === null;
-  const discard = (): void => {
-    drafts.delete(node.path);
-    redraw();
-  };
+  const discard = useDiscard();
   return (
     <div className={css.data}>
       <div className={css.bar}>
@@ -96,7 +95,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
               {vt('draft.go')}
             </Button>
           )}{' '}
-          <Button onClick={discard}>{nt('editor.discard')}</Button>
+          <Button onClick={() => discard(node.path)}>{nt('editor.discard')}</Button>
         </div>
       ) : null}
       {isAsking ? <CharsetQuestion stored={stored} steps={guessed} onChoose={choose} /> : null}
@@ -107,8 +106,6 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
           {...{ node, stored, text, formats, canWrite, onLeave }}
           opened={shown}
           find={search.find ?? (search.values && search.q?.trim())}
-          opensReview={draft !== undefined && completeDrafts.has(draft)}
-          onDraft={redraw}
         />
       ) : text === null || isHex ? (
         <NoText key={node.path} path={node.path} stored={stored} opened={shown} />
@@ -151,7 +148,7 @@ function useLoading(node: NodeView) {
     if (!isEdited(draft)) return;
     await go({ as: undefined, show: undefined }, true);
     drafts.set(node.path, draft);
-    completeDrafts.add(draft);
+    saveRequest.set('review');
     setLoaded(loaded + 1);
   };
   return { loaded, refusal: refused?.text ?? null, onFile, onRefuse };

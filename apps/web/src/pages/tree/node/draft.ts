@@ -1,9 +1,12 @@
 import type { NodeView } from '@vivarium/contract';
-import { type Bytes, replacement } from '@vivarium/values';
+import { type Bytes, editsAlike, encodeText, openValue, replacement, stepsOf } from '@vivarium/values';
+import { createStore } from '../../../shared/store.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import type { View } from '../../../shared/url/tree-search.ts';
 import { base64OfBytes, bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import type { Caret } from './plain-area.tsx';
+
+const CELL_CHARS_MAX = 2_000;
 
 export type DraftState = 'clean' | 'dirty' | 'conflict' | 'recreated';
 
@@ -18,9 +21,27 @@ export function isEdited(draft: Draft): boolean {
 
 /** Compares a draft with the current node. */
 export function draftState(draft: Draft, node: NodeView): DraftState {
-  if (!isEdited(draft)) return 'clean';
   if (draft.baseCzxid !== node.stat.czxid) return 'recreated';
-  return draft.baseVersion === node.stat.version ? 'dirty' : 'conflict';
+  if (draft.baseVersion !== node.stat.version) return 'conflict';
+  return isEdited(draft) ? 'dirty' : 'clean';
+}
+
+/** Whether the text of a draft is stored as it is, in UTF-8. */
+export function isPlainText({ view }: Draft): boolean {
+  return editsAlike(view, 'text');
+}
+
+/** Whether a cell can show and edit all of a draft. */
+export function fitsCell(draft: Draft): boolean {
+  const fits = (text: string): boolean => text.length <= CELL_CHARS_MAX && !/[\r\n]/.test(text);
+  return isPlainText(draft) && fits(draft.text) && fits(draft.baseText);
+}
+
+/** Returns the stored bytes that a draft began with; null for an encoded draft of 0.6.0 until the editor opens it. */
+export function baseBytesOf({ view, baseData, baseText }: Draft): Bytes | null {
+  if (stepsOf(view).length > 0) return baseData === undefined ? null : bytesOfBase64(baseData);
+  const bytes = encodeText(openValue(new Uint8Array(), view), baseText);
+  return 'cause' in bytes ? null : bytes;
 }
 
 /** Returns whether the node already holds the `bytes` of a draft, as after a save whose answer was lost. */
@@ -31,7 +52,17 @@ export function isStored(draft: Draft, bytes: Bytes, node: NodeView): boolean {
 export function draftOf(node: NodeView, text: string, view: View): Draft {
   const isNull = node.isNull === true;
   const { version, czxid } = node.stat;
-  return { view, text, isNull, baseText: text, baseIsNull: isNull, baseVersion: version, baseCzxid: czxid };
+  const baseData = stepsOf(view).length > 0 ? node.data : undefined;
+  return {
+    view,
+    text,
+    isNull,
+    baseData,
+    baseText: text,
+    baseIsNull: isNull,
+    baseVersion: version,
+    baseCzxid: czxid,
+  };
 }
 
 /** Returns a draft that keeps the user's text but has the node's current version as its base. */
@@ -48,5 +79,10 @@ export function replacingDraft(node: NodeView, bytes: Bytes, isNull: boolean): D
 /** The drafts that a cell has handed over, each with the place at which typing continues in the editor. */
 export const continuedDrafts = new WeakMap<Draft, Caret>();
 
-/** The drafts that are complete without typing, such as a file or an earlier value. The editor opens on their review. */
-export const completeDrafts = new WeakSet<Draft>();
+/** The editor on screen, so that the review can refer to its lines. */
+export const openEditor = createStore<{
+  readonly path: string;
+  /** The text as the editor shows it, which for JSON is formatted. */
+  readonly shown: string;
+  readonly moveCaret: (offset: number) => void;
+} | null>(null);

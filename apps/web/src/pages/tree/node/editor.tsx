@@ -8,21 +8,18 @@ import {
   type Problem,
   placeIn,
 } from '@vivarium/values';
-import { type KeyboardEvent, useEffect, useMemo, useReducer, useRef, useState } from 'react';
-import { useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
+import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
+import { useHold } from '../../../shared/guard/unlock-step.ts';
+import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
-import { onSubmitKey } from '../../../shared/ui/submit-key.ts';
 import { useNodeTexts } from '../en.ts';
-import { AuthButton } from './auth-button.tsx';
+import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { Conflict } from './conflict.tsx';
-import { continuedDrafts } from './draft.ts';
+import { continuedDrafts, openEditor } from './draft.ts';
 import css from './node.module.css';
 import { type Caret, PlainArea } from './plain-area.tsx';
-import { Review, useSyntax } from './review.tsx';
 import { type DraftSource, useDraft } from './use-draft.ts';
 import { useFormatted } from './use-formatted.ts';
 import { useValueTexts } from './value/en.ts';
@@ -37,7 +34,7 @@ export interface EditorProps extends DraftSource {
   /** Whether JSON is shown formatted. */
   readonly formats: boolean;
   readonly canWrite: boolean;
-  /** Called on Esc, unless that closes the review or the search. */
+  /** Called on Esc, unless that closes the search. */
   readonly onLeave: () => void;
   /** A text to reveal and mark. */
   readonly find?: string | undefined;
@@ -45,22 +42,12 @@ export interface EditorProps extends DraftSource {
 
 /** Returns the state of the editor, and what can be done in it. */
 function useEditing(props: EditorProps) {
-  const { node, opened, formats, canWrite } = props;
+  const { node, opened, formats } = props;
   const editing = useDraft(props);
-  const { draft, state, step, setStep, encoded, isTyping, typing } = editing;
-  const guard = useGuardDraft(node.path);
-  const meaning = useMeaningGuard(step === 'edit' ? null : node.path, 'save');
+  const { draft, encoded } = editing;
   const isChecked = opened.isDetected && draft.text === props.text;
   const { shown, isFormatted, type } = useFormatted(draft.text, formats, editing.type, isChecked);
   const bytes = encoded instanceof Uint8Array ? encoded : null;
-  const isFit = state === 'dirty' && bytes !== null && bytes.length <= dataBytesMax(node.path);
-  if (step === 'review' && !isFit) setStep('edit');
-  const syntax = useSyntax(
-    languageOf(opened.format),
-    state !== 'clean',
-    draft.baseText,
-    step === 'edit' ? null : shown,
-  );
   const model = draft.text.includes('\n') ? draft.text : draft.baseText;
   const lineBreak = useMemo(() => (isFormatted ? '\n' : lineBreakOf(model)), [isFormatted, model]);
   const caret = useRef<Caret | null>(continuedDrafts.get(draft) ?? null);
@@ -70,37 +57,24 @@ function useEditing(props: EditorProps) {
     // The button that was pressed is gone, and has left the focus nowhere.
     if (focusings > 0 && document.activeElement === document.body) document.getElementById('editor')?.focus();
   }, [focusings]);
-  const back = (): void => {
-    setStep('edit');
+  const show = (at: number): void => {
+    // The editor counts a line break as one character.
+    const anchor = at - (lineBreak.length - 1) * (placeIn(shown, at).line - 1);
+    caret.current = { anchor, head: anchor };
     focus();
   };
-  // On a touch screen, the focus would open the keyboard.
-  const focusUnlessTouched = (): void => {
-    if (!matchMedia('(pointer: coarse)').matches) focus();
-  };
-  const mayReview = canWrite && step === 'edit' && state === 'dirty' && (isFit || isTyping);
-  const maySend = canWrite && step === 'review' && isFit && guard.isReady && meaning.isReady;
+  useLayoutEffect(() => {
+    openEditor.set({ path: node.path, shown, moveCaret: show });
+    return () => openEditor.set(null);
+  });
   return {
     ...editing,
-    ...{ guard, shown, isFormatted, type, bytes, syntax, lineBreak, caret, focus, back, mayReview, maySend },
-    meaning,
+    ...{ shown, isFormatted, type, bytes, lineBreak, caret, focus, show },
     storeFormatted: () => editing.type(shown),
     discard: () => {
       editing.discard();
-      focusUnlessTouched();
-    },
-    review: () => {
-      typing.flush.current?.();
-      if (mayReview) setStep('review');
-    },
-    save: () => {
-      if (maySend && syntax !== 'checking') void editing.send(bytes, guard.guard).then(focusUnlessTouched);
-    },
-    show: (at: number) => {
-      // The editor counts a line break as one character.
-      const anchor = at - (lineBreak.length - 1) * (placeIn(shown, at).line - 1);
-      caret.current = { anchor, head: anchor };
-      back();
+      // On a touch screen, the focus would open the keyboard.
+      if (!matchMedia('(pointer: coarse)').matches) focus();
     },
   };
 }
@@ -114,9 +88,8 @@ type Editing = ReturnType<typeof useEditing>;
 export function Editor(props: EditorProps) {
   const { node, text, opened, formats, canWrite } = props;
   const nt = useNodeTexts();
-  const vt = useValueTexts();
   const editing = useEditing(props);
-  const { draft, state, step, fault, guard, shown, isFormatted, syntax, lineBreak, caret, focus } = editing;
+  const { draft, state, shown, isFormatted, lineBreak, caret, focus } = editing;
   const [beganClean] = useState(state === 'clean');
   const { format } = opened;
   const isHex = format === 'hex';
@@ -131,31 +104,19 @@ export function Editor(props: EditorProps) {
     onChange: editing.type,
   };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
-    if (step !== 'edit') onSubmitKey(event);
     if (event.nativeEvent.isComposing || event.nativeEvent.defaultPrevented) return;
-    const ctrl = event.ctrlKey || event.metaKey;
-    if (ctrl && (event.key === 'Enter' || event.key.toLowerCase() === 's')) {
+    // The Save bar handles the key, and needs the latest text.
+    if (isSaveKey(event)) editing.typing.flush.current?.();
+    else if (event.key === 'Escape') {
       event.preventDefault();
-      if (step === 'edit') editing.review();
-    } else if (event.key === 'Escape') {
-      event.preventDefault();
-      if (step === 'review') editing.back();
-      else {
-        props.onLeave();
-        tabOnBehind(event.currentTarget);
-      }
+      props.onLeave();
+      tabOnBehind(event.currentTarget);
     }
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles keys of the whole editor, including its buttons.
-    <div className={css.editor} onKeyDown={onKeyDown} data-testid={isHex ? 'hex' : undefined}>
-      <FaultNote fault={fault} />
-      {fault?.code === 'NOAUTH' ? (
-        <div>
-          <AuthButton acl={node.acl} />
-        </div>
-      ) : null}
-      {step === 'edit' && (state === 'conflict' || state === 'recreated') ? (
+    <div className={css.editor} onKeyDown={onKeyDown} data-editor data-testid={isHex ? 'hex' : undefined}>
+      {state === 'conflict' || state === 'recreated' ? (
         <Conflict
           {...{ draft, node, formats, isHex }}
           theirs={text}
@@ -167,56 +128,38 @@ export function Editor(props: EditorProps) {
           }}
         />
       ) : null}
-      {step === 'edit' ? (
-        <>
-          {/* A text area needs long to lay out a large text. */}
-          <Part
-            fallback={
-              isLarge && (isFormatted || isHex || area.text.length > WRITE_BYTES_MAX) ? (
-                <div className={css.code} />
-              ) : (
-                <PlainArea {...area} />
-              )
-            }
-          >
-            <CodeArea
-              key={String(isFormatted)}
-              {...area}
-              typing={editing.typing}
-              language={isHex ? 'hex' : isLarge && !isFormatted ? null : languageOf(format)}
-              folds={isFormatted}
-              find={beganClean ? props.find : undefined}
-              hint={nt('node.empty')}
-            />
-          </Part>
-          <Notes {...{ editing, props }} isPlain={isLarge && !isFormatted && !isHex} />
-        </>
-      ) : (
-        <Review
-          {...{ draft, format, guard }}
-          path={node.path}
-          meaning={editing.meaning}
-          formatted={isFormatted && shown !== draft.text ? shown : null}
-          bytes={{ before: node.stat.dataLength, after: editing.bytes?.length ?? 0 }}
-        >
-          {typeof syntax === 'string' ? (
-            <p className="caution">{vt(`syntax.${syntax}`, { name: vt(`name.${format}`) })}</p>
+      {/* A text area needs long to lay out a large text. */}
+      <Part
+        fallback={
+          isLarge && (isFormatted || isHex || area.text.length > WRITE_BYTES_MAX) ? (
+            <div className={css.code} />
           ) : (
-            syntax && <ProblemNote problem={syntax} text={shown} format={format} onShow={editing.show} />
-          )}
-        </Review>
-      )}
-      <Actions {...{ editing, props }} />
+            <PlainArea {...area} />
+          )
+        }
+      >
+        <CodeArea
+          key={String(isFormatted)}
+          {...area}
+          typing={editing.typing}
+          language={isHex ? 'hex' : isLarge && !isFormatted ? null : languageOf(format)}
+          folds={isFormatted}
+          find={beganClean ? props.find : undefined}
+          hint={nt('node.empty')}
+        />
+      </Part>
+      <Notes {...{ editing, props }} isPlain={isLarge && !isFormatted && !isHex} />
+      <Footer {...{ editing, props }} />
     </div>
   );
 }
 
-/** If the key after Esc is Tab, moves the focus to the editor's main button, or else to what follows its text. */
+/** If the key after Esc is Tab, moves the focus to Merge or Save, or else to what follows its text. */
 function tabOnBehind(editor: HTMLElement): void {
   const left = document.activeElement;
   const onKey = (event: globalThis.KeyboardEvent): void => {
     if (event.key !== 'Tab' || document.activeElement !== left) return;
-    const main = editor.querySelector<HTMLElement>('[data-main]:enabled');
+    const main = document.querySelector<HTMLElement>('[data-editor] [data-main], #save-all:enabled');
     if (main !== null) event.preventDefault();
     (main ?? editor.querySelector<HTMLElement>('[data-state]'))?.focus();
   };
@@ -259,11 +202,13 @@ function Notes({
   );
 }
 
-function Actions({ editing, props: { opened, canWrite } }: PartProps) {
+/** The line below the text: how it will be stored, and the commands that format it. */
+function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
   const nt = useNodeTexts();
   const vt = useValueTexts();
-  const { draft, state, step, type, discard, guard, isFormatted, mayReview, maySend } = editing;
-  const { block, hold } = guard;
+  const { draft, state, type, isFormatted } = editing;
+  const block = useWriteBlock('edit', node.path);
+  const hold = useHold('edit', node.path);
   const isStale = state === 'conflict' || state === 'recreated';
   const steps = opened.steps
     .toReversed()
@@ -271,7 +216,7 @@ function Actions({ editing, props: { opened, canWrite } }: PartProps) {
     .join(' → ');
   const effect = [
     steps === '' ? '' : vt('reverse', { steps }),
-    isFormatted && step === 'edit' && editing.shown !== draft.text ? vt('layoutKept') : '',
+    isFormatted && editing.shown !== draft.text ? vt('layoutKept') : '',
   ]
     .join(' ')
     .trim();
@@ -279,52 +224,28 @@ function Actions({ editing, props: { opened, canWrite } }: PartProps) {
   const mayFormat = (format === 'json' || format === 'xml') && !isFormatted && canWrite && !isStale;
   return (
     <div className={`${css.actions} ${css.pinned}`}>
-      <span className={`label ${css.state}`}>
-        <span
-          data-testid="editor-state"
-          data-state={step === 'edit' ? state : step}
-          className={step === 'review' ? 'unseen' : undefined}
-          tabIndex={-1}
-        >
-          {step === 'saving' ? (
-            nt('editor.saving')
-          ) : state !== 'clean' ? (
-            nt('editor.dirty')
-          ) : hold === null && canWrite ? (
+      <span
+        className={`label ${css.state}`}
+        data-testid="editor-state"
+        data-state={state}
+        title={block ?? undefined}
+        tabIndex={-1}
+      >
+        {!canWrite && nt(hold !== null ? 'editor.locked' : 'editor.readOnly')}
+        {canWrite &&
+          (state === 'clean' || effect === '' ? (
             <span className={css.keys}>{nt('editor.keys')}</span>
           ) : (
-            nt(hold !== null ? 'editor.locked' : 'editor.readOnly')
-          )}
-        </span>
-        {state === 'dirty' && effect !== '' ? `${step === 'review' ? '' : ' · '}${effect}` : ''}
+            effect
+          ))}
       </span>
-      {step === 'edit' ? (
-        <>
-          {mayFormat ? <LayOut format={format} text={draft.text} onDone={type} /> : null}
-          {isFormatted && canWrite && state === 'clean' && editing.shown !== draft.text ? (
-            <Button look="quiet" onClick={editing.storeFormatted}>
-              {vt('storeFormatted')}
-            </Button>
-          ) : null}
-          {state === 'dirty' ? <Button onClick={discard}>{nt('editor.discard')}</Button> : null}
-          {hold !== null ? (
-            <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>
-          ) : state === 'clean' && block === null ? null : (
-            <Button look="primary" block={block} disabled={!mayReview} onClick={editing.review}>
-              {nt('editor.review')}
-            </Button>
-          )}
-        </>
-      ) : (
-        <>
-          <Button title={nt('review.keys')} disabled={step === 'saving'} onClick={editing.back}>
-            {nt('editor.back')}
-          </Button>
-          <Button look="primary" title={nt('review.keys')} disabled={!maySend} onClick={editing.save}>
-            {nt('editor.send')}
-          </Button>
-        </>
-      )}
+      {mayFormat ? <LayOut format={format} text={draft.text} onDone={type} /> : null}
+      {isFormatted && canWrite && state === 'clean' && editing.shown !== draft.text ? (
+        <Button look="quiet" onClick={editing.storeFormatted}>
+          {vt('storeFormatted')}
+        </Button>
+      ) : null}
+      {hold === null ? null : <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>}
     </div>
   );
 }

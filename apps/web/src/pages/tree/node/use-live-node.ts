@@ -1,10 +1,11 @@
-import { useQueryClient } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
-import { useRef } from 'react';
+import { useEffect } from 'react';
 import { cachedQuery } from '../../../shared/api/query-client.ts';
 import { cacheNode, nodeQuery, refetchNode } from '../../../shared/api/tree.ts';
 import { live } from '../../../shared/stores/live.ts';
-import { useZnodeView, type ZnodeNews } from '../../../shared/stores/znode-view.ts';
+import { useZnodeView } from '../../../shared/stores/znode-view.ts';
+import { type ZnodeState, znodes } from '../../../shared/stores/znodes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { isNewerStat } from '../../../shared/zxid.ts';
 
@@ -15,11 +16,15 @@ const PAUSE_MS = 100;
 export function useLiveNode(path: string): void {
   const queries = useQueryClient();
   const cached = () => cachedQuery<NodeView>(queries, nodeQuery(path));
-  const latest = useRef<ZnodeNews | null>(null);
+  const { data: node } = useQuery(nodeQuery(path));
+  useEffect(() => {
+    if (node !== undefined)
+      znodes.record(path, node.isMasked ? { stat: node.stat, isMasked: true } : { stat: node.stat });
+  }, [path, node]);
   /** Applies the latest stat to the cache. Returns false if the znode must be read. */
   const apply = (): boolean => {
-    const [news, state] = [latest.current, cached()?.state];
-    if (news?.path !== path || state === undefined || state.fetchStatus !== 'idle') return false;
+    const [news, state] = [znodes.get(path), cached()?.state];
+    if (news === undefined || state === undefined || state.fetchStatus !== 'idle') return false;
     if (state.error !== null)
       return (
         (news.isDenied || news.stat === null) &&
@@ -35,7 +40,6 @@ export function useLiveNode(path: string): void {
       pauseMs: PAUSE_MS,
       onChange(news) {
         if (news.path !== path || news.change !== 'stat') return;
-        latest.current = news;
         if (!apply()) void view.reload('if outdated');
       },
       async read(part) {
@@ -50,7 +54,7 @@ export function useLiveNode(path: string): void {
 }
 
 /** Returns the znode after a change; null if the change does not say enough. */
-function withNews(node: NodeView, { stat, data }: ZnodeNews): NodeView | null {
+function withNews(node: NodeView, { stat, data }: ZnodeState): NodeView | null {
   if (stat === null || stat.czxid !== node.stat.czxid || stat.aversion > node.stat.aversion) return null;
   if (!isNewerStat(stat, node.stat)) return node;
   if (data === undefined && stat.mzxid !== node.stat.mzxid) return null;

@@ -11,8 +11,8 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { SearchSearch } from '../../../shared/url/search-search.ts';
 import { ZnodeActions } from '../actions/znode-actions.tsx';
+import { SaveBar } from '../save/save-bar.tsx';
 import { SelectionBar } from '../selection/selection-bar.tsx';
-import { EditBar } from '../sheet/edit-bar.tsx';
 import { useSearchTexts } from './en.ts';
 import { LargestNow } from './largest-now.tsx';
 import css from './search.module.css';
@@ -73,7 +73,7 @@ export function SearchPage() {
         )}
       </div>
       <SelectionBar />
-      {past === null ? <EditBar /> : null}
+      {past === null ? <SaveBar /> : null}
       <ZnodeActions />
     </>
   );

@@ -5,6 +5,7 @@ import { isWithin } from '../../../shared/path.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
+import { znodes } from '../../../shared/stores/znodes.ts';
 
 const PAUSE_MS = 250;
 export const PATHS_PER_READ = 200;
@@ -14,8 +15,8 @@ interface Checks {
   readonly key: string;
   /** Null for a znode that is gone or does not match. */
   matches: ReadonlyMap<string, Match | null>;
-  /** The znodes to read again, with the stat that the stream has sent, if any. */
-  readonly due: Map<string, StatView | null>;
+  /** The znodes to read again, always or only if the store has another stat than their match. */
+  readonly due: Map<string, 'always' | 'ifChanged'>;
   /** Whether changes out of view may have been missed. */
   hasGap: boolean;
   error: Error | null;
@@ -53,7 +54,9 @@ export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Om
   const isLive = search !== null && search.at === undefined;
   const read = async (signal: AbortSignal): Promise<void> => {
     const { due } = checks;
-    for (const [path, stat] of due) if (isSame(checks.matches.get(path)?.stat, stat)) due.delete(path);
+    for (const [path, when] of due)
+      if (when === 'ifChanged' && isSame(checks.matches.get(path)?.stat, znodes.get(path)?.stat ?? null))
+        due.delete(path);
     const unread = inView.filter((path) => !checks.matches.has(path));
     const paths = [...new Set([...unread, ...due.keys()])].slice(0, PATHS_PER_READ);
     if (search === null || paths.length === 0) return;
@@ -72,15 +75,15 @@ export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Om
       checks.error = null;
       if (due.size > 0) void view.reload();
     } catch (error) {
-      for (const path of paths) due.set(path, null);
+      for (const path of paths) due.set(path, 'always');
       if (!signal.aborted) checks.error = error as Error;
       throw error;
     } finally {
       redraw();
     }
   };
-  const check = (path: string, stat: StatView | null = null): void => {
-    checks.due.set(path, stat);
+  const check = (path: string, when: 'always' | 'ifChanged' = 'always'): void => {
+    checks.due.set(path, when);
     // The changes of one message share a read.
     queueMicrotask(() => void view.reload());
   };
@@ -93,11 +96,11 @@ export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Om
     {
       pauseMs: PAUSE_MS,
       read: (_, signal) => read(signal),
-      onChange: ({ change, path, stat }) =>
+      onChange: ({ change, path }) =>
         isLive &&
         change === 'stat' &&
         (inView.includes(path) || checks.matches.has(path)) &&
-        check(path, stat),
+        check(path, 'ifChanged'),
       onMissed() {
         noteGap();
         for (const path of inView) check(path);

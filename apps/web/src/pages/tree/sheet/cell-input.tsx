@@ -1,10 +1,10 @@
 import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from 'react';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { draftOver, keepEdit, noteStored } from '../../../shared/stores/row-edits.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
+import { draftOver, keepDraft } from '../save/conflicts.ts';
 import css from './sheet.module.css';
 import { type SheetRow, storedOf } from './sheet-row.ts';
 
@@ -12,6 +12,7 @@ export interface OpenCell {
   readonly path: string;
   /** The edit as it was when the cell was opened. Esc returns to it. */
   readonly opened: Draft;
+  readonly hadDraft: boolean;
   readonly text: string;
 }
 
@@ -19,9 +20,8 @@ export interface OpenCell {
 export function keepTyped(row: SheetRow, { opened, text }: OpenCell): void {
   const stored = storedOf(row);
   // The edit with which the cell was opened may have been saved since.
-  const base = stored?.text === opened.text ? draftOver(stored, text) : opened;
-  keepEdit(row.path, { ...(drafts.get(row.path) ?? base), text });
-  if (stored !== null) noteStored(row.path, stored);
+  const base = stored?.text === opened.text ? draftOver(stored, opened.text, text) : opened;
+  keepDraft(row.path, { ...(drafts.get(row.path) ?? base), text });
 }
 
 interface CellInputProps {
@@ -49,6 +49,13 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
       queueMicrotask(() => document.activeElement === document.body && table?.focus({ preventScroll: true }));
     };
   }, []);
+  useLayoutEffect(() => {
+    // The Save bar appears with the first edit, and may cover the row.
+    if (cell.text !== cell.opened.text) input.current?.closest('td')?.scrollIntoView({ block: 'nearest' });
+  }, [cell]);
+  useLayoutEffect(() => {
+    if (input.current !== null) fitOverlay(input.current);
+  });
   const type = (text: string): void => {
     keepTyped(row, { ...cell, text });
     onChange({ ...cell, text });
@@ -60,9 +67,8 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     const by = { Enter: down, Tab: down, ArrowDown: 1, ArrowUp: -1, Escape: 0 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    if (by !== 0) type(cell.text);
-    else if (cell.opened.isInRow) type(cell.opened.text);
-    else drafts.delete(row.path);
+    if (by === 0 && cell.hadDraft) type(cell.opened.text);
+    else if (by === 0) drafts.delete(row.path);
     onStep(by);
   };
   // A cell holds one line. A last line break only comes from copying a whole line.
@@ -72,7 +78,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     event.preventDefault();
     const { value, selectionStart, selectionEnd } = event.currentTarget;
     const typed = value.slice(0, selectionStart) + pasted.replaceAll('\r\n', '\n');
-    const { isInRow: _, ...draft } = { ...cell.opened, text: typed + value.slice(selectionEnd) };
+    const draft = { ...(drafts.get(row.path) ?? cell.opened), text: typed + value.slice(selectionEnd) };
     drafts.set(row.path, draft);
     continuedDrafts.set(draft, { anchor: typed.length, head: typed.length });
     void go({ path: row.path, tab: 'data', show: undefined });
@@ -80,8 +86,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
   return (
     <textarea
       ref={input}
-      // For browsers that cannot fit a field to its text.
-      rows={Math.ceil((cell.text.length + 1) / 64)}
+      rows={1}
       className={`mono ${css.input}`}
       aria-label={t('cell.label', { name: readable(nameOf(row.path)) })}
       value={cell.text}
@@ -100,6 +105,18 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
       onBlur={() => document.hasFocus() && onChange(null)}
     />
   );
+}
+
+/** Sizes the field to its text. Near the bottom it grows upward, because a longer scroll range would move the rows. */
+function fitOverlay(field: HTMLTextAreaElement): void {
+  const box = field.closest('[data-long]');
+  const row = field.closest('tr');
+  if (box === null || row === null) return;
+  field.style.height = '0';
+  field.style.height = `${field.scrollHeight + 2 * field.clientTop}px`;
+  const { top, bottom } = row.getBoundingClientRect();
+  const limit = Math.max(bottom, box.getBoundingClientRect().top + box.clientHeight);
+  field.style.top = `${Math.min(0, limit - top - field.offsetHeight)}px`;
 }
 
 export const isSaveKey = ({

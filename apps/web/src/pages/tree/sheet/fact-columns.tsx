@@ -1,11 +1,14 @@
 import { formatAge, formatBytes, formatCount, formatStamp } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useStore } from '../../../shared/store.ts';
 import { useOfNow } from '../../../shared/stores/clock.ts';
-import { useDraftOf } from '../../../shared/stores/row-edits.ts';
+import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import { Unknown } from '../../../shared/ui/table/table-line.tsx';
 import { useChildrenTexts } from '../children/en.ts';
+import { useConflict } from '../save/conflicts.ts';
+import { rejectedDrafts } from '../save/save-state.ts';
 import css from './sheet.module.css';
 import type { SheetRow } from './sheet-row.ts';
 
@@ -31,7 +34,11 @@ export function useFactColumns(shown: readonly unknown[]): Column<SheetRow>[] {
 function Changed({ row: { path, facts } }: { readonly row: SheetRow }) {
   const t = useChildrenTexts();
   const draft = useDraftOf(path);
-  return draft && !draft.theirs ? t('edit.unsaved') : <Age ms={facts?.modifiedMs} />;
+  const conflict = useConflict(path, draft);
+  const isRejected = useStore(rejectedDrafts, (all) => draft !== undefined && all.has(draft));
+  if (draft === undefined) return <Age ms={facts?.modifiedMs} />;
+  if (conflict === null && !isRejected) return <span className={css.unsaved}>{t('edit.unsaved')}</span>;
+  return <span className={css.error}>{t(conflict === null ? 'edit.rejected' : 'edit.conflict')}</span>;
 }
 
 function Age({ ms = 0 }: { readonly ms: number | undefined }) {

@@ -1,7 +1,7 @@
 import type { ListingRow, Match, StatView } from '@vivarium/contract';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import type { StoredValue } from '../../../shared/stores/drafts.ts';
-import { wholeLine } from '../../../shared/stores/row-edits.ts';
+import { wholeText } from '../../../shared/stores/znodes.ts';
+import type { StoredValue } from '../save/conflicts.ts';
 
 type RowFacts = Omit<NonNullable<ListingRow['facts']>, 'changedFromMs' | 'changedToMs'>;
 
@@ -30,5 +30,5 @@ export function factsOf({ czxid, version, pzxid, ...stat }: StatView): RowFacts 
 }
 
 export function storedOf({ text, facts, isDeleted }: SheetRow): StoredValue | null {
-  return facts?.revision && !isDeleted ? { ...facts.revision, text: wholeLine(text, facts.bytes) } : null;
+  return facts?.revision && !isDeleted ? { ...facts.revision, text: wholeText(text, facts.bytes) } : null;
 }

@@ -1,28 +1,20 @@
-import { type KeyboardEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
-import { sourceHas } from '../../../shared/source.ts';
+import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
-import { drafts, edited } from '../../../shared/stores/drafts.ts';
-import { live, useLive } from '../../../shared/stores/live.ts';
-import { draftOver } from '../../../shared/stores/row-edits.ts';
 import { treePlace } from '../../../shared/stores/tree-place.ts';
-import { writeBlockOf } from '../../../shared/stores/write-block.ts';
-import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { rowMenu } from '../actions/asked.ts';
-import { useActionKeys } from '../actions/use-action-keys.ts';
 import { useChildrenTexts } from '../children/en.ts';
-import { chosenView } from '../node/value/chosen-views.ts';
-import { leaveSelection, selected } from '../selection/selected.ts';
+import { selected } from '../selection/selected.ts';
 import { isInCharge } from '../selection/selection.ts';
-import { actionOfKey } from '../tree-keys.ts';
-import { CellInput, keepTyped, type OpenCell } from './cell-input.tsx';
+import { CellInput } from './cell-input.tsx';
 import { useFactColumns } from './fact-columns.tsx';
 import css from './sheet.module.css';
-import { type SheetRow, storedOf } from './sheet-row.ts';
+import type { SheetRow } from './sheet-row.ts';
+import { useCells } from './use-cells.ts';
 import { type PickSource, usePicking } from './use-picking.ts';
 import { ValueCell } from './value-cell.tsx';
 
@@ -51,8 +43,8 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const cursor = useRef<Cursor<SheetRow>>(null);
   const indexOf = (path = ''): number => rows?.indexOf?.(path) ?? -1;
   const selection = usePicking(picking, table.isBusy === true, indexOf);
-  const runKey = useActionKeys();
-  const [cell, setCell] = useState<OpenCell | null>(null);
+  const cells = useCells(rows, cursor);
+  const { cell, setCell, column } = cells;
   const [pointed, setPointed] = useState(-1);
   const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (now) => now?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
@@ -62,89 +54,65 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     document.body.addEventListener('pointerover', onOver);
     return () => document.body.removeEventListener('pointerover', onOver);
   }, []);
-  const canWrite = useLive((now) => writeBlockOf(now) === null) && sourceHas('writes') && !isPast;
-  const focus = (): void => cursor.current?.grid.current?.focus({ preventScroll: true });
-  /** Opens the cell of a row, and returns whether it has one. `typed` replaces its text. */
-  const begin = (row: SheetRow, typed?: string): boolean => {
-    const opened = canWrite ? editOf(row) : null;
-    if (opened === null) return false;
-    // A cell that was scrolled out of view is still open.
-    const next =
-      cell?.path === row.path
-        ? { ...cell, text: cell.text + (typed ?? '') }
-        : { path: row.path, opened, text: typed ?? opened.text };
-    if (typed !== undefined) keepTyped(row, next);
-    leaveSelection();
-    setCell(next);
-    cursor.current?.moveTo(indexOf(row.path));
-    return true;
-  };
-  const onStep = (by: number): void => {
-    const to = indexOf(cell?.path) + by;
-    const row = by === 0 ? undefined : rows?.at(to);
-    focus();
+  const onClick = ({ target }: MouseEvent): void => {
+    if (!(target instanceof Element) || !target.closest('tbody') || target.closest('textarea')) return;
     setCell(null);
-    if (row !== undefined) cursor.current?.moveTo(to);
-  };
-  const onKey = (event: KeyboardEvent, row: SheetRow): void => {
-    // Del would act on one row instead of the many that are still being read.
-    if (selection.isPending) return;
-    const { key, shiftKey: shift } = event;
-    const ctrl = event.ctrlKey || event.metaKey;
-    const action = actionOfKey({ key, ctrl, shift });
-    const typed = !ctrl && key.length === 1 && !(key === '?' && takesLetters(event.target)) ? key : undefined;
-    // The browser then pastes into the cell, or composes there.
-    if ((ctrl && key === 'v') || key === 'Process') begin(row);
-    if (action !== undefined) runKey(action, row.path);
-    else if ((key !== 'ArrowRight' && typed === undefined) || !begin(row, typed)) return;
-    event.preventDefault();
-    event.stopPropagation();
+    cells.setColumn(target.closest('td')?.querySelector('[data-value]') ? 'value' : 'name');
+    // A button in a row may be gone after its click, so the table keeps the focus.
+    if (target.closest('button')) cursor.current?.grid.current?.focus({ preventScroll: true });
   };
   const point = ({ target, pointerType }: PointerEvent): void => {
     if (pointerType !== 'touch' && target instanceof Element)
       setPointed(Number(target.closest('tr')?.dataset.index ?? -1));
   };
+  const isPhone = useIsPhone();
+  const factColumns = useFactColumns(isPhone ? facts : [...facts, 'changed']);
   const value: Column<SheetRow> = {
     id: 'value',
     head: t('column.value'),
-    ...(useIsPhone() && { width: 180 }),
-    cell: (row) =>
-      cell?.path === row.path ? (
-        <CellInput {...{ row, cell, onStep }} onChange={setCell} />
-      ) : (
-        <ValueCell
-          {...{ row, mark }}
-          isEditable={canWrite && editOf(row) !== null}
-          onPick={() => begin(row) || onOpen(row)}
-        />
-      ),
+    className: css.value,
+    ...(isPhone && factColumns.length > 0 && { width: 156 }),
+    cell: (row) => (
+      <ValueCell
+        {...{ row, mark }}
+        canWrite={cells.canWrite(row)}
+        onPick={() => cells.open(row) || onOpen(row)}
+      >
+        {cell?.path === row.path && <CellInput {...{ row, cell }} onStep={cells.step} onChange={setCell} />}
+      </ValueCell>
+    ),
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: observes the events of the table inside.
     <div
       className={css.sheet}
       data-sheet
+      data-column={column}
       // A cell that was scrolled out of view must not take the focus when it returns.
       onBlur={({ currentTarget, relatedTarget }) => {
         if (document.hasFocus() && !currentTarget.contains(relatedTarget)) setCell(null);
       }}
+      onKeyDownCapture={({ target, key, ctrlKey, metaKey }) => {
+        const isTyping = (key.length === 1 || key === 'Shift') && !ctrlKey && !metaKey;
+        if (target instanceof HTMLTableElement && !isTyping) setCell(null);
+      }}
       onPointerMove={point}
       onPointerOver={pointed < 0 ? undefined : point}
       onPointerLeave={() => setPointed(-1)}
-      // A button in a row may be gone after its click, so the table keeps the focus.
-      onClickCapture={({ target }) => target instanceof Element && target.closest('tbody button') && focus()}
+      onClickCapture={onClick}
     >
       <LongTable<SheetRow>
         {...table}
-        columns={[name, value, ...useFactColumns([...facts, 'changed'])]}
+        columns={[name, value, ...factColumns]}
         rowKey={({ path }) => path}
         cursorRef={cursor}
-        isUneven={useStore(edited, ({ size }) => size > 0) || cell !== null}
+        onOpen={(row) => (column === 'value' && cells.open(row)) || onOpen(row)}
         isBusy={table.isBusy === true || selection.isPending}
         scroll={keptScroll(table.question)}
         {...(!isPast && {
           selection,
-          onKey,
+          // Del would act on one row instead of the many that are still being read.
+          onKey: (event, row) => selection.isPending || cells.onKey(event, row),
           onMenu: (row, at) =>
             rowMenu.set({
               at,
@@ -156,16 +124,6 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
       />
     </div>
   );
-}
-
-/** Returns the edit with which the cell of a row opens; null if the value needs the editor. */
-function editOf(row: SheetRow): OpenCell['opened'] | null {
-  const stored = storedOf(row);
-  const draft = drafts.get(row.path);
-  if (draft !== undefined) return draft.isInRow && !draft.text.includes('\n') ? draft : null;
-  const isFolder = row.facts?.bytes === 0 && row.facts.children > 0;
-  if (stored?.text == null || isFolder || chosenView(row.path) !== undefined) return null;
-  return writeBlockOf(live.get(), 'edit', [row.path]) === null ? draftOver(stored, stored.text) : null;
 }
 
 function keptScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll']> {

@@ -1,30 +1,35 @@
 import { Undo2 } from 'lucide-react';
-import { type MouseEvent, useEffect } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { addressInValue, registrationInName } from '../../../shared/registration.ts';
-import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { draftOver, keepEdit, noteStored, useDraftOf } from '../../../shared/stores/row-edits.ts';
-import { LineChange } from '../../../shared/ui/line-change.tsx';
-import { Marked } from '../../../shared/ui/marked.tsx';
+import { useDraftOf } from '../../../shared/stores/drafts.ts';
+import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
+import { EdgeSpaces } from '../../../shared/ui/edge-spaces.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useChildrenTexts } from '../children/en.ts';
+import { ConflictChoice, rebasedLine } from '../save/conflict-choice.tsx';
+import { useConflict } from '../save/conflicts.ts';
+import { useDiscard } from '../save/use-discard.ts';
+import { cellDraftOf } from './cell-draft.ts';
+import { DraftLine } from './draft-line.tsx';
 import css from './sheet.module.css';
 import { type SheetRow, storedOf } from './sheet-row.ts';
 
 /** Characters that a value keeps before its match, so that the match is in view. */
 const LEAD_CHARS = { phone: 4, other: 24 };
-const SHORT_BYTES = 200;
 const TOLD_PARAMETERS = /^(group|version|timeout|weight)$/;
 
-const oneLine = (text: string): string =>
-  visible(
+function oneLine(text: string): string {
+  if (!text.includes('\n')) return visible(text);
+  return visible(
     text
       .replace(/\r?\n\s*/g, '↵ ')
       .replace(/\s+/g, ' ')
       .replace(/↵ $/, '↵'),
   );
+}
 
 /** Returns the props of a control in a cell. With Ctrl or Shift, the table selects the row instead. */
 export function cellControl(run: () => void) {
@@ -38,29 +43,49 @@ export function cellControl(run: () => void) {
 interface ValueCellProps {
   readonly row: SheetRow;
   readonly mark: string;
-  readonly isEditable: boolean;
+  readonly canWrite: boolean;
   readonly onPick: () => void;
+  /** The field of an open cell, which covers the value. */
+  readonly children: ReactNode;
 }
 
-/** A value on one line, or its unsaved change. */
-export function ValueCell({ row, mark, isEditable, onPick }: ValueCellProps) {
-  const edit = useDraftOf(row.path);
-  // A text that passes through the old value is briefly no edit, and so can miss a change on the stream.
-  useEffect(() => {
-    const stored = edit?.theirs === undefined && !row.isUnread ? storedOf(row) : null;
-    if (stored !== null && stored.czxid === edit?.baseCzxid) noteStored(row.path, stored);
-  }, [row, edit]);
+/** A value or its unsaved change, always on one line. */
+export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellProps) {
+  const t = useChildrenTexts();
+  const discard = useDiscard();
+  const { path } = row;
+  const draft = useDraftOf(path);
+  const conflict = useConflict(path, draft);
   return (
-    <div className={css.cell} data-edited={edit?.isInRow}>
-      <button type="button" {...cellControl(onPick)} data-value data-editable={isEditable}>
-        {row.flash === undefined ? null : <span key={row.flash} className={css.flash} />}
-        {edit?.isInRow ? (
-          <LineChange before={edit.theirs ? (row.text ?? '…') : edit.baseText} after={edit.text} />
-        ) : (
-          <Value row={row} mark={mark} />
-        )}
-      </button>
-      {edit?.isInRow ? <EditChoice path={row.path} edit={edit} /> : null}
+    <div className={css.cell} data-edited={draft && path} data-conflict={conflict !== null}>
+      {children || (
+        <>
+          <button
+            type="button"
+            {...cellControl(onPick)}
+            data-value
+            data-editable={canWrite && typeof cellDraftOf(row) !== 'string'}
+          >
+            {row.flash === undefined ? null : <span key={row.flash} className={css.flash} />}
+            {draft && !row.isMasked ? (
+              <DraftLine draft={rebasedLine(draft, conflict) ?? draft} />
+            ) : (
+              <Value row={row} mark={mark} />
+            )}
+          </button>
+          {draft && conflict !== null && <ConflictChoice {...{ path, draft, conflict }} />}
+          {draft && conflict === null && (
+            <button
+              type="button"
+              className={css.revert}
+              title={t('edit.revert')}
+              {...cellControl(() => discard(path))}
+            >
+              <Undo2 size={13} />
+            </button>
+          )}
+        </>
+      )}
     </div>
   );
 }
@@ -79,7 +104,7 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const told = registrationInName(nameOf(row.path))?.parameters.filter(([name]) =>
     TOLD_PARAMETERS.test(name),
   );
-  const size = lines ? t('value.lines', { n: lines }) : bytes > SHORT_BYTES && formatBytes(bytes, tt);
+  const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tt);
   const notes = isMatch
     ? [times > 1 && t('value.more', { n: times - 1 })]
     : [size, ...(told ?? []).map((pair) => visible(pair.join('=')))];
@@ -89,7 +114,7 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
       {line === undefined ? null : <small>{t('value.line', { n: line })}</small>}
       {text ? (
         <span className={address ? 'mono soft' : 'mono'} title={oneLine(text)} data-text>
-          <Marked text={oneLine(text)} mark={mark} />
+          <EdgeSpaces text={bytes > PREVIEW_BYTES ? oneLine(text).trimEnd() : oneLine(text)} mark={mark} />
         </span>
       ) : (
         // A folder without a value is nothing to point out.
@@ -112,35 +137,8 @@ function whyNoText({ facts, isMasked }: SheetRow): 'denied' | 'masked' | 'empty'
 /** Returns the line of an excerpt that has the match, beginning shortly before it. */
 function aroundMatch(row: SheetRow, mark: string, leadChars: number): string {
   const placeIn = (text: string): number => text.toLowerCase().indexOf(mark.toLowerCase());
-  const lines = [storedOf(row)?.text ?? '', ...(row.detail?.split(/\r?\n\s*/) ?? [])];
+  const lines = [...(storedOf(row)?.text?.split(/\r?\n\s*/) ?? []), ...(row.detail?.split(/\r?\n\s*/) ?? [])];
   const line = lines.find((each) => placeIn(each) >= 0) ?? row.detail ?? '';
   const cut = placeIn(line) - leadChars;
   return cut > 0 ? `…${line.slice(cut).replace(/^\p{Surrogate}/u, '')}` : line;
-}
-
-/** Takes an edit back, or decides between it and another client's change. */
-export function EditChoice({ path, edit }: { readonly path: string; readonly edit: Draft }) {
-  const t = useChildrenTexts();
-  const { theirs, baseText, text } = edit;
-  const short = (value: string | null) => ({ text: value && value.length <= 10 ? value : '' });
-  const drop = (): void => drafts.delete(path);
-  if (theirs === undefined)
-    return (
-      <button type="button" className={css.revert} title={t('edit.revert')} {...cellControl(drop)}>
-        <Undo2 size={13} />
-      </button>
-    );
-  return (
-    <span className={css.conflict} data-testid="conflict">
-      {theirs === null ? t('edit.deleted') : t('edit.changed', short(baseText))}
-      <button type="button" onClick={drop}>
-        {theirs === null ? t('edit.revert') : t('edit.keep', short(theirs.text))}
-      </button>
-      {theirs && (
-        <button type="button" onClick={() => keepEdit(path, draftOver(theirs, text))}>
-          {t('edit.use', short(text))}
-        </button>
-      )}
-    </span>
-  );
 }

@@ -35,8 +35,6 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly scroll?: { readonly first: number; readonly onTop: (at: number) => void };
   /** Lets the page move the cursor. */
   readonly cursorRef?: Ref<Cursor<Row>>;
-  /** Set while some rows may be higher than the others. */
-  readonly isUneven?: boolean;
 }
 
 /**
@@ -102,8 +100,7 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   const cursor = useCursor(props, lines, reveal);
   useImperativeHandle(props.cursorRef, () => cursor);
   const view: View<Row> = { props, model, cursor, isGrid: isGridOf(props) };
-  const isUneven =
-    props.isUneven || (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
+  const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to), [onRange, from, to]);
   const keptTop = useRef<number | null>(null);
   useEffect(() => {

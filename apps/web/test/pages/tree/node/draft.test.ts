@@ -11,7 +11,8 @@ describe('draft of a node', () => {
     const clean = draftOf(node(1), 'base', 'text');
     const dirty = { ...clean, text: 'mine' };
     expect(draftState(clean, node(1))).toBe('clean');
-    expect(draftState(clean, node(2))).toBe('clean');
+    // A cell can type the old text over another client's change.
+    expect(draftState(clean, node(2))).toBe('conflict');
     expect(draftState(dirty, node(1))).toBe('dirty');
     expect(draftState(dirty, node(2))).toBe('conflict');
     expect(draftState(dirty, node(1, '0x9'))).toBe('recreated');

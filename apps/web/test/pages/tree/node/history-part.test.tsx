@@ -4,6 +4,8 @@ import type { ChangedValues, NodeVersion, OwnChange, OwnHistory } from '@vivariu
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { historyRows } from '../../../../src/pages/tree/node/history/history-rows.ts';
 import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
+import { SaveBar } from '../../../../src/pages/tree/save/save-bar.tsx';
+import '../../../../src/pages/tree/save/save-review.tsx';
 import { drafts } from '../../../../src/shared/stores/drafts.ts';
 import { PageBench, press, settle, textOf } from '../../../page-bench.tsx';
 import { base64, nodeOf } from './nodes.ts';
@@ -56,7 +58,13 @@ afterEach(async () => {
 });
 
 async function open(version = 'v1'): Promise<void> {
-  await bench.show(<NodePane onCreate={ignore} />, 'tree?path=/a&tab=history');
+  await bench.show(
+    <>
+      <NodePane onCreate={ignore} />
+      <SaveBar />
+    </>,
+    'tree?path=/a&tab=history',
+  );
   await settle();
   // The newest change is open at once.
   expect(screen.getByText(version).closest('button')?.getAttribute('aria-expanded')).toBe('true');

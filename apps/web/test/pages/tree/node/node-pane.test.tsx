@@ -12,6 +12,8 @@ import { DeleteDialog } from '../../../../src/pages/tree/node/delete-dialog.tsx'
 import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
 import { templateOf } from '../../../../src/pages/tree/node/template.ts';
 import { rememberView } from '../../../../src/pages/tree/node/value/chosen-views.ts';
+import { SaveBar } from '../../../../src/pages/tree/save/save-bar.tsx';
+import '../../../../src/pages/tree/save/save-review.tsx';
 import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api/tree.ts';
 import { changes } from '../../../../src/shared/stores/changes.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
@@ -35,6 +37,12 @@ import { base64, nodeOf } from './nodes.ts';
 const guard = { reviewed: true };
 const undo = { id: 'w7' };
 const ignore = (): void => {};
+const PANE = (
+  <>
+    <NodePane onCreate={ignore} />
+    <SaveBar />
+  </>
+);
 let bench: PageBench;
 
 beforeAll(async () => {
@@ -63,17 +71,18 @@ function type(insert: string): void {
 
 async function open(text: string, tab = 'data'): Promise<void> {
   bench.answers['/tree/node'] = (query) => ({ ...nodeOf(text), path: query.get('path') });
-  await bench.show(<NodePane onCreate={ignore} />, `tree?path=/a&tab=${tab}`);
+  await bench.show(PANE, `tree?path=/a&tab=${tab}`);
 }
 
 /** Reports another client's write. */
 async function receive(node: NodeView): Promise<void> {
   cacheNode(bench.queries, '/a', node);
+  act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat: node.stat }));
   await settle();
 }
 
 async function save(): Promise<void> {
-  await press('Review changes');
+  await press('Save all');
   await press('Save');
 }
 
@@ -100,7 +109,7 @@ describe('a znode whose value a table has shown', () => {
   /** Opens it after `meanwhile`. Its own read stays unanswered. */
   async function openAfter(meanwhile: () => void, tab = 'data'): Promise<void> {
     onTestFinished(() => rows.hide());
-    await bench.show(<NodePane onCreate={ignore} />);
+    await bench.show(PANE);
     rows.show({ stats: ['/a'] });
     send({ text: 'listed' });
     meanwhile();
@@ -173,7 +182,7 @@ describe('the editor of a znode', () => {
     bench.answers['/tree/set'] = () => ({ stat: nodeOf(text, 4).stat, undo });
     await open('old\r\n');
     type(text);
-    await press('Review changes');
+    await press('Save all');
     expect(textOf('review')).toMatch(/version 3 · 5 .*Your change · 13 [^\\]*old[^\\]*配置[^\\]*$/s);
     expect(bench.posts).toEqual([]);
     await press('Save');
@@ -187,12 +196,15 @@ describe('the editor of a znode', () => {
     act(() => editor().dispatch({ selection: { anchor: editor().state.doc.length } }));
     fireEvent.keyDown(area(), { key: 'Tab' });
     expect(shown()).toBe('a:\n    b: 1\n    ');
-    const discard = button('Discard my changes');
+    const discard = button('Discard all');
     expect(fireEvent.keyDown(discard, { key: ' ' })).toBe(true);
     fireEvent.keyDown(discard, { key: ':' });
     expect(fireEvent.keyDown(discard, { key: ' ' })).toBe(false);
-    await press('Review changes');
-    expect(document.activeElement).toBe(screen.getByLabelText('What will change'));
+    await press('Save all');
+    for (const key of ['x', ' ', 'Enter'])
+      fireEvent.keyDown(screen.getByLabelText('What will change'), { key });
+    await settle();
+    expect(bench.posts).toEqual([]);
   });
 
   it('keeps the layout of JSON that it shows formatted', async () => {
@@ -211,21 +223,25 @@ describe('the editor of a znode', () => {
     await open('one\ntwo\nthree');
     type('mine\ntwo\nthree');
     await save();
+    expect([textOf('save-failure'), button('Save').disabled]).toEqual([
+      expect.stringContaining('Nothing was changed'),
+      true,
+    ]);
+    await press('Cancel');
     expect(textOf('conflict')).toContain('it is at version 4, you started from version 3');
     for (const side of ['mine', 'theirs']) expect(textOf(side)).toContain(side);
-    expect(button('Review changes').disabled).toBe(true);
     await press(choice);
     expect([shown(), textOf('conflict')]).toEqual([text, undefined]);
   });
 
-  it('does not save while a key is held, and leaves the review if the znode changes', async () => {
+  it('does not save while a key is held, and blocks the review if the znode changes', async () => {
     await open('old');
     type('mine');
     fireEvent.keyDown(area(), { key: 'Enter', ctrlKey: true });
     await settle();
     fireEvent.keyDown(button('Save'), { key: 'Enter', ctrlKey: true, repeat: true });
     await receive(nodeOf('theirs', 4));
-    expect([bench.posts, textOf('review'), shown()]).toEqual([[], undefined, 'mine']);
+    expect([bench.posts, button('Save').disabled, shown()]).toEqual([[], true, 'mine']);
   });
 
   it.each([
@@ -257,7 +273,9 @@ describe('the editor of a znode', () => {
     bench.answers['/tree/node'] = () => refusal('NONODE');
     void invalidateNode(bench.queries, '/a');
     await settle();
-    expect([shown(), button('Review changes').disabled]).toEqual(['mine', true]);
+    act(() => changes.tell({ kind: 'znode', change: 'stat', path: '/a', stat: null }));
+    await press('Save all');
+    expect([shown(), button('Save').disabled]).toEqual(['mine', true]);
   });
 
   it('is read-only while writes are locked, and saves a protected path only after it is typed', async () => {
@@ -292,7 +310,7 @@ it('reads a znode again when it is reopened, because changes are followed only w
   leave();
   await settle();
   bench.answers['/tree/node'] = () => nodeOf('changed meanwhile', 4);
-  await bench.show(<NodePane onCreate={ignore} />, 'tree?path=/a');
+  await bench.show(PANE, 'tree?path=/a');
   await settle();
   expect(textOf('node-version')).toBe('version 4');
 });
@@ -322,14 +340,14 @@ it.each<[string, Partial<NodeView>]>([
 it('can undo typing after a review', async () => {
   await open('old');
   type('mistake');
-  for (const name of ['Review changes', 'Back']) await press(name);
+  for (const name of ['Save all', 'Cancel']) await press(name);
   act(() => void undoTyping(editor()));
   expect(shown()).toBe('old');
 });
 
 it('stores formatted JSON only on request', async () => {
   await open('{"a":1}');
-  for (const name of ['Store formatted', 'Review changes', 'Save']) await press(name);
+  for (const name of ['Store formatted', 'Save all', 'Save']) await press(name);
   expect(bench.posts).toMatchObject([['/tree/set', { data: base64('{\n  "a": 1\n}') }]]);
 });
 
@@ -565,7 +583,7 @@ describe.each([
     if (route === '/tree/delete') await openDelete(nodeOf('old'));
     else await open('old', route === '/tree/acl' ? 'acl' : 'data');
     if (route === '/tree/set') type('mine');
-    if (route !== '/tree/delete') await press(route === '/tree/acl' ? 'Edit ACL' : 'Review changes');
+    if (route !== '/tree/delete') await press(route === '/tree/acl' ? 'Edit ACL' : 'Save all');
     for (const [path, name, isDisabled] of [
       ['/a', '', true],
       ['/', 'a', true],
@@ -636,7 +654,7 @@ it('warns of data over the default limit, and leaves the decision to the servers
   await bench.go('tree?path=/b');
   drafts.set('/a', { ...draft, text: '配'.repeat(350_000) });
   await bench.go('tree?path=/a');
-  expect(button('Review changes').disabled).toBe(false);
+  expect(button('Save all').disabled).toBe(false);
   screen.getByText(/^From 1 MiB on, members and clients need a raised jute.maxbuffer/);
 });
 
@@ -663,7 +681,7 @@ it('names the member that a znode was read from only while that member is far be
 describe('a value that is not plain UTF-8', () => {
   async function openBytes(bytes: string, search = ''): Promise<void> {
     bench.answers['/tree/node'] = () => ({ ...nodeOf(''), data: btoa(bytes) });
-    await bench.show(<NodePane onCreate={ignore} />, `tree?path=/a${search}`);
+    await bench.show(PANE, `tree?path=/a${search}`);
   }
 
   it.each([
@@ -684,7 +702,9 @@ describe('a value that is not plain UTF-8', () => {
     fireEvent.click(screen.getByText(/: café$/));
     await settle();
     type('name=配置');
-    expect(button('Review changes').disabled).toBe(true);
+    await press('Save all');
+    expect(button('Save').disabled).toBe(true);
+    await press('Cancel');
     type('name=thé');
     await save();
     expect(bench.posts).toMatchObject([['/tree/set', { data: btoa('name=th\xe9') }]]);

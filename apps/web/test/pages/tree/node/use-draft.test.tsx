@@ -2,10 +2,12 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { act, renderHook } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
-import { type Bytes, editableText, openValue } from '@vivarium/values';
+import { editableText, openValue } from '@vivarium/values';
 import { afterEach, describe, expect, it } from 'vitest';
 import { replacingDraft } from '../../../../src/pages/tree/node/draft.ts';
-import { useDraft } from '../../../../src/pages/tree/node/use-draft.ts';
+import { type DraftSource, useDraft } from '../../../../src/pages/tree/node/use-draft.ts';
+import { prepareChange } from '../../../../src/pages/tree/save/prepare-change.ts';
+import { type SaveFailure, useSendChanges } from '../../../../src/pages/tree/save/use-send-changes.ts';
 import { drafts, useHasDraft } from '../../../../src/shared/stores/drafts.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
 import { bytesOfBase64, bytesOfText } from '../../../../src/shared/wire/bytes.ts';
@@ -19,12 +21,15 @@ function open(view: 'text' | 'hex' = 'text') {
   const bench = new PageBench();
   const sourceOf = (node: NodeView) => {
     const opened = openValue(bytesOfBase64(node.data), view);
-    return { node, opened, text: editableText(opened) ?? '', opensReview: false, onDraft: () => {} };
+    return { node, opened, text: editableText(opened) ?? '' };
   };
-  const { result, rerender } = renderHook(useDraft, {
-    initialProps: sourceOf(nodeOf('old')),
-    wrapper: ({ children }) => <QueryClientProvider client={bench.queries}>{children}</QueryClientProvider>,
-  });
+  const { result, rerender } = renderHook(
+    (source: DraftSource) => ({ ...useDraft(source), ...useSendChanges() }),
+    {
+      initialProps: sourceOf(nodeOf('old')),
+      wrapper: ({ children }) => <QueryClientProvider client={bench.queries}>{children}</QueryClientProvider>,
+    },
+  );
   return {
     posts: bench.posts,
     now: () => result.current,
@@ -33,8 +38,11 @@ function open(view: 'text' | 'hex' = 'text') {
     receive: (node: NodeView) => rerender(sourceOf(node)),
     async save(answer: unknown) {
       bench.answers['/tree/set'] = () => answer;
-      act(() => void result.current.send(result.current.encoded as Bytes, {}));
+      const change = await prepareChange('/a', result.current.draft);
+      const outcomes: (SaveFailure | null)[] = [];
+      act(() => void result.current.send([change], undefined, {}).then((each) => outcomes.push(each)));
       await settle();
+      return outcomes[0];
     },
   };
 }
@@ -66,9 +74,12 @@ describe.each([
   it('keeps keys that have not reached the draft yet', () => {
     const { now, receive, shown } = open();
     const { typing, type } = now();
-    typing.flush.current = () => type('mine');
+    typing.flush.current = () => {
+      typing.flush.current = null;
+      type('mine');
+    };
     act(typing.onStart);
-    expect(shown()).toEqual(['dirty', 'old']);
+    expect(shown()).toEqual(['dirty', 'mine']);
     receive(theirs);
     expect(shown()).toEqual([state, 'mine']);
   });
@@ -84,7 +95,7 @@ describe.each([
   it('can discard the typed text and restore it', () => {
     const { now, shown } = conflicting();
     act(() => now().discard());
-    expect([...shown(), now().step, drafts.get('/a')]).toEqual(['clean', 'theirs', 'edit', undefined]);
+    expect([...shown(), drafts.get('/a')]).toEqual(['clean', 'theirs', undefined]);
     act(() => toast.get()?.action?.run());
     expect(shown()).toEqual([state, 'mine']);
   });
@@ -105,9 +116,10 @@ describe('a draft', () => {
   });
 
   it('ends with its save, and the next one expects the saved version', async () => {
-    const { type, save, shown, posts } = open();
+    const { type, save, shown, posts, receive } = open();
     type('mine');
     await save({ stat: nodeOf('mine', 4).stat });
+    receive(nodeOf('mine', 4));
     expect([...shown(), drafts.get('/a')]).toEqual(['clean', 'mine', undefined]);
     expect(toast.get()?.text).toBe('Saved a as version 4');
     type('');
@@ -116,13 +128,13 @@ describe('a draft', () => {
   });
 
   it('outlasts a save without an answer, and ends if the znode turns out to hold it', async () => {
-    const { type, save, shown, receive, now } = open();
+    const { type, save, shown, receive } = open();
     type('mine');
-    await save(refusal('UNKNOWN_OUTCOME'));
-    expect([...shown(), now().step, now().fault?.code]).toEqual(['dirty', 'mine', 'edit', 'UNKNOWN_OUTCOME']);
+    const failure = await save(refusal('UNKNOWN_OUTCOME'));
+    expect([...shown(), failure?.outcome]).toEqual(['dirty', 'mine', 'unknown']);
     receive(nodeOf('mine', 4));
     await settle();
-    expect([...shown(), now().fault]).toEqual(['clean', 'mine', null]);
+    expect(shown()).toEqual(['clean', 'mine']);
     expect(toast.get()?.text).toBe('Version 4 already has your changes');
   });
 
@@ -131,7 +143,7 @@ describe('a draft', () => {
     type('mine');
     await save(undefined);
     receive(nodeOf('mine', 4));
-    expect([now().step, toast.get()]).toEqual(['saving', null]);
+    expect([now().state, toast.get()]).toEqual(['saving', null]);
   });
 
   it('that restores no data (null) saves null, and differs from empty data', async () => {
@@ -152,6 +164,7 @@ describe('a draft', () => {
     expect(shown()).toEqual(['conflict', '616']);
     act(() => now().keepMine('6162'));
     await save({ stat: nodeOf('ab', 5).stat });
+    receive(nodeOf('ab', 5));
     expect([posts, shown()]).toMatchObject([[['/tree/set', { data: base64('ab') }]], ['clean', '61 62']]);
   });
 
@@ -184,12 +197,12 @@ describe('a draft', () => {
     },
   );
 
-  it('makes the browser ask before a reload only if it is too large to be stored', () => {
+  it('makes the browser ask before the tab is closed', () => {
     const { type } = open();
     const asks = ['mine', 'x'.repeat(2 ** 20), 'old'].map((text) => {
       type(text);
       return !dispatchEvent(new Event('beforeunload', { cancelable: true }));
     });
-    expect(asks).toEqual([false, true, false]);
+    expect(asks).toEqual([true, true, false]);
   });
 });

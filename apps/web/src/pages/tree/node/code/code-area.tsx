@@ -244,7 +244,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
   return { host, view };
 }
 
-/** The last state of each editor, by its caret. A review replaces the editor, and must not end what can be undone. */
+/** The last state of each editor, by its caret. Rebuilding the editor must not end what can be undone. */
 const LEFT_STATES = new WeakMap<RefObject<Caret | null>, EditorState>();
 
 function keptHistory(caret: RefObject<Caret | null>, doc: Text): Extension {

@@ -2,13 +2,14 @@ import type { NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { revealNodeMutation } from '../../../../shared/api/tree.ts';
 import { useSubmit } from '../../../../shared/api/use-submit.ts';
-import { drafts } from '../../../../shared/stores/drafts.ts';
+import { drafts, useHasDraft } from '../../../../shared/stores/drafts.ts';
 import { useWriteBlock } from '../../../../shared/stores/write-block.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
-import { completeDrafts, isEdited, replacingDraft } from '../draft.ts';
+import { saveRequest } from '../../save/save-state.ts';
+import { isEdited, replacingDraft } from '../draft.ts';
 import { useValueTexts } from '../value/en.ts';
 import { useHistoryTexts } from './en.ts';
 
@@ -26,21 +27,21 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
   const vt = useValueTexts();
   const { go } = usePlace();
   const { path, isMasked } = node;
+  const hasDraft = useHasDraft(path);
   const block = useWriteBlock('edit', path);
   const { submit: reveal, fault } = useSubmit(revealNodeMutation);
   const restore = (base: NodeView): void => {
     const draft = replacingDraft(base, bytesOfBase64(data ?? ''), data === null);
-    completeDrafts.add(draft);
     if (isEdited(draft)) drafts.set(path, draft);
-    void go({ tab: 'data', as: undefined, show: undefined });
+    void go({ tab: 'data', as: undefined, show: undefined }).then(
+      () => isEdited(draft) && saveRequest.set('review'),
+    );
   };
   const isCurrent = !isMasked && data === (node.isNull && node.data === '' ? null : node.data);
   return (
     <>
       <Button
-        block={
-          block ?? (drafts.get(path) !== undefined ? vt('draft.first') : isCurrent ? ht('current') : null)
-        }
+        block={block ?? (hasDraft ? vt('draft.first') : isCurrent ? ht('current') : null)}
         disabled={!canWrite}
         // The review compares with the current value, which a masked znode lacks.
         onClick={() => (isMasked ? void reveal({ path, at: null }, { onSuccess: restore }) : restore(node))}

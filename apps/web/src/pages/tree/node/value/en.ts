@@ -64,7 +64,6 @@ export const en = {
     `The text cannot be saved: ${name} has no character “${detail}” (U+${code}, line ${line}).`,
   'problem.unwritable': ({ name }) => `The data cannot be saved: the step ${name} cannot encode it.`,
   'problem.show': 'Go there',
-  'syntax.checking': ({ name }) => `Checking the ${name}…`,
   'syntax.unchecked': ({ name }) => `The ${name} could not be checked.`,
   'file.load': 'Load file…',
   'file.save': 'Download',

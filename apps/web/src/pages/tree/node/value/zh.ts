@@ -54,7 +54,6 @@ export const zh: Record<keyof typeof en, Message> = {
     `无法保存：${name} 中没有字符“${detail}”（U+${code}，第 ${line} 行）。`,
   'problem.unwritable': ({ name }) => `无法保存：${name} 这一步无法编码这些数据。`,
   'problem.show': '定位',
-  'syntax.checking': ({ name }) => `正在检查 ${name}…`,
   'syntax.unchecked': ({ name }) => `未能检查 ${name} 的语法。`,
   'file.load': '载入文件…',
   'file.save': '下载',

@@ -1,0 +1,33 @@
+import type { Catalogue } from '../../../shared/i18n/message.ts';
+import { many } from '../../../shared/i18n/plural.ts';
+import { createTexts } from '../../../shared/i18n/texts.ts';
+
+export const en = {
+  title: ({ ensemble }) => `Save changes to ${ensemble}`,
+  include: ({ path }) => `Include ${path}`,
+  save: ({ n }) => `Save ${many(n, 'change', 'changes')}`,
+  retry: 'Retry',
+  atomic: 'The checked changes will be saved in one transaction. Unchecked ones will stay unsaved.',
+  flagged: ({ n, names }) => `${many(n, 'change needs', 'changes need')} attention: ${names}`,
+  'split.size': 'These changes are too large for one transaction. Uncheck some and save the rest first.',
+  'split.masked':
+    'These changes cannot share one transaction. Uncheck the masked values and save the rest first.',
+  'split.protected':
+    'Changes under different protected paths cannot share one transaction. Uncheck some and save one path at a time.',
+  masked: 'A masked value must be saved on its own.',
+  denied:
+    'The ACL does not give Vivarium permission to write this znode. If ZooKeeper rejects it, nothing will be saved.',
+  needsEditor:
+    'This change was made in an earlier version of Vivarium. Open its znode once, then save again.',
+  rejected: 'Nothing was changed. Your edits are kept.',
+  unknown:
+    'The save was not confirmed and may have been applied. Your edits are kept; check the values before you retry.',
+  culprit: ({ path }) => `The change to ${path} was rejected. Fix or uncheck it, then save again.`,
+  reason: ({ reason }) => `Rejected: ${reason}`,
+  'waiting.approval':
+    'Nothing has been changed yet. A second person must approve this save within 30 minutes.',
+  'waiting.ensemble': 'The ensemble is not responding. The save will continue when it is back.',
+  withdraw: 'Cancel this save',
+} satisfies Catalogue;
+
+export const useSaveTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

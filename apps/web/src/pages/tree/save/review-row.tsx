@@ -1,0 +1,146 @@
+import { useQuery } from '@tanstack/react-query';
+import { Undo2 } from 'lucide-react';
+import { nodeAccessQuery } from '../../../shared/api/tree.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { reasonText } from '../../../shared/jobs/reason-text.ts';
+import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
+import { readable } from '../../../shared/path.ts';
+import { useStore } from '../../../shared/store.ts';
+import { useTransferTexts } from '../../../shared/transfer/en.ts';
+import { IconButton } from '../../../shared/ui/button.tsx';
+import { LineChange } from '../../../shared/ui/line-change.tsx';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useChildrenTexts } from '../children/en.ts';
+import { useNodeTexts } from '../en.ts';
+import { AuthButton } from '../node/auth-button.tsx';
+import { continuedDrafts, fitsCell, openEditor, savesNull } from '../node/draft.ts';
+import { useValueTexts } from '../node/value/en.ts';
+import { ProblemNote } from '../node/value/problem-note.tsx';
+import { ChangeDiff } from './change-diff.tsx';
+import { ConflictChoice, rebasedLine } from './conflict-choice.tsx';
+import { useConflict } from './conflicts.ts';
+import { useSaveTexts } from './en.ts';
+import type { PreparedChange } from './prepare-change.ts';
+import css from './save.module.css';
+import { rejectedDrafts, saveRequest } from './save-state.ts';
+import { useDiscard } from './use-discard.ts';
+import type { ChangeNotes } from './use-save-check.ts';
+
+interface ReviewRowProps {
+  readonly change: PreparedChange;
+  readonly notes: ChangeNotes | undefined;
+  readonly isIncluded: boolean;
+  /** Whether no other change is included, so that no plan checks its size. */
+  readonly isOnlyWrite: boolean;
+  readonly isSending: boolean;
+  /** Null if this is the only change. */
+  readonly onInclude: ((isIncluded: boolean) => void) | null;
+}
+
+/** One change in the review, with its diff and its warnings. */
+export function ReviewRow({ change, notes, isIncluded, isOnlyWrite, isSending, onInclude }: ReviewRowProps) {
+  const t = useSaveTexts();
+  const ct = useChildrenTexts();
+  const jt = useJobTexts();
+  const discard = useDiscard();
+  const { path, draft } = change;
+  const conflict = useConflict(path, isSending ? undefined : draft);
+  const rebased = rebasedLine(draft, conflict);
+  const code = useStore(rejectedDrafts, (all) => all.get(draft)) ?? notes?.code;
+  const isLine =
+    rebased !== null ||
+    (onInclude !== null && fitsCell(draft) && change.shown === draft.text && !savesNull(draft));
+  const line = <LineChange before={(rebased ?? draft).baseText} after={draft.text} />;
+  // The page's own syntax check also names the line, and a rejection supersedes its forecast.
+  const warnings = notes?.warnings.filter((each) => each !== 'breaksJson' && code === undefined) ?? [];
+  return (
+    <li data-change={path} data-path={path} data-included={isIncluded}>
+      <div className={css.heading}>
+        {onInclude === null ? (
+          <span className="mono">{readable(path)}</span>
+        ) : (
+          <>
+            <label className="mono">
+              <input
+                type="checkbox"
+                aria-label={t('include', { path: readable(path) })}
+                checked={isIncluded}
+                disabled={isSending}
+                onChange={({ target }) => onInclude(target.checked)}
+              />
+              {readable(path)}
+            </label>
+            {isLine && line}
+            <IconButton
+              look="quiet"
+              icon={Undo2}
+              label={ct('edit.revert')}
+              disabled={isSending}
+              onClick={() => discard(path)}
+            />
+          </>
+        )}
+      </div>
+      {isLine ? onInclude === null && line : <ChangeDiff change={change} />}
+      {conflict !== null && <ConflictChoice {...{ path, draft, conflict }} />}
+      {conflict === null && code !== undefined && <Rejection path={path} code={code} />}
+      <ChangeProblem change={change} />
+      {isOnlyWrite && <SizeWarnings op="setData" path={path} bytes={change.bytes.after} />}
+      {warnings.map((warning) => (
+        <p key={warning} className="caution" data-warning={warning}>
+          {warning === 'denied'
+            ? t('denied')
+            : jt(`warn.${warning}`, { n: 1, members: notes?.uncheckedMembers ?? '' })}
+        </p>
+      ))}
+      {(code === 'NOAUTH' || warnings.includes('denied')) && <Authenticate path={path} />}
+    </li>
+  );
+}
+
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
+function Rejection({ path, code }: { readonly path: string; readonly code: string }) {
+  const t = useSaveTexts();
+  const reason =
+    reasonText({ path, what: 'failed', detail: code }, useJobTexts(), useTransferTexts()) ?? code;
+  return (
+    <p ref={reveal} className={css.error}>
+      {code === 'MASKED' ? t('masked') : t('reason', { reason })}
+    </p>
+  );
+}
+
+function Authenticate({ path }: { readonly path: string }) {
+  const { data } = useQuery(nodeAccessQuery(path));
+  return (
+    <div>
+      <AuthButton acl={data?.acl ?? []} />
+    </div>
+  );
+}
+
+function ChangeProblem({ change: { path, draft, problem, shown, format } }: Pick<ReviewRowProps, 'change'>) {
+  const t = useSaveTexts();
+  const nt = useNodeTexts();
+  const vt = useValueTexts();
+  const { go } = usePlace();
+  const show = (offset: number): void => {
+    saveRequest.set(null);
+    const editor = openEditor.get();
+    if (editor?.path === path) editor.moveCaret(offset);
+    else {
+      const anchor = shown.slice(0, offset).replaceAll('\r\n', '\n').length;
+      continuedDrafts.set(draft, { anchor, head: anchor });
+      void go({ path, tab: 'data', pane: 'node', as: undefined, show: undefined });
+    }
+  };
+  if (problem === null) return null;
+  if (typeof problem !== 'string') return <ProblemNote {...{ problem, format }} text={shown} onShow={show} />;
+  const texts = {
+    unchecked: vt('syntax.unchecked', { name: vt(`name.${format}`) }),
+    tooLarge: nt('editor.tooLarge'),
+    needsEditor: t('needsEditor'),
+  };
+  return <p className="caution">{texts[problem]}</p>;
+}

@@ -1,0 +1,182 @@
+import { Check, Pencil } from 'lucide-react';
+import { type MouseEvent, useEffect, useEffectEvent, useRef } from 'react';
+import { WriteButton } from '../../../shared/guard/write-button.tsx';
+import { nameOf, parentOf, readable } from '../../../shared/path.ts';
+import { useStore } from '../../../shared/store.ts';
+import { type DraftMap, drafts, edited, useDrafts } from '../../../shared/stores/drafts.ts';
+import { useZnodeView } from '../../../shared/stores/znode-view.ts';
+import { znodes } from '../../../shared/stores/znodes.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
+import { Part } from '../../../shared/ui/part.tsx';
+import { say } from '../../../shared/ui/toast.ts';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useChildrenTexts } from '../children/en.ts';
+import { useNodeTexts } from '../en.ts';
+import { fitsCell } from '../node/draft.ts';
+import { isSaveKey } from '../sheet/cell-input.tsx';
+import { focusAfter } from '../workbench/navigation-focus.ts';
+import { resolveTrivialConflict, useConflictCount } from './conflicts.ts';
+import css from './save.module.css';
+import { saveRequest, savingDrafts } from './save-state.ts';
+import { useDiscard } from './use-discard.ts';
+
+const SaveReview = lazyPart(async () => (await import('./save-review.tsx')).SaveReview);
+
+/** Counts the unsaved changes of all cells and of the editor, and saves them together. */
+export function SaveBar() {
+  const all = useDrafts();
+  const request = useStore(saveRequest, (now) => now);
+  useFollowedDrafts(all);
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (!isSaveKey(event) || event.defaultPrevented || event.isComposing) return;
+      // Elsewhere, Ctrl+Enter belongs to the form that has the focus.
+      const isEditing = event
+        .composedPath()
+        .some((each) => each instanceof Element && each.matches('[data-sheet], [data-editor]'));
+      if (event.key === 'Enter' && !isEditing) return;
+      event.preventDefault();
+      if (event.repeat || document.querySelector('dialog[open]')) return;
+      const save = document.querySelector<HTMLButtonElement>('#save-all');
+      if (save?.disabled && save.title) say(save.title);
+      else save?.click();
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  if (all.size === 0) return null;
+  return (
+    <>
+      <Bar all={all} />
+      {request !== null && (
+        <Part fallback={null}>
+          <SaveReview />
+        </Part>
+      )}
+    </>
+  );
+}
+
+function Bar({ all }: { readonly all: DraftMap }) {
+  const t = useChildrenTexts();
+  const nt = useNodeTexts();
+  const discard = useDiscard();
+  const conflicts = useConflictCount(all);
+  const paths = [...all.keys()];
+  const isDirect = useStore(saveRequest, (now) => now === 'direct');
+  const isSaving = useStore(savingDrafts, (sent) => paths.every((path) => sent.has(path))) || isDirect;
+  const bar = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    SaveReview.preload();
+    const element = bar.current;
+    return () => {
+      // Strict mode also runs this for a bar that stays.
+      if (!element?.isConnected) saveRequest.set(null);
+    };
+  }, []);
+  return (
+    <div ref={bar} className={css.bar} data-testid="edits">
+      <span role="status">
+        <Pencil size={15} aria-hidden />
+        <button
+          type="button"
+          className={css.count}
+          title={t('edit.review')}
+          disabled={isSaving}
+          onClickCapture={returnFocus}
+          onClick={() => saveRequest.set('review')}
+        >
+          {t('edit.count', { n: all.size })}
+        </button>
+        {conflicts > 0 && <span className={css.error}>{t('edit.conflicts', { n: conflicts })}</span>}
+        <Elsewhere paths={paths} />
+      </span>
+      <div onClickCapture={returnFocus}>
+        <Button disabled={isSaving} onClick={() => discard(...paths)}>
+          {t('edit.discard')}
+        </Button>
+        <WriteButton
+          id="save-all"
+          icon={Check}
+          look="primary"
+          path={paths[0] ?? '/'}
+          disabled={isSaving}
+          onWrite={() => saveRequest.set(areAllOnScreen(all) ? 'direct' : 'review')}
+        >
+          {isSaving ? nt('editor.saving') : t('edit.save')}{' '}
+          <kbd aria-hidden className="unseen-on-phone">
+            Ctrl S
+          </kbd>
+        </WriteButton>
+      </div>
+    </div>
+  );
+}
+
+/** Points to the changes that belong neither to the open znode nor to its children. */
+function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
+  const t = useChildrenTexts();
+  const { path: open, go } = usePlace();
+  const others = paths.filter((path) => path !== open && parentOf(path) !== open);
+  const folders = new Set(others.map(parentOf));
+  const [folder] = folders;
+  if (folder === undefined) return null;
+  const show = (): void => {
+    if (folders.size > 1) saveRequest.set('review');
+    else void focusAfter(go({ path: folder, tab: 'children', pane: 'node' }));
+  };
+  return (
+    <button
+      type="button"
+      className={css.elsewhere}
+      title={[...folders].map(readable).join('\n')}
+      onClick={show}
+    >
+      {t('edit.elsewhere', {
+        n: others.length,
+        folders: folders.size,
+        name: readable(nameOf(folder)) || '/',
+      })}
+    </button>
+  );
+}
+
+/** Follows the znodes of all drafts, also those that are not in view. */
+function useFollowedDrafts(all: DraftMap): void {
+  const nt = useNodeTexts();
+  useZnodeView({ values: [...all.keys()] }, {});
+  const resolve = useEffectEvent((path: string): void => {
+    const draft = edited.get().has(path) ? drafts.get(path) : undefined;
+    const version = draft === undefined ? null : resolveTrivialConflict(path, draft);
+    if (version !== null) say(nt('editor.stored', { version }));
+  });
+  useEffect(() => znodes.subscribe((path) => resolve(path)), []);
+  useEffect(() => {
+    for (const path of all.keys()) resolve(path);
+  }, [all]);
+}
+
+/** The bar disappears after its action, so the keys continue in the table or the editor. */
+function returnFocus({ currentTarget }: MouseEvent): void {
+  if (document.activeElement !== document.body && !currentTarget.contains(document.activeElement)) return;
+  // On a touch screen, the editor would open the keyboard.
+  const targets = matchMedia('(pointer: coarse)').matches
+    ? '[data-sheet] table'
+    : '[data-sheet] table, #editor';
+  document.querySelector<HTMLElement>(targets)?.focus({ preventScroll: true });
+}
+
+/** Whether each change has a visible row that shows its diff. The editor shows only the new text. */
+function areAllOnScreen(all: DraftMap): boolean {
+  const cells = [...document.querySelectorAll<HTMLElement>('[data-sheet] [data-edited]')].filter((cell) => {
+    const box = cell.closest('[data-long]');
+    const heading = box?.querySelector('th');
+    if (!box || !heading || cell.offsetParent === null) return false;
+    const { top, height } = cell.getBoundingClientRect();
+    const middle = top + height / 2;
+    return middle >= heading.getBoundingClientRect().bottom && middle <= box.getBoundingClientRect().bottom;
+  });
+  const visible = new Set(cells.map(({ dataset }) => dataset.edited));
+  return [...all].every(([path, draft]) => visible.has(path) && fitsCell(draft));
+}

@@ -1,0 +1,144 @@
+import type { JobView } from '@vivarium/contract';
+import type { KeyboardEvent } from 'react';
+import { cancelJobMutation } from '../../../shared/api/jobs.ts';
+import { GuardFields } from '../../../shared/guard/guard-fields.tsx';
+import { Approve } from '../../../shared/jobs/approve.tsx';
+import { isHeld } from '../../../shared/jobs/job-words.ts';
+import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
+import { nameOf, readable } from '../../../shared/path.ts';
+import { useLabel } from '../../../shared/stores/use-label.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { ignoreStrayTyping } from '../../../shared/ui/stray-typing.ts';
+import { here } from '../../../shared/wire/address.ts';
+import { useNodeTexts } from '../en.ts';
+import { Told } from '../node/told.tsx';
+import { conflictOf } from './conflicts.ts';
+import { useSaveTexts } from './en.ts';
+import { ReviewRow } from './review-row.tsx';
+import css from './save.module.css';
+import { saveRequest } from './save-state.ts';
+import { type SaveFlow, useSave } from './use-save.ts';
+
+const NAMES_MAX = 3;
+
+const close = (): void => saveRequest.set(null);
+
+/** Saves the unsaved changes. It stays invisible during a direct save that needs no attention. */
+export function SaveReview() {
+  const t = useSaveTexts();
+  const nt = useNodeTexts();
+  const ensemble = useLabel() ?? here;
+  const flow = useSave();
+  const { changes, included, check, meaning, isSending } = flow;
+  if (!flow.showsReview) return null;
+  // The list gets the focus instead of Save, which a space that was meant for the value would press.
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    if (event.target !== event.currentTarget || event.repeat) return;
+    ignoreStrayTyping(event);
+    if (event.key !== 'Enter' || event.defaultPrevented) return;
+    event.preventDefault();
+    if (flow.canSave && (event.ctrlKey || event.metaKey)) flow.save();
+    else flow.saveIfClean();
+  };
+  const action = changes.length > 1 ? t('save', { n: included.length }) : nt('editor.send');
+  return (
+    <Dialog title={t('title', { ensemble })} onClose={close}>
+      <div className={css.review} data-testid="review" data-plan="narrow" data-grows="true">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
+        <ul className={css.changes} tabIndex={0} aria-label={nt('review.label')} onKeyDown={onKeyDown}>
+          {changes.map((change) => (
+            <ReviewRow
+              key={change.path}
+              change={change}
+              notes={check.notes.get(change.path)}
+              isIncluded={included.includes(change)}
+              isOnlyWrite={included.length === 1 && included[0] === change}
+              isSending={isSending}
+              onInclude={changes.length > 1 ? (isOn) => flow.include([change.path], isOn) : null}
+            />
+          ))}
+        </ul>
+        <Status flow={flow} />
+        {changes.length === 1 && changes[0] && (
+          <div className={css.watchers}>
+            <Told path={changes[0].path} />
+          </div>
+        )}
+        <MeaningNote check={meaning} />
+        <MeaningField guard={meaning} isFocused />
+        <GuardFields draft={flow.guard} />
+        <DialogActions {...(isSending ? { onClose: close } : { onCancel: close })}>
+          {check.fault !== null && <Button onClick={check.retry}>{t('retry')}</Button>}
+          {/* A double click on the bar's button must not confirm the review that it opens. */}
+          <Button
+            look="primary"
+            title={nt('review.keys')}
+            disabled={!flow.canSave}
+            onClick={({ detail }) => detail < 2 && flow.save()}
+          >
+            {isSending ? nt('editor.saving') : action}
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}
+
+/** Says what became of the last attempt, and what the next one needs. */
+function Status({ flow }: { readonly flow: SaveFlow }) {
+  const t = useSaveTexts();
+  const { failure, check, job, changes, included } = flow;
+  if (job?.state === 'waiting') return <Waiting job={job} />;
+  const isSeveral = changes.length > 1;
+  const culprit = included.find(({ path }) => failure?.codes.has(path));
+  // The row explains a conflict, and the rejection of a transaction.
+  const isExplained = failure?.fault?.current != null || (isSeveral && Boolean(failure?.codes.size));
+  // The list may be scrolled, so name the changes that need attention.
+  const flagged = included.filter(
+    ({ path, draft, problem }) =>
+      problem !== null || check.notes.has(path) || conflictOf(path, draft) !== null,
+  );
+  const names = flagged
+    .slice(0, NAMES_MAX)
+    .map(({ path }) => readable(nameOf(path)))
+    .join(', ');
+  return (
+    <>
+      {failure && (
+        <p role="alert" className="caution" data-testid="save-failure">
+          <strong>{t(failure.outcome)}</strong>{' '}
+          {culprit && isSeveral && t('culprit', { path: readable(culprit.path) })}
+        </p>
+      )}
+      <FaultNote fault={(isExplained ? null : failure?.fault) ?? check.fault} />
+      {check.split !== null && <p className="caution">{t(`split.${check.split}`)}</p>}
+      {check.split === null && isSeveral && (
+        <p role="status" className={flagged.length > 0 ? css.error : 'soft'}>
+          {flagged.length > 0
+            ? t('flagged', { n: flagged.length, names: flagged.length > NAMES_MAX ? `${names}, …` : names })
+            : t('atomic')}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Waiting({ job }: { readonly job: JobView }) {
+  const t = useSaveTexts();
+  const { submit, fault } = useJobSubmit(cancelJobMutation);
+  return (
+    <>
+      <p role="status" className="caution">
+        {t(isHeld(job) ? 'waiting.approval' : 'waiting.ensemble')}
+      </p>
+      <div className="row">
+        <Button onClick={() => void submit(job.id)}>{t('withdraw')}</Button>
+        {job.plan && <Approve job={job} plan={job.plan} />}
+      </div>
+      <FaultNote fault={fault} />
+    </>
+  );
+}

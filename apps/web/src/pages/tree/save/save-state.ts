@@ -1,0 +1,11 @@
+import { createStore } from '../../../shared/store.ts';
+import type { Draft, DraftMap } from '../../../shared/stores/drafts.ts';
+
+/** The save that the user has asked for. A `direct` one skips the review unless something needs attention. */
+export const saveRequest = createStore<'direct' | 'review' | null>(null);
+
+/** The drafts that have been sent, and whose outcome is not known yet. */
+export const savingDrafts = createStore<DraftMap>(new Map());
+
+/** The drafts that made the last save fail, with their error codes. Editing one replaces it, which clears its mark. */
+export const rejectedDrafts = createStore<ReadonlyMap<Draft, string>>(new Map());

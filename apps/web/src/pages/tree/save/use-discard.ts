@@ -1,0 +1,21 @@
+import { UNDO_OFFER_MS } from '@vivarium/contract';
+import { drafts } from '../../../shared/stores/drafts.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { useNodeTexts } from '../en.ts';
+
+/** Returns a function that discards drafts, and offers to restore them. */
+export function useDiscard(): (...paths: readonly string[]) => void {
+  const nt = useNodeTexts();
+  return (...paths) => {
+    const discarded = drafts.pick(paths);
+    for (const path of paths) drafts.delete(path);
+    const restore = (): void => {
+      for (const [path, draft] of discarded) if (drafts.get(path) === undefined) drafts.set(path, draft);
+    };
+    say(
+      nt('editor.discarded', { n: paths.length }),
+      { text: nt('editor.restore'), run: restore },
+      UNDO_OFFER_MS,
+    );
+  };
+}

@@ -1,0 +1,129 @@
+import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
+import { commonAncestor } from '@vivarium/jute';
+import { useEffect, useRef, useState } from 'react';
+import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
+import { type MeaningGuard, useMeaningCheck, useNameGuard } from '../../../shared/meaning/use-meaning.ts';
+import { useStore } from '../../../shared/store.ts';
+import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
+import { useLive } from '../../../shared/stores/live.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { useConflictCount } from './conflicts.ts';
+import { useSaveTexts } from './en.ts';
+import { type PreparedChange, prepareChange } from './prepare-change.ts';
+import { saveRequest, savingDrafts } from './save-state.ts';
+import { type SaveCheck, useSaveCheck } from './use-save-check.ts';
+import { type SaveFailure, useSendChanges } from './use-send-changes.ts';
+
+export interface SaveFlow {
+  readonly showsReview: boolean;
+  readonly changes: readonly PreparedChange[];
+  readonly included: readonly PreparedChange[];
+  readonly include: (paths: readonly string[], isIncluded: boolean) => void;
+  readonly check: SaveCheck;
+  readonly guard: GuardDraft;
+  readonly meaning: MeaningGuard;
+  readonly canSave: boolean;
+  readonly isSending: boolean;
+  readonly job: JobView | undefined;
+  readonly failure: SaveFailure | null;
+  readonly save: () => void;
+  /** Saves as soon as the checks have ended, unless they find something that the user should read. */
+  readonly saveIfClean: () => void;
+}
+
+/** Takes the unsaved changes through their checks and, where it is needed, their review. */
+export function useSave(): SaveFlow {
+  const t = useSaveTexts();
+  const showsReview = useStore(saveRequest, (now) => now === 'review');
+  const isDirectMode = useLive(({ guard }) => guard?.mode === 'open');
+  const [isSending, setSending] = useState(false);
+  const [isQueued, setQueued] = useState(!showsReview);
+  const [failure, setFailure] = useState<SaveFailure | null>(null);
+  const [excluded, setExcluded] = useState<readonly string[]>([]);
+  // A direct save writes what was on screen when it began, although the user may type on.
+  const { changes, isPreparing } = usePreparedChanges(!showsReview || isSending);
+  const included = changes.filter(({ path }) => changes.length === 1 || !excluded.includes(path));
+  const paths = included.map(({ path }) => path);
+  const hasConflicts = useConflictCount(new Map(included.map(({ path, draft }) => [path, draft]))) > 0;
+  const isWritable = !hasConflicts && included.every(({ write }) => write !== null);
+  const check = useSaveCheck(isWritable ? included : []);
+  const guard = useGuardDraft(...paths);
+  const meaning = useNameGuard(
+    paths.length > 0 ? commonAncestor(paths) : null,
+    useMeaningCheck(paths, 'save'),
+  );
+  const { send, job } = useSendChanges();
+  const isChecking = isPreparing || check.isPending || meaning.isPending;
+  const canSave = !isPreparing && !isSending && check.canSend && guard.isReady && meaning.isReady;
+  const hasWarnings =
+    check.notes.size > 0 ||
+    check.fault !== null ||
+    meaning.effects.some(({ effect }) => effect.risk !== 'safe') ||
+    included.some(({ problem, bytes }) => problem !== null || bytes.after > JAVA_VALUE_BYTES_MAX);
+  const isOpen = useRef(true);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => {
+      isOpen.current = false;
+    };
+  }, []);
+  const save = async (): Promise<void> => {
+    if (!canSave || paths.some((path) => savingDrafts.get().has(path))) return;
+    setSending(true);
+    setFailure(null);
+    const result = await send(included, check.plan, { ...guard.guard, reviewed: showsReview });
+    if (isOpen.current) saveRequest.set(result === null ? null : 'review');
+    else if (result !== null) say(t(result.outcome));
+    if (result === null) return;
+    setSending(false);
+    setFailure(result);
+    check.retry();
+  };
+  useEffect(() => {
+    if (job?.state === 'waiting' && saveRequest.get() === 'direct') saveRequest.set('review');
+    const needsReview = !showsReview && !isDirectMode;
+    if (!isQueued || saveRequest.get() === null || (isChecking && !needsReview)) return;
+    setQueued(false);
+    if (canSave && !hasWarnings && !needsReview) void save();
+    else saveRequest.set('review');
+  });
+  return {
+    ...{
+      showsReview,
+      changes,
+      included,
+      check,
+      guard,
+      meaning,
+      canSave,
+      isSending,
+      job,
+      failure,
+    },
+    include(some, isIncluded) {
+      setQueued(false);
+      setExcluded(isIncluded ? excluded.filter((path) => !some.includes(path)) : [...excluded, ...some]);
+    },
+    save: () => void save(),
+    saveIfClean: () => setQueued(true),
+  };
+}
+
+/** Prepares the drafts, except those of an earlier save that is still waiting. While `isFrozen`, edits are ignored. */
+function usePreparedChanges(isFrozen: boolean): { changes: readonly PreparedChange[]; isPreparing: boolean } {
+  const latest = useDrafts();
+  const [listed, setListed] = useState(latest);
+  if (!isFrozen && listed !== latest) setListed(latest);
+  const [prepared, setPrepared] = useState<{ of: DraftMap; changes: readonly PreparedChange[] }>();
+  useEffect(() => {
+    let isCurrent = true;
+    const unsent = [...listed].filter(([path]) => !savingDrafts.get().has(path));
+    void Promise.all(unsent.map(([path, draft]) => prepareChange(path, draft))).then(
+      (changes) => isCurrent && setPrepared({ of: listed, changes }),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [listed]);
+  return { changes: prepared?.changes ?? [], isPreparing: prepared?.of !== listed };
+}

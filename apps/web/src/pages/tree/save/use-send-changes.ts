@@ -1,0 +1,141 @@
+import { notifyManager, useQueryClient } from '@tanstack/react-query';
+import type { Fault, JobView, WriteGuard } from '@vivarium/contract';
+import { editMutation } from '../../../shared/api/jobs.ts';
+import { invalidateNode, setDataMutation } from '../../../shared/api/tree.ts';
+import { useSubmit } from '../../../shared/api/use-submit.ts';
+import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
+import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from '../../../shared/guard/write-outcome.ts';
+import { useJobTexts } from '../../../shared/jobs/en.ts';
+import { isComplete } from '../../../shared/jobs/outcome.ts';
+import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { nameOf, readable } from '../../../shared/path.ts';
+import { drafts } from '../../../shared/stores/drafts.ts';
+import { znodes } from '../../../shared/stores/znodes.ts';
+import { useNodeTexts } from '../en.ts';
+import { savesNull } from '../node/draft.ts';
+import { keepDraft } from './conflicts.ts';
+import type { PreparedChange, ValueWrite } from './prepare-change.ts';
+import { rejectedDrafts, savingDrafts } from './save-state.ts';
+
+export interface SaveFailure {
+  /** `unknown` if the write may have been applied. */
+  readonly outcome: 'rejected' | 'unknown';
+  readonly fault: Fault | null;
+  /** The error codes of the znodes responsible. */
+  readonly codes: ReadonlyMap<string, string>;
+}
+
+interface ChangeSender {
+  /** Resolves to null once the changes are saved. It continues if the component unmounts. */
+  readonly send: (
+    changes: readonly PreparedChange[],
+    plan: string | undefined,
+    guard: WriteGuard,
+  ) => Promise<SaveFailure | null>;
+  /** The job of the last transaction. */
+  readonly job: JobView | undefined;
+}
+
+/** Sends several changes as a transaction. One is a plain write, which may also be masked or very large. */
+export function useSendChanges(): ChangeSender {
+  const nt = useNodeTexts();
+  const jt = useJobTexts();
+  const queries = useQueryClient();
+  const offerUndo = useOfferUndo();
+  const single = useSubmit(setDataMutation);
+  const transaction = useJobSubmit(editMutation);
+  const sendOne = async (write: ValueWrite, guard: WriteGuard): Promise<SaveFailure | null> => {
+    const { path } = write;
+    let failure: SaveFailure | null = NOT_SENT;
+    await single.submit(
+      { ...write, guard },
+      {
+        onSuccess({ stat, undo }) {
+          failure = null;
+          znodes.record(path, { stat });
+          offerUndo(
+            nt('editor.saved', { name: readable(nameOf(path)), version: stat.version }),
+            undo,
+            guard,
+            path,
+          );
+        },
+        onError(fault) {
+          failure = failureOf(fault, [path]);
+          if (fault.current) znodes.record(path, { stat: fault.current.stat });
+        },
+      },
+    );
+    return failure;
+  };
+  const sendPlan = async (
+    plan: string,
+    paths: readonly string[],
+    guard: WriteGuard,
+  ): Promise<SaveFailure | null> => {
+    let failure: SaveFailure | null = NOT_SENT;
+    await transaction.submit(
+      { plan, guard },
+      {
+        async onSuccess(started) {
+          const job = await endOf(started.job.id);
+          if (!isComplete(job)) {
+            failure = {
+              outcome: wroteNothing(job) ? 'rejected' : 'unknown',
+              fault: job.fault,
+              codes: await failedItemsOf(job),
+            };
+            return;
+          }
+          failure = null;
+          await Promise.all(paths.map((path) => invalidateNode(queries, path)));
+          offerUndo(jt('edit.done', { n: paths.length }), job.undo, guard);
+        },
+        onError(fault) {
+          failure = failureOf(fault, []);
+        },
+      },
+    );
+    return failure;
+  };
+  const send: ChangeSender['send'] = async (changes, plan, guard) => {
+    const sent = new Map(changes.map(({ path, draft }) => [path, draft]));
+    savingDrafts.set(new Map([...savingDrafts.get(), ...sent]));
+    rejectedDrafts.set(new Map());
+    let failure: SaveFailure | null = NOT_SENT;
+    if (plan !== undefined) failure = await sendPlan(plan, [...sent.keys()], guard);
+    else if (changes.length === 1 && changes[0]?.write) failure = await sendOne(changes[0].write, guard);
+    // Let the editor receive the saved value first, or it would briefly show the old one.
+    await new Promise<void>((resolve) => notifyManager.schedule(resolve));
+    savingDrafts.set(new Map([...savingDrafts.get()].filter(([path]) => !sent.has(path))));
+    for (const change of changes) settle(change, failure);
+    return failure;
+  };
+  return { send, job: transaction.job };
+}
+
+const NOT_SENT: SaveFailure = { outcome: 'rejected', fault: null, codes: new Map() };
+
+function failureOf(fault: Fault, paths: readonly string[]): SaveFailure {
+  if (isOutcomeUnknown(fault)) return { outcome: 'unknown', fault, codes: new Map() };
+  return { outcome: 'rejected', fault, codes: new Map(paths.map((path) => [path, fault.code])) };
+}
+
+/** Ends a saved draft, or marks a rejected one. Text that was typed meanwhile stays, as an edit of the saved value. */
+function settle({ path, draft: sent, write }: PreparedChange, failure: SaveFailure | null): void {
+  const draft = drafts.get(path);
+  if (draft?.baseVersion !== sent.baseVersion || draft.baseCzxid !== sent.baseCzxid) return;
+  if (failure !== null) {
+    keepDraft(path, draft);
+    const code = failure.codes.get(path);
+    if (code !== undefined) rejectedDrafts.set(new Map(rejectedDrafts.get()).set(sent, code));
+  } else if (draft.text === sent.text) drafts.delete(path);
+  else
+    drafts.set(path, {
+      ...draft,
+      baseText: sent.text,
+      baseIsNull: savesNull(sent),
+      baseData: sent.baseData === undefined ? undefined : write?.data,
+      baseVersion: sent.baseVersion + 1,
+    });
+}

@@ -1,0 +1,38 @@
+import { visible } from '../../../shared/path.ts';
+import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
+import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
+import { fitsCell, isPlainText } from '../node/draft.ts';
+import { chosenView } from '../node/value/chosen-views.ts';
+import { draftOver } from '../save/conflicts.ts';
+import { type SheetRow, storedOf } from './sheet-row.ts';
+
+type ReadOnlyReason =
+  | 'deleted'
+  | 'unread'
+  | 'denied'
+  | 'masked'
+  | 'folder'
+  | 'multiline'
+  | 'long'
+  | 'encoded';
+
+/** Returns the draft with which the cell of a row opens, or the reason why it cannot be edited in place. */
+export function cellDraftOf(row: SheetRow): Draft | ReadOnlyReason {
+  if (row.isMasked) return 'masked';
+  const draft = drafts.get(row.path);
+  if (draft !== undefined) {
+    if (fitsCell(draft)) return draft;
+    if (!isPlainText(draft)) return 'encoded';
+    return /[\r\n]/.test(draft.baseText + draft.text) ? 'multiline' : 'long';
+  }
+  if (row.isDeleted) return 'deleted';
+  if (row.isUnread) return 'unread';
+  if (row.facts === null) return 'denied';
+  if (row.facts.bytes === 0 && row.facts.children > 0) return 'folder';
+  if (/[\r\n]/.test(row.text ?? '')) return 'multiline';
+  if (row.facts.bytes > PREVIEW_BYTES) return 'long';
+  const stored = storedOf(row);
+  if (stored?.text == null || visible(stored.text) !== stored.text || chosenView(row.path) !== undefined)
+    return 'encoded';
+  return draftOver(stored, stored.text, stored.text);
+}

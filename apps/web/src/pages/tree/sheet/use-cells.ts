@@ -1,0 +1,113 @@
+import { type KeyboardEvent, type RefObject, useState } from 'react';
+import { sourceHas } from '../../../shared/source.ts';
+import { drafts, edited } from '../../../shared/stores/drafts.ts';
+import { live } from '../../../shared/stores/live.ts';
+import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
+import { takesLetters } from '../../../shared/ui/letter-keys.ts';
+import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
+import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { usePastMoment } from '../../../shared/url/past-moment.ts';
+import { useActionKeys } from '../actions/use-action-keys.ts';
+import { useChildrenTexts } from '../children/en.ts';
+import { savingDrafts } from '../save/save-state.ts';
+import { useDiscard } from '../save/use-discard.ts';
+import { leaveSelection } from '../selection/selected.ts';
+import { actionOfKey, type KeyAction } from '../tree-keys.ts';
+import { cellDraftOf } from './cell-draft.ts';
+import { keepTyped, type OpenCell } from './cell-input.tsx';
+import type { SheetRow } from './sheet-row.ts';
+import { useCopyValue } from './use-copy-value.ts';
+
+type CursorColumn = 'name' | 'value';
+
+interface Cells {
+  readonly column: CursorColumn;
+  readonly setColumn: (column: CursorColumn) => void;
+  readonly cell: OpenCell | null;
+  readonly setCell: (cell: OpenCell | null) => void;
+  readonly canWrite: (row: SheetRow) => boolean;
+  /** Opens the cell of a row, and returns whether it has one. */
+  readonly open: (row: SheetRow) => boolean;
+  /** Closes the cell, and moves the cursor by this many rows. */
+  readonly step: (by: number) => void;
+  readonly onKey: (event: KeyboardEvent, row: SheetRow) => void;
+}
+
+/** Holds the cursor's column and the open cell of a table, and handles the keys that act on them. */
+export function useCells(
+  rows: PagedRows<SheetRow> | undefined,
+  cursor: RefObject<Cursor<SheetRow> | null>,
+): Cells {
+  const t = useChildrenTexts();
+  const runKey = useActionKeys();
+  const copyValue = useCopyValue();
+  const discard = useDiscard();
+  // Start on the name, so that stray typing after a navigation changes no value.
+  const [column, setColumn] = useState<CursorColumn>('name');
+  const [cell, setCell] = useState<OpenCell | null>(null);
+  const isWritable = usePastMoment() === null && sourceHas('writes');
+  const disabledReason = useWriteBlock();
+  const outsideRoleReason = useWriteBlock('edit', '/');
+  const indexOf = (path = ''): number => rows?.indexOf?.(path) ?? -1;
+  const canWrite = ({ path }: SheetRow): boolean =>
+    isWritable && writeBlockOf(live.get(), 'edit', [path]) === null;
+  const open = (row: SheetRow, typed?: string): boolean => {
+    const opened = cellDraftOf(row);
+    if (typeof opened === 'string' || !canWrite(row)) return false;
+    // A cell that was scrolled out of view is still open.
+    const next =
+      cell?.path === row.path
+        ? { ...cell, text: cell.text + (typed ?? '') }
+        : { path: row.path, opened, hadDraft: opened === drafts.get(row.path), text: typed ?? opened.text };
+    if (typed !== undefined) keepTyped(row, next);
+    leaveSelection();
+    setCell(next);
+    cursor.current?.moveTo(indexOf(row.path));
+    return true;
+  };
+  const openOrExplain = (row: SheetRow, typed?: string): void => {
+    const reason = cellDraftOf(row);
+    if (!isWritable) say(t('cell.readOnly'));
+    else if (!canWrite(row)) say(disabledReason ?? outsideRoleReason ?? t('cell.readOnly'));
+    else if (column === 'name') say(t('cell.name'));
+    else if (typeof reason === 'string') say(t(`cell.${reason}`));
+    else open(row, typed);
+  };
+  /** Enter has usually moved the cursor past the edit, so a row without one stands for the table's latest edit. */
+  const discardEdit = (row: SheetRow): boolean => {
+    const paths = [...edited.get()].filter((path) => indexOf(path) >= 0);
+    const path = paths.includes(row.path) ? row.path : paths.at(-1);
+    if (path === undefined) return false;
+    if (!savingDrafts.get().has(path)) discard(path);
+    cursor.current?.moveTo(indexOf(path));
+    return true;
+  };
+  const runAction = (action: KeyAction, row: SheetRow): void => {
+    if (column === 'value' && action === 'copy') void copyValue(row);
+    else if (!(column === 'value' && action === 'undo' && discardEdit(row))) runKey(action, row.path);
+  };
+  const onKey = (event: KeyboardEvent, row: SheetRow): void => {
+    const { key, shiftKey: shift } = event;
+    const ctrl = event.ctrlKey || event.metaKey;
+    const action = actionOfKey({ key, ctrl, shift });
+    const isCharacter = !ctrl && key.length === 1 && !(key === '?' && takesLetters(event.target));
+    // The browser then pastes into the cell, or composes there.
+    if ((ctrl && key === 'v') || key === 'Process' || key === 'Dead') openOrExplain(row);
+    if (action !== undefined) runAction(action, row);
+    else if (key === 'ArrowLeft') setColumn('name');
+    else if (key === 'ArrowRight' && column === 'name') setColumn('value');
+    else if (key === 'ArrowRight') openOrExplain(row);
+    else if (key === 'Backspace' || isCharacter) openOrExplain(row, isCharacter ? key : '');
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const step = (by: number): void => {
+    const to = indexOf(cell?.path) + by;
+    cursor.current?.grid.current?.focus({ preventScroll: true });
+    setCell(null);
+    if (by !== 0 && to >= 0 && to < (rows?.count ?? 0)) cursor.current?.moveTo(to);
+  };
+  return { column, setColumn, cell, setCell, canWrite, open, step, onKey };
+}

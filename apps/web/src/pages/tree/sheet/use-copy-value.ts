@@ -1,0 +1,30 @@
+import { fetchNode } from '../../../shared/api/tree.ts';
+import { useFaultText } from '../../../shared/i18n/language.ts';
+import { drafts } from '../../../shared/stores/drafts.ts';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { say } from '../../../shared/ui/toast.ts';
+import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
+import { faultOf } from '../../../shared/wire/fault.ts';
+import { useChildrenTexts } from '../children/en.ts';
+import { copyOf } from '../node/value/copy-item.ts';
+import { useValueTexts } from '../node/value/en.ts';
+import { type SheetRow, storedOf } from './sheet-row.ts';
+
+/** Returns a function that copies the whole value of a row, with its unsaved edit. */
+export function useCopyValue(): (row: SheetRow) => Promise<void> {
+  const t = useChildrenTexts();
+  const vt = useValueTexts();
+  const faultText = useFaultText();
+  return async (row) => {
+    const known = drafts.get(row.path)?.text ?? storedOf(row)?.text;
+    if (known != null && !row.isMasked) return copyText(known, t('cell.copied'));
+    try {
+      const { data, isMasked } = await fetchNode(row.path, null);
+      if (isMasked) return say(t('cell.masked'));
+      const [how, text] = copyOf(bytesOfBase64(data));
+      await copyText(text, vt(`copied.${how}`));
+    } catch (error) {
+      say(faultText(faultOf(error)).meaning);
+    }
+  };
+}
