@@ -19,6 +19,10 @@ export interface EnsembleOptions {
   readonly jvmFlags?: string;
   /** Additional zoo.cfg lines of one member. */
   readonly configOf?: (sid: number) => Readonly<Record<string, string>>;
+  /** Additional JVM flags of one member. The list is read at each start. */
+  readonly flagsOf?: (sid: number) => readonly string[];
+  /** Adds the client ports to the server lines, so that a dashboard can discover the members. */
+  readonly listsClientPorts?: boolean;
   /** Connects the members through proxies (`links`), so that links can be cut, stalled and delayed. */
   readonly proxied?: boolean;
   /** Gives each member a second pair of ports. Apache needs `-Dzookeeper.multiAddress.enabled=true` for that. */
@@ -82,7 +86,9 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
   const kinds = [...options.members, ...(options.observers ?? [])];
   const ports = new Map<number, PeerPorts>();
   const seconds = new Map<number, string>();
+  const clientPorts = new Map<number, number>();
   for (const index of kinds.keys()) {
+    if (options.listsClientPorts === true) clientPorts.set(index + 1, await freePort());
     if (options.hasTwoAddresses === true)
       seconds.set(index + 1, `|127.0.0.1:${await freePort()}:${await freePort()}`);
     ports.set(index + 1, { quorum: await freePort(), election: await freePort() });
@@ -109,8 +115,10 @@ export async function prepareEnsemble(options: EnsembleOptions): Promise<Ensembl
       const { quorum, election } = links === undefined || other === sid ? real : links.portsFor(sid, other);
       const role = other > options.members.length ? ':observer' : '';
       config[`server.${other}`] = `127.0.0.1:${quorum}:${election}${seconds.get(other) ?? ''}${role}`;
+      if (clientPorts.has(other)) config[`server.${other}`] += `;127.0.0.1:${clientPorts.get(other)}`;
     }
-    const server = await prepareServer({ kind, dir, config, env });
+    if (clientPorts.has(sid)) config.clientPort = String(clientPorts.get(sid));
+    const server = await prepareServer({ kind, dir, config, env, flags: options.flagsOf?.(sid) ?? [] });
     writeFileSync(join(server.dataDir, 'myid'), `${sid}\n`);
     members.push(new Member(sid, isObserver, server));
   }

@@ -89,6 +89,7 @@ export const DASHBOARD_SUITES = [
     gate: shortForm('live walk'),
   },
   { name: 'a value of 5 MB', gate: shortForm('large value') },
+  { name: 'large writes to members with different limits', gate: shortForm('member limits') },
   { name: 'clean-up among locks in use', ...bothForms('clean-up') },
   { name: 'outages ended by the procedures of the manual', gate: longForm('recovery drills') },
   ...forApplications('outage of a real application', 'applications', [

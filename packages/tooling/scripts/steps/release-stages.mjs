@@ -160,6 +160,11 @@ const DASHBOARD_STAGES = [
     name: 'undo under the settings of servers',
     gate: onApache('apps/server/test/writes/faults/undo-under-settings', 200),
   },
+  { name: 'quota forecasts', gate: onApache('apps/server/test/writes/plans/quota-forecast', 200) },
+  {
+    name: 'confirmation of each kind of large write',
+    gate: onApache('apps/server/test/writes/znodes/member-limits', 1),
+  },
   { name: 'writes through starts and reloads', gate: onApache('apps/server/test/http/front/reloads', 50) },
   {
     name: 'bulk writes on a failing disk',
