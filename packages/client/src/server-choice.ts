@@ -19,5 +19,5 @@ export interface ServerChoice {
    *
    * @param config the current text of /zookeeper/config; "" if there is none
    */
-  roster?(config: string): Roster | undefined;
+  roster?(config: string): Promise<Roster> | undefined;
 }

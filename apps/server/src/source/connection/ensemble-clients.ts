@@ -67,7 +67,7 @@ export class EnsembleClients {
   /** The members that sessions use besides `servers`; null unless a dashboard looks for them. */
   found: FoundServers | null = null;
   /** Lists the members that must accept a large write; null unless a dashboard watches them. */
-  roster: ((config: string) => Roster) | null = null;
+  roster: ((config: string) => Promise<Roster>) | null = null;
   readonly #trustsFound: boolean;
   readonly #choices = new WeakMap<ZooKeeper, SessionServers>();
   readonly #quietUntilMs = new Map<string, number>();

@@ -14,7 +14,7 @@ export interface FoundServers {
 
 interface Connection {
   readonly found: FoundServers | null;
-  readonly roster: ((config: string) => Roster) | null;
+  readonly roster: ((config: string) => Promise<Roster>) | null;
   /** Whether an address, as `host:port`, is in the connect string. */
   isGiven(address: string): boolean;
 }
@@ -40,7 +40,7 @@ export class SessionServers implements ServerChoice {
     return this.isConfined ? [] : (this.#connection.found?.addresses ?? []);
   }
 
-  roster(config: string): Roster | undefined {
+  roster(config: string): Promise<Roster> | undefined {
     return this.#connection.roster?.(config);
   }
 

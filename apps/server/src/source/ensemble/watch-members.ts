@@ -62,8 +62,14 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
   });
   // The configuration of this process's members is known, and they report its problems themselves.
   const isExternal = watched.ensemble === undefined;
-  clients.roster = (config) =>
-    isExternal ? memberRoster(clients, members, observer.view.members, config) : OWN_SERVER_ONLY;
+  let searched: Promise<void> | undefined;
+  clients.roster = async (config) => {
+    if (!isExternal) return OWN_SERVER_ONLY;
+    // A command writes as soon as it has a session, before the other members have been discovered.
+    searched ??= membership.refresh();
+    await searched;
+    return memberRoster(clients, members, observer.view.members, config);
+  };
   const endSetUp = isExternal
     ? watchSetUp({
         members,
