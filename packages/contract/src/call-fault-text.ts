@@ -16,6 +16,10 @@ export const CALL_FAULT_TEXTS = {
     meaning: 'A proxy in front of Vivarium refused this request as too large. Nothing was written.',
     next: 'Lift its limit, because Vivarium has its own. In nginx, set `client_max_body_size 0;`',
   },
+  WRITE_CANCELED: {
+    meaning: 'You canceled the write, so nothing was changed.',
+    next: 'Try again when you are ready.',
+  },
   PROXY_TIMEOUT: {
     meaning: 'A proxy stopped waiting for Vivarium’s answer. A write may still have been applied.',
     next: 'Check the result before you retry. If Vivarium is running, raise the proxy’s timeout. In nginx, set `proxy_read_timeout 1h;`',

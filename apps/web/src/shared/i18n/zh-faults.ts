@@ -297,6 +297,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '请求过大，被 Vivarium 前面的代理拒绝。没有写入任何内容。',
     next: 'Vivarium 自己会限制大小，可以取消代理的限制。在 nginx 中设置 `client_max_body_size 0;`',
   },
+  WRITE_CANCELED: { meaning: '已取消写入，没有做任何修改。', next: '准备好后可以重试。' },
   PROXY_TIMEOUT: {
     meaning: '代理等待 Vivarium 的应答超时。写入仍有可能已经生效。',
     next: '重试前请先确认结果。如果 Vivarium 仍在运行，请调高代理的超时时间。在 nginx 中设置 `proxy_read_timeout 1h;`',

@@ -20,7 +20,14 @@ export function FaultNote({ fault, cause = null }: FaultNoteProps) {
   const t = useTranslate();
   const isOutage = useLive(isLeaderless);
   const asksToSignIn = useLive(({ link }) => link.state === 'refused' && isSignedOut(link.fault));
+  const textOf = useFaultText();
   if (fault === null) return null;
+  if (fault.code === 'WRITE_CANCELED')
+    return (
+      <p role="status" className="note">
+        {textOf(fault).meaning}
+      </p>
+    );
   const isShownAbove = isSignedOut(fault) ? asksToSignIn : isOutage && fault.code === 'CONNECTIONLOSS';
   if (!isShownAbove) return <FaultAlert fault={fault} cause={cause} />;
   return (

@@ -8,7 +8,7 @@ import {
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
 import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
-import { confirmLargeWrite } from './large-write-prompt.ts';
+import { confirmLargeWrite, largeWritePrompt } from './large-write-prompt.ts';
 
 interface Ask extends RequestInit {
   readonly headers?: Readonly<Record<string, string>>;
@@ -95,7 +95,9 @@ export async function post<Path extends PostPath>(
       });
     } catch (error) {
       const fault = faultOf(error);
-      if (fault.code !== 'LIMIT_UNKNOWN' || !(await confirmLargeWrite(fault))) throw error;
+      // A second write fails instead of replacing the question that the user is reading.
+      if (fault.code !== 'LIMIT_UNKNOWN' || largeWritePrompt.get() !== null) throw error;
+      if (!(await confirmLargeWrite(fault))) throw new ApiFault(callFault('WRITE_CANCELED'));
       confirmed = encodeURIComponent(fault.about ?? confirmed);
     }
   }

@@ -10,9 +10,8 @@ export interface LargeWritePrompt {
 /** The write that is waiting for the user's confirmation, if any. */
 export const largeWritePrompt = createStore<LargeWritePrompt | null>(null);
 
-/** Resolves to whether the user confirms. A second write is declined, so that an answer applies to what was shown. */
+/** Resolves to whether the user confirms. */
 export async function confirmLargeWrite(fault: Fault): Promise<boolean> {
-  if (largeWritePrompt.get() !== null) return false;
   const isConfirmed = await new Promise<boolean>((answer) => largeWritePrompt.set({ fault, answer }));
   largeWritePrompt.set(null);
   return isConfirmed;

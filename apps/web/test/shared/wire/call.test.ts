@@ -1,7 +1,9 @@
-import type { NodeView, SetResult } from '@vivarium/contract';
+import { CONFIRMED_MEMBERS_HEADER, type NodeView, type SetResult } from '@vivarium/contract';
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { getAddress, postAddress } from '../../../src/shared/wire/address.ts';
 import { get, post } from '../../../src/shared/wire/call.ts';
+import { faultOf } from '../../../src/shared/wire/fault.ts';
+import { largeWritePrompt } from '../../../src/shared/wire/large-write-prompt.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -35,6 +37,19 @@ describe('the API client', () => {
       ['/api/tree/node?path=%2Fa', { method: 'GET', signal }],
       ['/api/tree/set', { method: 'POST', body: JSON.stringify(SET), signal }],
     ]);
+  });
+
+  it.each([true, false])('resends a large write only if the user confirms it: %s', async (isConfirmed) => {
+    const fault = { code: 'LIMIT_UNKNOWN', meaning: '', next: '', about: 'zk2, zk3' };
+    const fetch = stubFetch().mockResolvedValueOnce(Response.json(fault, { status: 428 }));
+    const outcome = post('/api/tree/set', SET).catch(faultOf);
+    await expect.poll(() => largeWritePrompt.get()?.fault).toEqual(fault);
+    largeWritePrompt.get()?.answer(isConfirmed);
+    expect(await outcome).toMatchObject(isConfirmed ? { ok: true } : { code: 'WRITE_CANCELED' });
+    const sent = fetch.mock.calls.map(([, { headers }]) =>
+      new Headers(headers).get(CONFIRMED_MEMBERS_HEADER),
+    );
+    expect(sent).toEqual(isConfirmed ? ['none', 'zk2%2C%20zk3'] : ['none']);
   });
 
   it.each(['', '{"children":["a"', '<html>'])('rejects the incomplete answer %j', async (body) => {
