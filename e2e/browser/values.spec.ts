@@ -166,6 +166,7 @@ test('a phone shows the warning about a broken text together with the operation 
     for (const part of [page.getByTestId('problem'), button(page, 'Save')]) {
       await expect(part).toBeInViewport({ ratio: 0.99 });
     }
+    for (const name of ['Cancel', 'Discard all']) await button(page, name).click();
   }
 });
 

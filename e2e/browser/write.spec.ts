@@ -56,6 +56,11 @@ test('a reload before the answer to a save shows no conflict @ci', async ({ page
   await vivarium.open(page, treeUrl('/unanswered'));
   await editor(page).fill('mine');
   await page.route('**/tree/set', () => other.setData('/unanswered', 'mine'));
+  // The reload aborts the request. Hide that from the old page, which would otherwise end the draft itself.
+  await page.evaluate(() => {
+    const send = fetch;
+    globalThis.fetch = (...request) => send(...request).catch(() => new Promise<never>(() => {}));
+  });
   await page.getByRole('button', { name: 'Save all' }).click();
   await page.getByRole('button', { name: 'Save', exact: true }).click();
   await expect(page.getByTestId('node-version')).toHaveText('version 1');

@@ -20,6 +20,7 @@ test('the review names a recursive watch on a parent @release', async ({ page })
     await expect(page.getByTestId('told')).toHaveText(
       '1 session watches a parent, and will be notified if that watch is recursive.',
     );
+    await page.keyboard.press('Escape');
     await showWatches(page);
     await expect(page.getByTestId('possible-watchers').getByRole('link')).toHaveCount(1);
     await expect(page.getByTestId('watches')).toContainText('No watch is listed for this node itself.');
