@@ -1,7 +1,7 @@
 import { SheetWalk } from './live-walk/sheet-walk.ts';
 import { createWalkTree, exposeSocket, Walk, type WalkSite } from './live-walk/walk.ts';
 import { LAPTOP } from './page-checks.ts';
-import { expect, test, treeUrl } from './vivarium.ts';
+import { expect, keepMessages, test, treeUrl } from './vivarium.ts';
 
 /** The first expands more folders than a page can follow. The interop suite `live walk` also kills leaders. */
 const SEEDS = [1, 4, 5];
@@ -22,18 +22,19 @@ test('after random walks beside another client, the page shows what is stored @c
   for (const view of ['tree', 'table']) expect(site.tally.get(`facts of ${view}`)).toBeGreaterThan(10);
 });
 
-test('beside another client, keys act on the marked row, and only edited or ticked rows are written @ci', async ({
+test('beside another client, typing reaches the clicked control, and only listed changes are written @ci', async ({
   page,
   vivarium,
   other,
 }) => {
   await page.setViewportSize(LAPTOP);
+  await keepMessages(page);
   await vivarium.open(page, '/favicon.svg');
   const site: WalkSite = {
     ensembles: [{ url: `${vivarium.origin}/c/local`, client: other }],
     tally: new Map(),
   };
-  await new SheetWalk(page, site, 1).run();
+  for (const seed of [3, 4]) await new SheetWalk(page, site, seed).run();
 });
 
 test('under the pointer, a table keeps its order but shows every change @ci', async ({

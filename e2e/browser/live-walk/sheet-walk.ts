@@ -1,227 +1,377 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { ZooKeeper } from '@vivarium/client';
-import { at, diceOf } from './dice.ts';
+import { jumpTo, visibleControls } from '../real-input.ts';
+import { FolderModel } from './folder-model.ts';
+import { RandomUser } from './random-user.ts';
 import type { WalkSite } from './walk.ts';
 
-/** More rows than a laptop shows. */
-const ROWS = 24;
+const SEARCH = 'Search names, values or a path';
+const FILTER = 'Find children';
+const EDITOR = 'Data of the node, editable';
+/** A notification can expire during a press, so its Undo is pressed only right after a save. */
+const CONTROLS =
+  ':is(a[href], button, input, [role=treeitem], [role=slider]):not(:disabled, [data-testid=toast] *)';
 
 /**
- * A random walk that edits and ticks the rows of one folder, in its table and among the results of a search, while another
- * client writes there. It uses the real pointer and keyboard, and compares what is stored with a model.
+ * A random walk that edits one folder in its table, in search results and in the editor, while another client writes
+ * there. Each step starts where the last one ended, often in an open cell.
  */
 export class SheetWalk {
   readonly #page: Page;
-  readonly #client: ZooKeeper;
   readonly #url: string;
   readonly #tally: WalkSite['tally'];
-  readonly #folder: string;
-  readonly #random: () => number;
-  readonly #log: string[] = [];
-  readonly #stored = new Map<string, { readonly value: string; readonly version: number }>();
-  readonly #edits = new Map<string, string>();
-  #values = 0;
+  readonly #folder: FolderModel;
+  readonly #user: RandomUser;
+  readonly #grid: Locator;
+  readonly #bar: Locator;
+  /** What the rows' names contain; null if the page may show something other than the table. */
+  #query: string | null = null;
 
   constructor(page: Page, { ensembles: [ensemble], tally }: WalkSite, seed: number) {
     this.#page = page;
-    this.#client = ensemble!.client;
     this.#url = ensemble!.url;
     this.#tally = tally;
-    this.#folder = `/sheet${seed}`;
-    this.#random = diceOf(seed);
+    this.#folder = new FolderModel(ensemble!.client, seed);
+    this.#user = new RandomUser(page, seed);
+    this.#grid = page.locator('[data-sheet] table');
+    this.#bar = page.getByTestId('edits');
   }
 
   async run(): Promise<void> {
-    await this.#client.create(this.#folder);
-    await Promise.all(Array.from({ length: ROWS }, (_, nth) => this.#create(`key${nth}`)));
-    if (!this.#page.url().startsWith(this.#url)) await this.#page.goto(`${this.#url}/tree`);
-    await this.#show({});
+    const { log } = this.#user;
+    await this.#folder.populate();
+    await this.#page.goto(`${this.#url}/tree?path=${this.#folder.path}`);
+    await this.#expectRows('');
     const left = Object.entries(this.#steps).flatMap(([name, [times]]) => Array<string>(times).fill(name));
-    for (const name of [...Array.from({ length: left.length }, () => this.#take(left)), 'save']) {
-      this.#log.push(name);
-      await this.#steps[name]![1]().catch((cause: Error) => {
-        throw new Error(`${this.#folder}, after ${this.#log.join('; ')}: ${cause.message}`, { cause });
+    try {
+      while (left.length > 0) {
+        const name = this.#user.take(left);
+        log.push(name);
+        await this.#steps[name]![1]();
+        await this.#expectUnsaved();
+        this.#tally.set(name, (this.#tally.get(name) ?? 0) + 1);
+      }
+      log.push('save the rest');
+      while (this.#folder.unsaved.size > 0) await this.#save();
+      await this.#folder.expectStored();
+    } catch (cause) {
+      throw new Error(`${this.#folder.path}, after ${log.join('; ')}: ${(cause as Error).message}`, {
+        cause,
       });
-      this.#tally.set(name, (this.#tally.get(name) ?? 0) + 1);
     }
   }
 
   /** Each kind of step, and how often a walk takes it. */
   readonly #steps: Readonly<Record<string, readonly [number, () => Promise<unknown>]>> = {
-    'edit a cell': [4, () => this.#edit()],
-    'press Esc and Del': [1, () => this.#escape()],
-    'tick and delete': [1, () => this.#tickAndDelete()],
+    'edit a cell': [6, () => this.#editCell()],
+    'edit beside another client': [1, () => this.#editConcurrently()],
+    'edit in the editor': [1, () => this.#editDocument()],
+    'click any control': [3, () => this.#clickAnything()],
+    search: [1, () => this.#search()],
+    filter: [1, () => this.#filter()],
     save: [1, () => this.#save()],
-    'search names': [1, () => this.#show({ q: 'key', within: this.#folder })],
-    'search values': [1, () => this.#show({ q: 'v', values: '1', within: this.#folder })],
-    'show the folder': [1, () => this.#show({})],
-    reload: [1, () => this.#page.reload()],
+    'scroll or reload': [1, () => (this.#user.chance(0.7) ? this.#scroll() : this.#reload())],
+    'press Del': [1, () => (this.#user.chance(0.5) ? this.#escapeAndDelete() : this.#selectAndDelete())],
   };
 
-  async #edit(): Promise<void> {
-    const { keyboard } = this.#page;
-    const name = this.#pick(this.#names);
-    const text = this.#value();
-    const isContested = this.#random() < 0.4;
-    const row = await this.#reveal(name);
-    await row.locator('[data-editable=true]').click();
-    await keyboard.type(text.slice(0, 1));
-    await (isContested ? this.#overwrite(name) : this.#create(`key0-${this.#value()}`));
-    await keyboard.type(text.slice(1));
-    await keyboard.press(this.#pick(['Enter', 'Tab', 'ArrowUp']));
-    await keyboard.press('Escape');
-    const { value } = this.#stored.get(name)!;
-    await expect(row.locator('[data-value]'), 'the typed text').toHaveText(`${value} → ${text}`);
-    const keepsTheirs = isContested && this.#random() < 0.4;
-    if (isContested)
-      await row.getByRole('button', { name: keepsTheirs ? `Keep ${value}` : `Use ${text}` }).click();
-    if (keepsTheirs) this.#edits.delete(name);
-    else this.#edits.set(name, text);
+  async #openCell(): Promise<string> {
+    await this.#showTable();
+    return (await this.#user.pressAny(this.#grid.locator('[data-editable=true]'))).row;
   }
 
-  async #escape(): Promise<void> {
-    const page = this.#page;
-    const name = this.#pick(this.#names);
-    const row = await this.#reveal(name);
-    await row.locator('[data-editable=true]').click();
-    await page.keyboard.type('x');
-    await page.keyboard.press('Escape');
-    await this.#create(`key0-${this.#value()}`);
+  async #editCell(): Promise<void> {
+    const user = this.#user;
+    const name = await this.#openCell();
+    const word = this.#folder.nextWord();
+    const appends = user.chance(0.5);
+    if (appends) await user.key('Control+End');
+    await user.type(word, `Value of ${name}`);
+    const key = user.pick([null, null, null, 'Enter', 'Enter', 'Tab', 'Escape']);
+    if (key !== null) await user.key(key);
+    if (key !== 'Escape') this.#folder.unsaved.set(name, (appends ? this.#textOf(name) : '') + word);
+    if (key === 'Enter' && !appends) await this.#typeAtCursor();
+  }
+
+  /** Typing replaces the outlined value, or changes nothing if that value needs the editor. */
+  async #typeAtCursor(): Promise<void> {
+    const cell = this.#grid.locator('[data-cursor=true] [data-value]');
+    const { row: name } = (await visibleControls(cell))[0]!;
+    const word = this.#folder.nextWord();
+    this.#user.log.push(`type at ${name}`);
+    await this.#page.keyboard.type(word);
+    if (this.#textOf(name).includes('\n')) return;
+    await expect(this.#page.getByLabel(`Value of ${name}`, { exact: true })).toHaveValue(word);
+    this.#folder.unsaved.set(name, word);
+  }
+
+  async #editConcurrently(): Promise<void> {
+    const user = this.#user;
+    const folder = this.#folder;
+    const name = await this.#openCell();
+    const word = folder.nextWord();
+    await user.type(word.slice(0, 1), `Value of ${name}`);
+    await Promise.all([folder.create(), folder.overwrite(name)]);
+    await user.type(word.slice(1), `Value of ${name}`);
+    const theirs = folder.valueOf(name);
+    await user.key(user.pick(['Enter', 'ArrowUp']));
+    await expect(this.#row(name).locator('[data-value]')).toContainText(`${theirs} → ${word}`);
     await this.#settle();
-    await page.keyboard.press('Delete');
-    await expect(page.getByRole('dialog'), 'the cursor').toHaveAccessibleName(
-      `Delete ${this.#folder}/${name}`,
-    );
-    await this.#inPlace(() => page.keyboard.press('Escape'));
-    await expect(row, 'the cursor').toHaveAttribute('data-cursor', 'true');
+    const keepsTheirs = user.chance(0.4);
+    const row = await this.#reveal(name);
+    await user.press(row.getByRole('button', { name: keepsTheirs ? `Keep ${theirs}` : `Use ${word}` }));
+    if (keepsTheirs) folder.unsaved.delete(name);
+    else folder.unsaved.set(name, word);
   }
 
-  async #tickAndDelete(): Promise<void> {
+  async #editDocument(): Promise<void> {
+    const user = this.#user;
+    await this.#showTable();
+    const { row: name } = await user.pressAny(
+      this.#grid.locator('[data-editable=false], tbody th :is(a, button)'),
+    );
+    this.#query = null;
+    await user.press(this.#page.locator('.cm-content[contenteditable=true]'));
+    await user.key('Control+End');
+    const word = this.#folder.nextWord();
+    await user.type(word, EDITOR);
+    this.#folder.unsaved.set(name, this.#textOf(name) + word);
+  }
+
+  async #clickAnything(): Promise<void> {
     const page = this.#page;
-    const free = this.#names.filter((name) => !this.#edits.has(name));
-    const deleted = this.#take(free);
-    const changed = this.#take(free);
-    const unticked = this.#take(free);
-    for (const name of [unticked, deleted, changed, unticked]) {
+    const user = this.#user;
+    const { unsaved } = this.#folder;
+    // Without this choice, nearly every click would hit a row.
+    const area = user.pick([
+      '*',
+      'main *',
+      'main :not(tbody *, [role=tree] *)',
+      'main :not(tbody *, [role=tree] *)',
+    ]);
+    const { label, row } = await user.pressAny(page.locator(CONTROLS).and(page.locator(area)));
+    if (label === SEARCH) return this.#typeSearch();
+    if (label === FILTER) return this.#typeFilter();
+    if (/^Save all|^\d+ unsaved/.test(label)) return this.#finishSave();
+    if (label === 'Discard all') unsaved.clear();
+    if (label === 'Discard this change') unsaved.delete(row);
+    // Dialogs load on first use, so one may open after the first Esc.
+    await expect(async () => {
+      await user.key('Escape');
+      expect(await page.locator('dialog, :popover-open, [role=menu]').count()).toBe(0);
+    }).toPass({ timeout: 60_000 });
+    await this.#showFolder();
+  }
+
+  async #search(): Promise<void> {
+    await this.#user.press(this.#page.getByLabel(SEARCH));
+    await this.#typeSearch();
+  }
+
+  async #typeSearch(): Promise<void> {
+    const inValues = this.#user.chance(0.5);
+    await this.#user.key('ControlOrMeta+a');
+    await this.#user.type(this.#folder.prefix, SEARCH);
+    if (inValues) await this.#user.key('Enter');
+    const count = `^${this.#folder.names.length} .*${inValues ? 'in names and values' : 'names match'}`;
+    await expect(this.#page.getByTestId('matches')).toHaveText(new RegExp(count));
+    await this.#expectRows('');
+  }
+
+  async #filter(): Promise<void> {
+    const field = this.#page.getByLabel(FILTER);
+    if (!(await field.isVisible())) await this.#showFolder();
+    await this.#user.press(field);
+    await this.#typeFilter();
+  }
+
+  async #typeFilter(): Promise<void> {
+    await this.#user.key('ControlOrMeta+a');
+    await this.#user.type('k1', FILTER);
+    await this.#expectRows('k1');
+  }
+
+  async #escapeAndDelete(): Promise<void> {
+    const user = this.#user;
+    const name = await this.#openCell();
+    await user.type('x', `Value of ${name}`);
+    await user.key('Escape');
+    await this.#folder.create();
+    await this.#settle();
+    await user.key('Delete');
+    await expect(this.#page.getByRole('dialog')).toHaveAccessibleName(`Delete ${this.#folder.path}/${name}`);
+    await this.#inPlace(() => user.key('Escape'));
+    await expect(this.#row(name), 'the cursor').toHaveAttribute('data-cursor', 'true');
+  }
+
+  async #selectAndDelete(): Promise<void> {
+    const page = this.#page;
+    const user = this.#user;
+    const folder = this.#folder;
+    await this.#showTable();
+    const clear = page.getByLabel('Clear the selection');
+    if (await clear.isVisible()) await user.press(clear);
+    const visible = await visibleControls(this.#grid.locator('tbody input'));
+    const free = visible.map(({ row }) => row).filter((name) => !folder.unsaved.has(name));
+    if (free.length < 3) return;
+    const deleted = user.take(free);
+    const changed = user.take(free);
+    const deselected = user.take(free);
+    for (const name of [deselected, deleted, changed, deselected]) {
       const row = await this.#reveal(name);
-      await expect(row.locator('[data-value]')).toHaveText(this.#stored.get(name)!.value);
-      await (this.#random() < 0.5
-        ? row.locator('input').click()
-        : row.locator('[data-value]').click({ modifiers: ['ControlOrMeta'] }));
+      const usesCtrl = user.chance(0.5);
+      if (usesCtrl) await page.keyboard.down('ControlOrMeta');
+      await user.press(row.locator(usesCtrl ? 'th' : 'input'));
+      if (usesCtrl) await page.keyboard.up('ControlOrMeta');
     }
-    await this.#overwrite(changed);
-    await page.keyboard.press('Delete');
+    await folder.overwrite(changed);
+    await user.key('Delete');
     const dialog = page.getByRole('dialog');
-    await expect(dialog.locator('[data-op=delete]'), 'the ticks').toHaveText([`${this.#folder}/${deleted}`]);
+    await expect(dialog.locator('[data-op=delete]'), 'the selection').toHaveText([
+      `${folder.path}/${deleted}`,
+    ]);
     await expect(dialog.locator('[data-what=changedSince]')).toHaveAttribute(
       'data-path',
-      `${this.#folder}/${changed}`,
+      `${folder.path}/${changed}`,
     );
-    await dialog.getByRole('button', { name: 'Delete 1 znode' }).click();
+    await user.press(dialog.getByRole('button', { name: 'Delete 1 znode', disabled: false }));
     await expect(page.locator('dialog')).toHaveCount(0);
     await expect(this.#grid, 'the focus').toBeFocused();
-    this.#stored.delete(deleted);
-    await this.#expectStored();
+    folder.recordDelete(deleted);
+    await folder.expectStored();
+    await this.#settle();
   }
 
   async #save(): Promise<void> {
-    const page = this.#page;
-    const bar = page.getByTestId('edits');
-    await this.#settle();
-    if (this.#edits.size > 0) {
-      await expect(bar.getByRole('button', { name: 'Save' })).toBeEnabled();
-      await this.#inPlace(async () => {
-        await (this.#random() < 0.5
-          ? page.keyboard.press('Control+s')
-          : bar.getByRole('button', { name: 'Save' }).click());
-        if (await page.getByText('Writes: confirm first').isVisible())
-          await page.getByRole('button', { name: `Save ${this.#edits.size} value` }).click();
-        await expect(bar).toHaveCount(0);
-      });
+    if (this.#folder.unsaved.size === 0) return;
+    const button = this.#bar.getByRole('button', { name: /^Save/, disabled: false });
+    const save = async (): Promise<void> => {
+      await button.waitFor();
+      await (this.#user.chance(0.5) ? this.#user.key('Control+s') : this.#user.press(button));
+      await this.#finishSave();
+    };
+    const before = this.#folder.names.map((name) => [name, this.#folder.valueOf(name)] as const);
+    const isInTable = (await this.#page.locator('[data-sheet]:focus-within').count()) > 0;
+    await (isInTable ? this.#inPlace(save) : save());
+    const undo = this.#page.getByTestId('toast').getByRole('button', { name: 'Undo', exact: true });
+    if (!this.#user.chance(0.25)) return;
+    await this.#user.pressAny(undo);
+    await expect(this.#page.getByTestId('toast')).toContainText('Undone');
+    for (const [name, value] of before)
+      if (this.#folder.valueOf(name) !== value) this.#folder.recordWrite(name, value);
+    await this.#folder.expectStored();
+    await this.#reload();
+  }
+
+  /** Confirms the review if there is one, and expects that exactly the included changes were written. */
+  async #finishSave(): Promise<void> {
+    const user = this.#user;
+    const folder = this.#folder;
+    const names = [...folder.unsaved.keys()];
+    const review = this.#page.getByRole('dialog');
+    await this.#page.locator('dialog [data-change], body:not(:has([data-testid=edits]))').first().waitFor();
+    if (await review.isVisible()) {
+      const listed = await review
+        .locator('[data-change]')
+        .evaluateAll((rows) => rows.map((row) => row.dataset.change));
+      expect(listed.sort(), 'the review').toEqual(names.map((name) => `${folder.path}/${name}`).sort());
+      const confirm = review.getByRole('button', { name: /^Save/, disabled: false });
+      await confirm.waitFor();
+      if (names.length > 1 && user.chance(0.4)) {
+        const { label } = await user.pressAny(review.getByRole('checkbox', { name: /^Include / }));
+        names.splice(names.indexOf(label.replace(/.*\//, '')), 1);
+      }
+      await user.press(confirm);
+      await expect(review).toHaveCount(0);
     }
-    for (const [name, value] of this.#edits) this.#note(name, value);
-    this.#edits.clear();
-    await expect(bar).toHaveCount(0);
-    await this.#expectStored();
+    for (const name of names) {
+      folder.recordWrite(name, this.#textOf(name));
+      folder.unsaved.delete(name);
+    }
+    await this.#expectUnsaved();
+    await folder.expectStored();
+  }
+
+  async #expectUnsaved(): Promise<void> {
+    const { size } = this.#folder.unsaved;
+    await expect(this.#bar, 'the unsaved changes').toHaveText(
+      size === 0 ? [] : [new RegExp(`^\\s*${size} `)],
+    );
   }
 
   /** Expects that the table has the focus after an action, and has not scrolled further than its end requires. */
   async #inPlace(act: () => Promise<void>): Promise<void> {
-    const box = this.#grid.locator('..');
-    const before = await box.evaluate(({ scrollTop }) => scrollTop);
+    const before = await this.#scrollState();
     await act();
     await expect(this.#grid, 'the focus').toBeFocused();
-    const { top, most } = await box.evaluate((each) => ({
-      top: each.scrollTop,
-      most: each.scrollHeight - each.clientHeight,
-    }));
-    expect(Math.abs(top - Math.min(before, most)), 'the scroll position').toBeLessThan(3);
+    const { top, max } = await this.#scrollState();
+    expect(Math.abs(top - Math.min(before.top, max)), 'the scroll position').toBeLessThan(3);
   }
 
-  async #expectStored(): Promise<void> {
-    await this.#client.sync('/');
-    const { children } = await this.#client.getChildren(this.#folder);
-    const reads = children.map(async (name) => {
-      const { data, stat } = await this.#client.getData(`${this.#folder}/${name}`);
-      return [name, { value: Buffer.from(data ?? []).toString(), version: stat.version }] as const;
-    });
-    expect(new Map(await Promise.all(reads)), 'the written rows').toEqual(this.#stored);
+  async #reload(): Promise<void> {
+    await this.#page.reload();
+    await (this.#query === null ? this.#page.locator('.cm-content').waitFor() : this.#settle());
   }
 
-  async #show(search: Record<string, string>): Promise<void> {
-    const url = `${this.#url}/tree?${new URLSearchParams({ path: this.#folder, pane: 'tree', ...search })}`;
-    await this.#page.evaluate((to) => history.pushState({}, '', to), url);
-    const title = search.values ? 'in names and values' : 'names match';
-    await expect(this.#page.getByTestId(search.q ? 'matches' : 'node-path')).toContainText(
-      search.q ? title : this.#folder,
-    );
-  }
-
-  /** Takes the pointer off the table, and waits until that has all rows. */
-  async #settle(): Promise<void> {
-    await this.#page.mouse.move(0, 0);
-    await expect(this.#grid).toHaveAttribute('aria-rowcount', String(this.#stored.size + 1));
+  async #scroll(): Promise<void> {
+    await this.#showTable();
+    const { top, max } = await this.#scrollState();
+    await this.#wheelTo(top > max / 2 ? 0 : max);
   }
 
   async #reveal(name: string): Promise<Locator> {
-    await this.#settle();
-    const share = Number.parseInt(name.slice('key'.length), 10) / ROWS;
-    await this.#grid
+    const offset = await this.#row(name).evaluate((row) => {
+      const view = row.closest('[data-long]')!.getBoundingClientRect();
+      const { top, bottom, height } = row.getBoundingClientRect();
+      return Math.min(0, top - height - view.top) + Math.max(0, bottom - view.bottom);
+    });
+    if (Math.abs(offset) > 3) await this.#wheelTo((await this.#scrollState()).top + offset);
+    return this.#row(name);
+  }
+
+  async #wheelTo(top: number): Promise<void> {
+    const { x, y } = (await visibleControls(this.#grid.locator('tbody input')))[0]!;
+    await this.#page.mouse.move(x, y);
+    await this.#page.mouse.wheel(0, top - (await this.#scrollState()).top);
+    await expect.poll(async () => Math.abs((await this.#scrollState()).top - top)).toBeLessThan(3);
+  }
+
+  #scrollState(): Promise<{ top: number; max: number }> {
+    return this.#grid
       .locator('..')
-      .evaluate((box, to) => box.scrollTo(0, to * (box.scrollHeight - box.clientHeight)), share);
+      .evaluate((box) => ({ top: box.scrollTop, max: box.scrollHeight - box.clientHeight }));
+  }
+
+  async #showTable(): Promise<void> {
+    if (this.#query === null) await this.#showFolder();
+  }
+
+  async #showFolder(): Promise<void> {
+    await jumpTo(this.#page, this.#folder.path);
+    await expect(this.#page).toHaveURL(`${this.#url}/tree?path=${this.#folder.path}`);
+    await expect(this.#grid, 'the focus after Ctrl+K').toBeFocused();
+    await this.#expectRows('');
+  }
+
+  /** Takes the pointer off the table, which then shows the rows that were waiting. */
+  async #settle(): Promise<void> {
+    await this.#page.mouse.move(0, 0);
+    await this.#expectRows(this.#query ?? '');
+  }
+
+  async #expectRows(query: string): Promise<void> {
+    this.#query = query;
+    const { length } = this.#folder.names.filter((name) => name.includes(query));
+    await expect(this.#grid.and(this.#page.locator('[aria-busy=false]'))).toHaveAttribute(
+      'aria-rowcount',
+      String(length + 1),
+    );
+    await expect(this.#grid.locator('em[data-text]'), 'unread values').toHaveCount(0);
+  }
+
+  #row(name: string): Locator {
     return this.#grid.locator(`[data-child="${name}"], [data-result$="/${name}"]`);
   }
 
-  async #create(name: string): Promise<void> {
-    await this.#client.create(`${this.#folder}/${name}`, this.#note(name, this.#value()));
-  }
-
-  async #overwrite(name: string): Promise<void> {
-    await this.#client.setData(`${this.#folder}/${name}`, this.#note(name, this.#value()));
-  }
-
-  #note(name: string, value: string): string {
-    this.#stored.set(name, { value, version: (this.#stored.get(name)?.version ?? -1) + 1 });
-    return value;
-  }
-
-  get #grid(): Locator {
-    return this.#page.locator('main [data-long] > table');
-  }
-
-  get #names(): string[] {
-    return [...this.#stored.keys()];
-  }
-
-  #value(): string {
-    return `v${this.#values++}`;
-  }
-
-  #take(from: string[]): string {
-    return from.splice(Math.floor(this.#random() * from.length), 1)[0]!;
-  }
-
-  #pick<T>(all: readonly T[]): T {
-    return at(all, this.#random());
+  #textOf(name: string): string {
+    return this.#folder.unsaved.get(name) ?? this.#folder.valueOf(name);
   }
 }

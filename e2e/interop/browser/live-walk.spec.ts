@@ -2,6 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { SheetWalk } from '../../browser/live-walk/sheet-walk.ts';
 import { createWalkTree, exposeSocket, Walk, type WalkSite } from '../../browser/live-walk/walk.ts';
 import { LAPTOP } from '../../browser/page-checks.ts';
+import { keepMessages } from '../../browser/vivarium.ts';
 import { startChromium } from '../../harness/chromium.ts';
 import { DashboardClient } from '../../harness/dashboard-client.ts';
 import {
@@ -23,11 +24,12 @@ const GIVEN = (process.env.VIVARIUM_WALK_SEED ?? '1').split(',').map(Number);
 
 test.use({ trace: 'off', viewport: LAPTOP });
 
-test('edits and ticks write exactly their rows to Apache, in random walks beside another client @release', async ({
-  page,
+test('typing reaches the clicked control, and only listed changes are written to Apache, in random walks @release', async ({
+  browser,
+  page: firstPage,
 }) => {
   const seeds =
-    GIVEN.length > 1 ? GIVEN : Array.from({ length: isRelease ? 50 : 4 }, (_, at) => GIVEN[0]! + at);
+    GIVEN.length > 1 ? [...GIVEN] : Array.from({ length: isRelease ? 50 : 4 }, (_, at) => GIVEN[0]! + at);
   test.setTimeout(300_000 + 60_000 * seeds.length);
   await installApacheVersion(NEWEST_APACHE);
   useQuickJava();
@@ -40,12 +42,28 @@ test('edits and ticks write exactly their rows to Apache, in random walks beside
     ...flags,
   );
   const site: WalkSite = { ensembles: [{ url: `${vivarium.origin}/c/local`, client }], tally: new Map() };
-  try {
-    await vivarium.open(page, '/favicon.svg');
-    for (const seed of seeds) {
-      await new SheetWalk(page, site, seed).run();
-      console.log(`seed ${seed}: passed`);
+  const failed: number[] = [];
+  const runLane = async (): Promise<void> => {
+    const context = await browser.newContext();
+    for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
+      const page = await context.newPage();
+      await keepMessages(page);
+      await vivarium.open(page, '/favicon.svg');
+      const error = await new SheetWalk(page, site, seed).run().catch((cause: Error) => cause);
+      console.log(`seed ${seed}: ${error?.message ?? 'passed'}`);
+      if (error !== undefined) {
+        failed.push(seed);
+        await page.screenshot({ path: test.info().outputPath(`seed-${seed}.png`) });
+      }
+      await page.close();
     }
+    await context.close();
+  };
+  try {
+    // The sign-in link works once, so use it before the lanes start.
+    await vivarium.open(firstPage, '/favicon.svg');
+    await Promise.all([runLane(), runLane()]);
+    expect(failed).toEqual([]);
     console.log([...site.tally].map(([what, n]) => `${what}: ${n}`).join(', '));
   } finally {
     await client.close();

@@ -1,0 +1,76 @@
+import { expect } from '@playwright/test';
+import type { ZooKeeper } from '@vivarium/client';
+
+/** More rows than a laptop shows. */
+const ROWS = 24;
+const LONG = `jdbc:mysql://orders-db.internal.example.com:3306/orders?${'useUnicode=true&'.repeat(7)}id=`;
+const PREFIXES = ['', LONG, '', 'first line\nsecond line\n', LONG, ''];
+
+/** What one folder must contain, and which changes the user has not saved. Also writes there as another client. */
+export class FolderModel {
+  readonly path: string;
+  /** Begins the names of this folder's children, and no others. */
+  readonly prefix: string;
+  readonly unsaved = new Map<string, string>();
+  readonly #stored = new Map<string, { readonly value: string; readonly version: number }>();
+  readonly #client: ZooKeeper;
+  #words = 0;
+
+  constructor(client: ZooKeeper, seed: number) {
+    this.#client = client;
+    this.path = `/s${seed}`;
+    this.prefix = `s${seed}k`;
+  }
+
+  get names(): string[] {
+    return [...this.#stored.keys()];
+  }
+
+  valueOf(name: string): string {
+    return this.#stored.get(name)!.value;
+  }
+
+  /** Returns a word that no value has yet. */
+  nextWord(): string {
+    return `v${this.#words++}`;
+  }
+
+  async populate(): Promise<void> {
+    await this.#client.create(this.path);
+    await Promise.all(
+      Array.from({ length: ROWS }, (_, nth) => this.create(String(nth), PREFIXES[nth % PREFIXES.length])),
+    );
+  }
+
+  /** By default, the new row sorts near the top. */
+  async create(suffix = `0-${this.nextWord()}`, valuePrefix = ''): Promise<void> {
+    const name = this.prefix + suffix;
+    this.recordWrite(name, valuePrefix + this.nextWord());
+    await this.#client.create(`${this.path}/${name}`, this.valueOf(name));
+  }
+
+  async overwrite(name: string): Promise<void> {
+    this.recordWrite(name, this.nextWord());
+    await this.#client.setData(`${this.path}/${name}`, this.valueOf(name));
+  }
+
+  recordWrite(name: string, value: string): void {
+    this.#stored.set(name, { value, version: (this.#stored.get(name)?.version ?? -1) + 1 });
+  }
+
+  recordDelete(name: string): void {
+    this.#stored.delete(name);
+  }
+
+  /** Compares versions too, which reveals a write of the same value. */
+  async expectStored(): Promise<void> {
+    await this.#client.sync('/');
+    const { children, stat } = await this.#client.getChildren(this.path);
+    expect(stat.version, 'the version of the folder').toBe(0);
+    const reads = children.map(async (name) => {
+      const { data, stat } = await this.#client.getData(`${this.path}/${name}`);
+      return [name, { value: Buffer.from(data ?? []).toString(), version: stat.version }] as const;
+    });
+    expect(new Map(await Promise.all(reads)), 'the written rows').toEqual(this.#stored);
+  }
+}
