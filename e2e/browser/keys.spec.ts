@@ -159,6 +159,12 @@ async function checkTable(page: Page, check: Check): Promise<void> {
   );
   await page.keyboard.type('1');
   await check('Escape', () => expect(page.locator('[data-value]')).toHaveText(['db1 → db2', 'empty']));
+  await page.keyboard.type('2\n');
+  await check('Control+c', () =>
+    expect(page.getByText(/^(Value copied|The browser refused to copy)/)).toBeVisible(),
+  );
+  await check('Control+z', () => expect(page.locator('[data-value]')).toHaveText(['db1 → db2', 'empty']));
+  await check('ArrowLeft', () => expect(page.locator('[data-sheet]')).toHaveAttribute('data-column', 'name'));
   await check('Control+s', () => expect(page.getByText('Saved host as version')).toBeVisible());
 }
 

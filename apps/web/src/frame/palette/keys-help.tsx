@@ -44,9 +44,11 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
     [
       pt('keys.table'),
       [
-        ['→', pt('keys.cell')],
+        ['← →', pt('keys.cell')],
         ['Enter', pt('keys.keep')],
         ['Esc', pt('keys.discard')],
+        ['Ctrl C', pt('keys.copy')],
+        ['Ctrl Z', pt('keys.revert')],
         ['Ctrl S', pt('keys.save')],
       ],
     ],
