@@ -60,6 +60,7 @@ import { strayVotersSuite } from './suites/stray-voters.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
 import { tlsSuite } from './suites/tls.ts';
 import { kubernetesSuite } from './suites/tunnels/kubernetes.ts';
+import { routesSuite } from './suites/tunnels/routes.ts';
 import { sshSuite } from './suites/tunnels/ssh.ts';
 import { wipeSuite } from './suites/wipe.ts';
 import { zkCliSuite } from './suites/zkcli.ts';
@@ -130,6 +131,7 @@ export const SUITES: readonly Suite[] = [
   slowLinksSuite,
   socksProxySuite,
   sshSuite,
+  routesSuite,
   kubernetesSuite,
   solrConfigsetSuite,
   strayVotersSuite,

@@ -65,6 +65,7 @@ export { PlaceLostError, RecipeDeadlineError, SessionLostError } from './recipes
 export type { RecipeOptions } from './recipes/term.ts';
 export { type CacheChange, type CachedNode, TreeCache } from './recipes/tree-cache.ts';
 export { type ClaimedItem, ItemInDoubtError, ItemLostError, WorkQueue } from './recipes/work-queue.ts';
+export { RelayedSocket } from './relayed-socket.ts';
 export type { ServerChoice } from './server-choice.ts';
 export { createRequestBytes, setRequestBytes } from './size/request-bytes.ts';
 export { checkRequest, fitsRequest, type RequestCheck } from './size/request-limit.ts';

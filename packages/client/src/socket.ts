@@ -4,6 +4,7 @@ import { isStranger } from './claimed-ports.ts';
 import { causeOf } from './connection-cause.ts';
 import { type Dialled, dial, dialTls, type Route } from './dial.ts';
 import type { Endpoint } from './machine/host-list.ts';
+import { RelayedSocket } from './relayed-socket.ts';
 
 /** Options of node:tls, or a function that is called for each connection; null for plain TCP. */
 export type TlsSource = ConnectionOptions | (() => ConnectionOptions) | null;
@@ -50,9 +51,9 @@ export class Connection {
     return this;
   }
 
-  /** Lets the process exit while this connection is open. A connection through a proxy still keeps it running. */
+  /** Lets the process exit while this connection is open. A TLS connection through a proxy still keeps it running. */
   unref(): this {
-    if (this.socket instanceof Socket) this.socket.unref();
+    if (this.socket instanceof Socket || this.socket instanceof RelayedSocket) this.socket.unref();
     return this;
   }
 

@@ -1,8 +1,8 @@
 import { connect, isIPv4, isIPv6, type Socket } from 'node:net';
-import { Duplex } from 'node:stream';
 import { formatEndpoint } from './connect-string.ts';
 import type { Secret } from './login/credentials.ts';
 import type { Endpoint } from './machine/host-list.ts';
+import { RelayedSocket } from './relayed-socket.ts';
 
 /** A SOCKS5 proxy (RFC 1928), such as the one that `ssh -D` opens. */
 export interface SocksProxy {
@@ -51,13 +51,12 @@ const REPLY_CODES: Readonly<Record<number, string>> = {
 };
 
 /** A connection to a server through a proxy. Emits `connect` when the proxy has reached the server. */
-export class SocksTunnel extends Duplex {
+export class SocksTunnel extends RelayedSocket {
   readonly #proxy: SocksProxy;
   #socket: Socket | null = null;
-  #isOpen = false;
 
   constructor(proxy: SocksProxy, server: Endpoint) {
-    super({ allowHalfOpen: false });
+    super();
     this.#proxy = proxy;
     this.#open(server).then(
       (socket) => this.#relay(socket),
@@ -71,11 +70,11 @@ export class SocksTunnel extends Duplex {
   }
 
   override _read(): void {
-    if (this.#isOpen) this.#socket?.resume();
+    if (!this.connecting) this.#socket?.resume();
   }
 
   override _write(chunk: Buffer, encoding: BufferEncoding, done: (error?: Error | null) => void): void {
-    if (this.#isOpen) this.#socket?.write(chunk, done);
+    if (!this.connecting) this.#socket?.write(chunk, done);
     else this.once('connect', () => this._write(chunk, encoding, done));
   }
 
@@ -133,11 +132,10 @@ export class SocksTunnel extends Duplex {
 
   #relay(socket: Socket): void {
     if (this.destroyed) return;
-    this.#isOpen = true;
     socket.on('data', (chunk) => this.push(chunk) || socket.pause());
     socket.on('error', (error) => this.destroy(error));
     socket.on('close', () => this.push(null));
-    this.emit('connect');
+    this.markConnected();
   }
 }
 

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { get } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { afterEach, expect, it } from 'vitest';
 import { dial, type SocksProxy } from '../src/index.ts';
@@ -82,4 +83,14 @@ it.each([
 it('blames the proxy, not the server, if the proxy ends while it connects', async () => {
   const { proxy } = await scripted([CHOSEN], (server) => server.close());
   expect(await failureOf(proxy)).toMatchObject({ name: 'ProxyError', fault: 'down' });
+});
+
+it('applies the socket options of an HTTP request, and reports its idle timeout', async () => {
+  const { proxy } = await scripted([CHOSEN, CONNECTED, []]);
+  const createConnection = () => dial({ host: 'zk.invalid', port: 8080 }, { proxy });
+  const request = get({ host: 'zk.invalid', createConnection });
+  request.setNoDelay(true);
+  request.setSocketKeepAlive(true);
+  request.setTimeout(20, () => request.destroy(new Error('idle')));
+  expect(await once(request, 'error')).toEqual([new Error('idle')]);
 });

@@ -16,6 +16,8 @@ export {
   type Ask,
   askFourLetterWord,
   fourLetterWord,
+  isRefused,
+  proxyReason,
   readAnswer,
   type Where,
 } from './four-letter-word.ts';

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { apacheVersionClassPath } from '../../../harness/apache-versions.ts';
+import { apacheVersionClassPath, installAdminServer } from '../../../harness/apache-versions.ts';
 import { condaProgram } from '../../../harness/conda.ts';
 import { freshDirectory, installApacheVersion, run } from '../../../harness/index.ts';
 import { installOnce } from '../../../harness/install-once.ts';
@@ -14,7 +14,8 @@ import { Engine, ROOT } from '../containers/engine.ts';
 import { command } from '../packed.ts';
 import { Laptop } from './laptop.ts';
 
-const APACHE = '3.9.7';
+export const APACHE = '3.9.7';
+export const ROLLED_OUT = 'kubectl rollout status statefulset/zookeeper --timeout=400s';
 const PROGRAMS = ['kubernetes-server=1.34', 'kubernetes-node=1.34', 'kubernetes-client=1.34', 'etcd'];
 const CONTROLLERS = ['cpu', 'cpuacct', 'cpuset', 'memory', 'devices', 'freezer', 'blkio', 'pids', 'systemd'];
 /** Each user has a context of that name, and the name as token. The API server does not know `expired`. */
@@ -120,6 +121,11 @@ export class Cluster {
     return stdout;
   }
 
+  /** Starts three members as `shop/zookeeper`. */
+  async deployEnsemble(): Promise<void> {
+    await this.shell(`kubectl apply -f '${import.meta.dirname}/zookeeper.yaml'; ${ROLLED_OUT}`);
+  }
+
   /** Builds the checkout's Dockerfile as `localhost/vivarium:1`. */
   async addVivariumImage(): Promise<void> {
     await this.#engine.build('docker build -f apps/server/Dockerfile -t vivarium:1 .');
@@ -169,14 +175,15 @@ export class Cluster {
 }
 
 async function buildImages(engine: Engine): Promise<void> {
-  await Promise.all([addBaseImages(engine), installApacheVersion(APACHE)]);
+  await Promise.all([addBaseImages(engine), installApacheVersion(APACHE), installAdminServer()]);
   const folder = freshDirectory('images');
-  const [jars = ''] = apacheVersionClassPath(APACHE).split(':').map(dirname);
+  const [jars, adminJars] = apacheVersionClassPath(APACHE).split(':').map(dirname);
   writeFileSync(join(folder, 'start'), START, { mode: 0o755 });
   writeFileSync(join(folder, 'pause'), 'FROM localhost/debian\nENTRYPOINT ["sleep", "infinity"]\n');
   writeFileSync(join(folder, 'zookeeper'), 'FROM localhost/debian\nCOPY zk /zk\n');
   await engine.build(`cd '${folder}'
     jlink --add-modules java.se,jdk.unsupported,jdk.management,jdk.crypto.ec --output zk/jre
     cp start '${jars}'/*.jar zk
+    cp '${adminJars}'/j*.jar zk
     for image in pause zookeeper; do docker build -f $image -t $image:1 .; done`);
 }

@@ -60,7 +60,7 @@ export class JumpHost {
     return join(this.#folder, name);
   }
 
-  async #configure([first]: readonly number[]): Promise<void> {
+  async #configure([first = 2181]: readonly number[]): Promise<void> {
     const file = (name: string): string => this.#file(name);
     const write = (name: string, ...lines: string[]): void =>
       writeFileSync(file(name), `${lines.join('\n')}\n`, { mode: 0o700 });

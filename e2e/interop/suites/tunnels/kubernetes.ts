@@ -11,14 +11,13 @@ import { terminate } from '../../../harness/vivarium-up.ts';
 import { makeCertificates } from '../../certificates.ts';
 import { isRelease } from '../../form.ts';
 import type { Suite, SuiteReport } from '../../report.ts';
-import { Cluster, whyNoCluster } from './cluster.ts';
+import { Cluster, ROLLED_OUT, whyNoCluster } from './cluster.ts';
 import { inventsNothing, isLive, sampled, untilFault } from './laptop.ts';
 import { PodLogs, podOf } from './pod-logs.ts';
 
 const KUBE = ['--kube', 'shop/zookeeper'];
 const [DELETIONS, ROLLOUTS] = isRelease ? [10, 5] : [1, 1];
 const RESTART = 'kubectl rollout restart statefulset/zookeeper';
-const ROLLED_OUT = 'kubectl rollout status statefulset/zookeeper --timeout=400s';
 const ALL_MODES = /(?:^\d +zookeeper-\d +(?:leader|follower) .*\n){3}/m;
 
 /** `--kube` from a laptop, and the chart, on a real Kubernetes with Apache's servers. */
@@ -30,7 +29,7 @@ export const kubernetesSuite: Suite = {
   obstacle: whyNoCluster,
   run: (report) =>
     Cluster.during(async (cluster) => {
-      await cluster.shell(`kubectl apply -f '${import.meta.dirname}/zookeeper.yaml'; ${ROLLED_OUT}`);
+      await cluster.deployEnsemble();
       await commands(report, cluster);
       await report.check('a saved connection keeps its context, and starts without its cluster', () =>
         saved(cluster),
@@ -60,7 +59,6 @@ async function commands(report: SuiteReport, cluster: Cluster): Promise<void> {
     await laptop.expect(['status', '--kube', 'shop/zookeeper-headless'], 0, ALL_MODES);
     await cluster.shell('kubectl exec zookeeper-1 -- rm /tmp/unready');
   });
-  await report.check('doctor and backup', () => laptop.doctorAndBackup(KUBE));
   await report.check('a wrong name, port, context, login or right gets its sentence', async () => {
     await laptop.expect(
       ['status', '--kube', 'shop/kafka'],

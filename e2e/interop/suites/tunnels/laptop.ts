@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import type { ChildProcess } from 'node:child_process';
-import { readdirSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { EnsembleView, SetResult } from '@vivarium/contract';
 import { commandLineOf } from '@vivarium/platform';
@@ -67,14 +66,6 @@ export class Laptop {
     await this.expect(['cli', ...flags, 'get', path], 0, /^two$/m);
     await dashboard.post('/api/undo', { id: undo?.id, guard });
     await this.expect(['cli', ...flags, 'get', path], 0, /^one$/m);
-  }
-
-  async doctorAndBackup(flags: readonly string[]): Promise<void> {
-    const { code, stdout, stderr } = await this.vivarium('doctor', ...flags, '--for', '5s');
-    assert(code === 0 || code === 1, stdout + stderr);
-    const to = freshDirectory('backups');
-    await this.expect(['backup', ...flags, '--to', to], 0, /znodes/);
-    assert.notDeepEqual(readdirSync(to), []);
   }
 
   /** Drops all packets to `other` for a minute, as a lost VPN does. */

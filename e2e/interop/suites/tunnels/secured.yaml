@@ -23,6 +23,6 @@ spec:
           command: [bash, -c]
           args:
             - |
-              printf '%s\n' dataDir=/tmp/data secureClientPort=12281 admin.enableServer=false ssl.clientAuth=none \
+              printf '%s\n' dataDir=/tmp/data secureClientPort=12281 ssl.clientAuth=none \
                 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory ssl.keyStore.location=/tls/server.pem >/tmp/zoo.cfg
               exec /zk/start

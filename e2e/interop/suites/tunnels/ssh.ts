@@ -60,7 +60,6 @@ export const sshSuite: Suite = {
 };
 
 async function commands(report: SuiteReport, laptop: Laptop, connect: string, folder: string): Promise<void> {
-  await report.check('doctor and backup', () => laptop.doctorAndBackup([...SSH, '--connect', connect]));
   await report.check('members that PermitOpen leaves out are not down', async () => {
     const { stdout } = await laptop.expect(
       ['status', '--ssh', 'eve@jump', '--connect', connect],

@@ -36,7 +36,7 @@ spec:
           args:
             - |
               expr ${HOSTNAME##*-} + 1 >/data/myid
-              printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 dataDir=/data clientPort=2181 admin.enableServer=false >/tmp/zoo.cfg
+              printf '%s\n' tickTime=2000 initLimit=10 syncLimit=5 dataDir=/data clientPort=2181 >/tmp/zoo.cfg
               for id in $(seq $MEMBERS); do echo "server.$id=zookeeper-$((id - 1)).${DOMAIN:-$(hostname -d)}:2888:3888;2181"; done >>/tmp/zoo.cfg
               exec >>/data/$HOSTNAME.log 2>&1
               /zk/start &

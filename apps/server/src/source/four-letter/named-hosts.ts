@@ -1,6 +1,6 @@
 import { get, type IncomingMessage, type RequestOptions } from 'node:http';
 import { dial, type Route } from '@vivarium/client';
-import type { Where } from '@vivarium/observe';
+import { isRefused, proxyReason, type Where } from '@vivarium/observe';
 import { checkedAddress } from '../../base/address-policy.ts';
 import type { AnswerCost } from './ask-members.ts';
 import { parseExactJson } from './exact-json.ts';
@@ -155,7 +155,7 @@ export class NamedHosts {
 interface Body {
   /** Null unless the status is 200 and the whole body arrived. */
   readonly raw: string | null;
-  /** `slow`: the port accepted the connection, and the time then ran out. `closed`: it refused the connection. */
+  /** `slow`: the port accepted the connection, and the time then ran out. `closed`: it or the route refused the connection. */
   readonly failure: 'slow' | 'closed' | null;
 }
 
@@ -189,8 +189,8 @@ async function bodyOf(
       response.on('error', () => resolve(false));
       response.on('close', () => resolve(isOk && response.complete && bytes <= MAX_BYTES));
     });
-    request.on('error', ({ code }: NodeJS.ErrnoException) => {
-      isClosed = code === 'ECONNREFUSED';
+    request.on('error', (error) => {
+      isClosed = isRefused(error) || proxyReason(error) !== null;
       resolve(false);
     });
   });

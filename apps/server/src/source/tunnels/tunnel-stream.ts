@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net';
-import { Duplex } from 'node:stream';
-import { type Dialled, socketOf } from '@vivarium/client';
+import { type Dialled, RelayedSocket, socketOf } from '@vivarium/client';
 
 /** The only address on which tunnels listen. */
 export const LOOPBACK = '127.0.0.1';
@@ -15,12 +14,12 @@ export interface Channel {
 }
 
 /** A connection to a server that may first have to wait for its tunnel. Emits `connect` like a socket. */
-export class TunnelStream extends Duplex {
+export class TunnelStream extends RelayedSocket {
   readonly #abort = new AbortController();
   #channel: Channel | null = null;
 
   constructor(open: (signal: AbortSignal) => Promise<Channel>) {
-    super({ allowHalfOpen: false });
+    super();
     open(this.#abort.signal).then(
       (channel) => this.#relay(channel),
       (error: Error) => this.destroy(error),
@@ -75,7 +74,7 @@ export class TunnelStream extends Duplex {
       if (error) this.destroy(error);
       else this.push(null);
     });
-    this.emit('connect');
+    this.markConnected();
   }
 }
 
