@@ -2,7 +2,7 @@ import type { PeerCertificate } from 'node:tls';
 import { formatEndpoint } from './connect-string.ts';
 import type { Endpoint } from './machine/host-list.ts';
 import { NOT_FORWARDED, ProxyError } from './socks-tunnel.ts';
-import { TunnelError } from './tunnel.ts';
+import { JumpHostError, TunnelError } from './tunnel.ts';
 
 /** How far a connection attempt had progressed when it ended; used to diagnose the failure. */
 export interface Progress {
@@ -115,6 +115,7 @@ export function causeOf(error: Error | null, progress: Progress): string {
   }
   if (error instanceof ProxyError || error instanceof TunnelError) return error.message;
   const at = formatEndpoint(progress.server);
+  if (error instanceof JumpHostError && error.detail !== '') return `${at}: ${error.message}`;
   const fault = connectionFault(error, progress);
   return fault.code === 'other' ? `${at}: ${fault.about}` : `${at} ${wordsOf(fault, progress.isTls)}`;
 }

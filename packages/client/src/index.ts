@@ -73,7 +73,7 @@ export type { Roster, TrialServer } from './size/roster.ts';
 export { isRefusedTrial } from './size/trial.ts';
 export { NOT_FORWARDED, ProxyError, type SocksProxy } from './socks-tunnel.ts';
 export { Transaction } from './transaction.ts';
-export { isTunnel, proxyName, type Tunnel, TunnelError } from './tunnel.ts';
+export { isTunnel, JumpHostError, proxyName, type Tunnel, TunnelError } from './tunnel.ts';
 export { oneShotWatch, type WatchCallback, type WatchEvent, type WatchLoss } from './watch-event.ts';
 export { WatchStream } from './watch-stream.ts';
 export { ZooKeeper } from './zookeeper.ts';

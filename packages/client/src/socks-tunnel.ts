@@ -8,6 +8,8 @@ import { RelayedSocket } from './relayed-socket.ts';
 export interface SocksProxy {
   readonly host: string;
   readonly port: number;
+  /** A Unix socket to use instead of `host` and `port`. Internal; it may change. */
+  readonly socketPath?: string | undefined;
   /** For a proxy that requires a login (RFC 1929). */
   readonly username?: string;
   readonly password?: Secret;
@@ -106,8 +108,9 @@ export class SocksTunnel extends RelayedSocket {
   /** Connects to the proxy and logs in. @throws ProxyError */
   async #greet(): Promise<Socket> {
     const proxy = this.#proxy;
-    const { host, port, username } = proxy;
-    const socket = connect({ host, port, noDelay: true }).on('error', () => undefined);
+    const { host, port, socketPath, username } = proxy;
+    const address = socketPath === undefined ? { host, port, noDelay: true } : { path: socketPath };
+    const socket = connect(address).on('error', () => undefined);
     this.#socket = socket;
     let isGreeted = false;
     // Poll for input once more after the timeout, in case this process was busy while the answer arrived.

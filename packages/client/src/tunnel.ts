@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { formatEndpoint } from './connect-string.ts';
 import type { Endpoint } from './machine/host-list.ts';
-import type { SocksProxy } from './socks-tunnel.ts';
+import { NOT_FORWARDED, type SocksProxy } from './socks-tunnel.ts';
 
 /**
  * A proxy that opens its connections itself, as the dashboard's `ssh` and `kubectl` do. Its local ports change, so
@@ -35,4 +35,19 @@ export function isTunnel(proxy: SocksProxy | undefined): proxy is Tunnel {
 
 export function proxyName(proxy: SocksProxy): string {
   return isTunnel(proxy) ? proxy.name : formatEndpoint(proxy);
+}
+
+/** A jump host works, but could not connect to a server. Internal; it may change. */
+export class JumpHostError extends Error {
+  override readonly name = 'JumpHostError';
+  readonly code: string = NOT_FORWARDED;
+  readonly jumpHost: string;
+  /** The cause that `ssh` printed; empty if it is not known. */
+  readonly detail: string;
+
+  constructor(jumpHost: string, detail: string) {
+    super(`the jump host ${jumpHost} could not connect to it${detail && ` (${detail})`}`);
+    this.jumpHost = jumpHost;
+    this.detail = detail;
+  }
 }

@@ -34,9 +34,12 @@ export interface WrittenRoute {
 
 type Wrong = (key: 'ssh' | 'kube' | 'kubeContext', mistake: string) => Error;
 
-/** No part begins with a hyphen, or has a character that the shell of a user's ProxyCommand would interpret. */
+/**
+ * No part begins with a hyphen, or has a character that the shell of a user's ProxyCommand would interpret. The
+ * backslash of a domain account is harmless, because a letter or digit follows it.
+ */
 const SSH =
-  /^(?:ssh\s+|ssh:\/\/)?(\w[\w.@+-]*@)?(?:([\p{L}\w][\p{L}\w.+-]*)|\[([\da-fA-F:.]+)\])(?::(\d+))?\/?$/u;
+  /^(?:ssh\s+|ssh:\/\/)?((?:\w[\w.-]*\\)?\w[\w.@+-]*@)?(?:([\p{L}\w][\p{L}\w.+-]*)|\[([\da-fA-F:.]+)\])(?::(\d+))?\/?$/u;
 const KUBE = /^([^/]+)\/(?:(?:svc|service|(sts|statefulset))\/)?([^/:]+)(?::(\d+))?(\/.*)?$/;
 const KUBE_NAME = /^[a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?$/;
 const CONTEXT = /^[^\p{Cc}-]\P{Cc}*$/u;

@@ -8,6 +8,7 @@ it.each([
     { ssh: 'ssh://ada@corp.example@[2001:db8::1]:2222' },
     { destination: 'ada@corp.example@2001:db8::1', port: 2222 },
   ],
+  [{ ssh: 'CORP\\ada@jump' }, { destination: 'CORP\\ada@jump' }],
   [{ ssh: '跳板机：22' }, { destination: '跳板机', port: 22 }],
   [{ kube: 'shop/svc/zk/' }, { namespace: 'shop', name: 'zk', context: null, chroot: '' }],
   [

@@ -5,6 +5,7 @@ import {
   dialTls,
   isStranger,
   isTunnel,
+  JumpHostError,
   NOT_FORWARDED,
   ProxyError,
   type Route,
@@ -128,6 +129,14 @@ export function proxyReason(error: Error): Reason | null {
   return error instanceof ProxyError ? { code: 'proxyFailed', at: error.proxy, fault: error.fault } : null;
 }
 
+/** Returns the reason for an error with the code `NOT_FORWARDED`. */
+export function notForwardedReason(error: Error, where: Where): Reason {
+  const reason = { code: 'notForwarded', at: whereText(where) } as const;
+  return error instanceof JumpHostError
+    ? { ...reason, jumpHost: error.jumpHost, said: error.detail }
+    : reason;
+}
+
 /** Whether the port accepted no connection. Through `ssh -D`, that looks the same as an unknown name. */
 export function isRefused({ code }: NodeJS.ErrnoException): boolean {
   return code === 'ECONNREFUSED' || code === NOT_FORWARDED;
@@ -137,7 +146,8 @@ function failure(error: NodeJS.ErrnoException, where: Where): Answer {
   const at = whereText(where);
   if (error.code === 'ECONNREFUSED')
     return { outcome: 'refused', ...because({ code: 'nothingListens', at }) };
-  if (error.code === NOT_FORWARDED) return { outcome: 'refused', ...because({ code: 'notForwarded', at }) };
+  if (error.code === NOT_FORWARDED)
+    return { outcome: 'refused', ...because(notForwardedReason(error, where)) };
   const ofProxy = proxyReason(error);
   if (ofProxy !== null) return { outcome: 'unreachable', ...because(ofProxy) };
   const text = error.message || (error.code ?? '');

@@ -17,6 +17,7 @@ export {
   askFourLetterWord,
   fourLetterWord,
   isRefused,
+  notForwardedReason,
   proxyReason,
   readAnswer,
   type Where,

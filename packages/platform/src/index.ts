@@ -15,6 +15,7 @@ export { lockDirectory, type Unlock } from './lock.ts';
 export { isWithinNetworks } from './networks.ts';
 export { writeNewFolder } from './new-folder.ts';
 export { outgoingFetch, PROXY_FAILED, proxyFor } from './outgoing-fetch.ts';
+export { reservePrivateSocket } from './private-socket.ts';
 export {
   commandLineOf,
   endBySignal,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { DashboardClient } from '../../../harness/dashboard-client.ts';
 import {
@@ -67,6 +67,14 @@ async function commands(report: SuiteReport, laptop: Laptop, connect: string, fo
       /not observed/,
     );
     assert.doesNotMatch(stdout, /\bdown\b/);
+  });
+  await report.check('a closed port and an unknown host each get their cause', async () => {
+    const causes = {
+      '127.0.0.1:1': /jump host ada@jump .*refused/,
+      'typo:2181': /jump host ada@jump .*name/i,
+    };
+    for (const [server, cause] of Object.entries(causes))
+      await laptop.expect(['status', ...SSH, '--connect', server], 3, cause);
   });
   await report.check('a file with TLS and a login', async () => {
     const file = join(folder, 'vivarium.yaml');
@@ -146,6 +154,10 @@ async function watching(report: SuiteReport, jump: JumpHost, ensemble: Ensemble)
     await dashboard.at(name ?? '').until('all modes', isLive);
     await dashboard.post('/api/server/ensembles/remove', { name });
   });
+  await report.check('no other account can reach the tunnel', async () => {
+    assert.doesNotMatch((await laptop.host.run('ss', ['-Hltnp'])).stdout, /"ssh"/);
+    assert.equal(statSync(dirname(await socketOf(laptop))).mode & 0o777, 0o700);
+  });
   await report.check('a restart of the jump host invents nothing', () =>
     inventsNothing(dashboard, async () => {
       await jump.stop();
@@ -175,9 +187,16 @@ async function watching(report: SuiteReport, jump: JumpHost, ensemble: Ensemble)
     const winner = members.findIndex(({ mode }, at) => mode === 'leader' && at !== leader);
     assert.equal(await ensemble.voters[winner]?.untilServing(), 'leader');
   });
-  await report.check('the tunnel listens on loopback, and ends with a killed Vivarium', () =>
-    laptop.expectNoChildAfterKill(running),
-  );
+  await report.check('the tunnel and its socket end with a killed Vivarium', async () => {
+    const folder = dirname(await socketOf(laptop));
+    await laptop.expectNoChildAfterKill(running);
+    await until('the removal of the socket', () => !existsSync(folder), 20_000);
+  });
+}
+
+async function socketOf({ host }: Laptop): Promise<string> {
+  const [, path] = /(\/\S+) .*"ssh"/.exec((await host.run('ss', ['-Hlxp'])).stdout) ?? [];
+  return path ?? assert.fail('ssh listens on no Unix socket');
 }
 
 async function refusedLogin(jump: JumpHost, dashboard: DashboardClient): Promise<void> {

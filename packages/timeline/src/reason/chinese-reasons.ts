@@ -52,7 +52,10 @@ export const zhReasons: ReasonTexts = {
   noAnswer: ({ at, withinMs }) => `${at} 在 ${withinMs} ms 内没有应答`,
   noConnection: ({ at, withinMs }) => `${at} 在 ${withinMs} ms 内没有接受连接`,
   answerTooLong: ({ at, command, maxBytes }) => `${at} 对 ${command} 的应答超过 ${maxBytes} 字节`,
-  notForwarded: ({ at }) => `代理无法连接 ${at}`,
+  notForwarded: ({ at, jumpHost, said }) =>
+    jumpHost === undefined
+      ? `代理无法连接 ${at}`
+      : [`跳板机 ${jumpHost} 无法连接 ${at}`, said && `（“${said}”）`].join(''),
   proxyFailed: ({ at, fault, tunnel, said }) =>
     tunnel !== undefined
       ? [zhTunnelFaults[tunnel](at), said && `（“${said}”）`].join('')

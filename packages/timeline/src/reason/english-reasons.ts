@@ -56,7 +56,10 @@ const ENGLISH: ReasonTexts = {
   noAnswer: ({ at, withinMs }) => `${at} did not answer within ${withinMs} ms`,
   noConnection: ({ at, withinMs }) => `${at} took no connection within ${withinMs} ms`,
   answerTooLong: ({ at, command, maxBytes }) => `${at} answered ${command} with more than ${maxBytes} bytes`,
-  notForwarded: ({ at }) => `the proxy could not connect to ${at}`,
+  notForwarded: ({ at, jumpHost, said }) =>
+    jumpHost === undefined
+      ? `the proxy could not connect to ${at}`
+      : [`the jump host ${jumpHost} could not connect to ${at}`, said && ` (“${said}”)`].join(''),
   proxyFailed: ({ at, fault, tunnel, said }) =>
     tunnel !== undefined
       ? [enTunnelFaults[tunnel](at), said && ` (“${said}”)`].join('')

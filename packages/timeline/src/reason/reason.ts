@@ -43,9 +43,11 @@ type ErrorReason = {
 /** Why a member gives no status, or does not answer a four-letter command. */
 type AnswerReason =
   | {
-      readonly code: 'nothingListens' | 'otherProgram' | 'closedUnanswered' | 'notServing' | 'notForwarded';
+      readonly code: 'nothingListens' | 'otherProgram' | 'closedUnanswered' | 'notServing';
       readonly at: string;
     }
+  /** `jumpHost` is absent behind a SOCKS proxy. `said` quotes `ssh`, and is empty if the cause is not known. */
+  | { readonly code: 'notForwarded'; readonly at: string; readonly jumpHost?: string; readonly said?: string }
   /** A member refuses a command, and its AdminServer at `at` has not answered in time. */
   | { readonly code: 'slowAdmin'; readonly at: string }
   | { readonly code: 'noAnswer' | 'noConnection'; readonly at: string; readonly withinMs: number }

@@ -8,11 +8,12 @@ import {
   dial,
   type Endpoint,
   formatEndpoint,
+  JumpHostError,
   type Route,
   startTls,
 } from '@vivarium/client';
 import type { ConnectionStep, ProblemKind, ReachStep } from '@vivarium/contract';
-import { readAnswer } from '@vivarium/observe';
+import { notForwardedReason, readAnswer } from '@vivarium/observe';
 import { isTunnelFailure, type TunnelFailure } from '../tunnels/faults.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 import { missingNameCause, refusalCause } from './refusal-cause.ts';
@@ -65,8 +66,7 @@ export class CheckSteps {
     this.done.push({ step, ok: false, tookMs: this.#tookMs(), text: null, problem });
   }
 
-  tunnelFailed({ message, reason }: TunnelFailure): void {
-    const problem = { kind: 'tunnel', about: message, reason } as const;
+  routeFailed(problem: Problem): void {
     this.done.push({ step: 'port', ok: false, tookMs: this.#tookMs(), text: null, problem });
   }
 
@@ -147,13 +147,20 @@ class Greeting {
       return;
     }
     const answer = await this.#ask(options);
-    if (isTunnelFailure(answer)) this.#steps.tunnelFailed(answer);
+    if (isTunnelFailure(answer))
+      this.#steps.routeFailed({ kind: 'tunnel', about: answer.message, reason: answer.reason });
+    else if (answer instanceof JumpHostError)
+      this.#steps.routeFailed({
+        kind: 'notForwarded',
+        about: answer.message,
+        reason: notForwardedReason(answer, this.#server),
+      });
     else if ('code' in answer) await this.#fail(answer, options !== null);
     else this.#judge(answer, options !== null);
   }
 
   /** Connects and sends `srvr`. Resolves with the server's reply, or with the reason why no reply arrived. */
-  #ask(tls: ConnectionOptions | null): Promise<Buffer | ConnectionFault | TunnelFailure> {
+  #ask(tls: ConnectionOptions | null): Promise<Buffer | ConnectionFault | TunnelFailure | JumpHostError> {
     const server = this.#server;
     return new Promise((resolve) => {
       const chunks: Buffer[] = [];
@@ -173,7 +180,7 @@ class Greeting {
           isUp: this.#step === 'srvr',
         };
         if (chunks.length > 0) resolve(Buffer.concat(chunks));
-        else if (isTunnelFailure(failure)) resolve(failure);
+        else if (isTunnelFailure(failure) || failure instanceof JumpHostError) resolve(failure);
         else resolve(connectionFault(failure, { ...progress, hasHeard: false }));
       };
       const timer = setTimeout(() => {

@@ -1,9 +1,16 @@
 import { once } from 'node:events';
-import { type AddressInfo, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { isatty } from 'node:tty';
-import { dial, type Endpoint, formatEndpoint, ProxyError } from '@vivarium/client';
+import {
+  dial,
+  formatEndpoint,
+  JumpHostError,
+  NOT_FORWARDED,
+  ProxyError,
+  type SocksProxy,
+} from '@vivarium/client';
 import type { SshTarget } from '@vivarium/config';
-import { nullIfSystemError } from '@vivarium/platform';
+import { hasCode, nullIfSystemError, reservePrivateSocket } from '@vivarium/platform';
 import { type FaultPatterns, failureIn, serverError, type TunnelFailure, tunnelFailure } from './faults.ts';
 import type { Attempt, Link, Transport } from './managed-tunnel.ts';
 import { Program, sleep } from './program.ts';
@@ -47,6 +54,8 @@ export class SshTransport implements Transport {
   readonly name: string;
   readonly #destination: readonly string[];
   #droppedLogins = 0;
+  /** Set if this `ssh` cannot listen on a Unix socket, such as the Windows build when called from WSL. */
+  #needsPort = false;
 
   constructor({ destination, port }: SshTarget) {
     this.name = port === null ? destination : `${destination}:${port}`;
@@ -61,32 +70,40 @@ export class SshTransport implements Transport {
       '-o',
       each,
     ]);
-    const proxy = { host: LOOPBACK, port: await freePort() };
-    const args = ['-N', '-D', `${proxy.host}:${proxy.port}`, ...options, ...this.#destination];
+    const socket = this.#needsPort ? null : await reservePrivateSocket();
+    const proxy = { host: LOOPBACK, port: socket === null ? await freePort() : 0, socketPath: socket?.path };
+    const args = ['-N', '-D', socket?.path ?? formatEndpoint(proxy), ...options, ...this.#destination];
     let isListening = false;
     const ssh: Program = new Program('ssh', args, {
       signal,
       usesTerminal,
       onErrors(text) {
-        if (text.includes(`cannot listen to port: ${proxy.port}`)) ssh.stop();
+        if (cannotListen(text, proxy)) ssh.stop();
         // A login can ask for a touch of a security key, or for a visit to an address.
         if (usesTerminal && !isListening && /user presence|try again|https:/.test(text))
           process.stderr.write(text);
       },
     });
-    void ssh.ended.then(() => attempt.fail(isListening ? this.#failureOf(ssh) : this.#whyNotStarted(ssh)));
-    while (!isListening) {
+    void ssh.ended.then(() => socket?.remove());
+    while (!isListening && !ssh.hasEnded) {
       await sleep(LISTENING_POLL_MS);
       signal.throwIfAborted();
-      isListening = Boolean((await established(dial(proxy), signal).catch(nullIfSystemError))?.destroy());
+      const probe = socket === null ? dial(proxy) : connect(socket.path);
+      isListening = Boolean((await established(probe, signal).catch(nullIfSystemError))?.destroy());
     }
+    if (!isListening) {
+      if (socket === null || !cannotListen(ssh.errors, proxy)) throw this.#whyNotStarted(ssh);
+      this.#needsPort = true;
+      return this.start(attempt);
+    }
+    void ssh.ended.then(() => attempt.fail(this.#failureOf(ssh)));
     // A mistyped password before a successful login must not explain a later failure.
     ssh.errors = '';
     this.#droppedLogins = 0;
     return this.#linkOf(ssh, proxy, attempt);
   }
 
-  #linkOf(ssh: Program, proxy: Endpoint, attempt: Attempt): Link {
+  #linkOf(ssh: Program, proxy: SocksProxy, attempt: Attempt): Link {
     const reached = new Set<string>();
     return {
       connect: async (server, signal) => {
@@ -101,9 +118,10 @@ export class SshTransport implements Transport {
             await Promise.race([ssh.ended, sleep(EXPLAIN_MS)]);
           if (error instanceof ProxyError) attempt.fail(this.#failureOf(ssh));
           attempt.signal.throwIfAborted();
-          // The messages of ssh name no address, so they count only if all have the same cause.
-          const said = reached.has(address) ? '' : readNewErrors();
-          if (!said.includes('administratively prohibited') || said.includes('connect failed')) throw error;
+          if (!hasCode(error, NOT_FORWARDED)) throw error;
+          const cause = commonCause(readNewErrors());
+          if (!cause.includes('administratively prohibited')) throw new JumpHostError(this.name, cause);
+          if (reached.has(address)) throw new JumpHostError(this.name, '');
           if (reached.size === 0) throw tunnelFailure('sshForbidden', this.name);
           throw serverError(
             'EFORWARD',
@@ -139,6 +157,20 @@ export class SshTransport implements Transport {
     // These lines are about single servers.
     return failureIn(errors.replace(/^channel \d+: open failed.*$/gm, ''), this.name, FAULTS, 'sshOther');
   }
+}
+
+function cannotListen(errors: string, { port, socketPath }: SocksProxy): boolean {
+  if (socketPath === undefined) return errors.includes(`cannot listen to port: ${port}`);
+  return errors
+    .split('\n')
+    .some((line) => line.includes(socketPath) && /^(?:unix_listener|Bad dynamic)/.test(line));
+}
+
+/** The messages of `ssh` about failed connections name no address, so they count only if all have the same cause. */
+function commonCause(errors: string): string {
+  const lines = errors.matchAll(/^channel \d+: open failed: (?:connect failed: )?(\P{Cc}{1,200})/gmu);
+  const [cause = '', ...others] = new Set([...lines].map(([, text]) => text));
+  return others.length === 0 ? cause : '';
 }
 
 function optionsFor(settings: string, usesTerminal: boolean): string[] {

@@ -116,6 +116,7 @@ export const en = {
   notForwarded: ({ server }) => `The proxy could not connect to ${server}.`,
   'fix.notForwarded':
     'Check that ZooKeeper runs there, that the name resolves at the far end, and that the proxy allows forwarding.',
+  'fix.jumpHost': 'Check the host name and port as the jump host sees them, and that ZooKeeper is running.',
   other: ({ server, about }) => `Connecting to ${server} failed: ${about}`,
   'fix.other': 'The log of the server may say more.',
   details: 'Test the connection',

@@ -54,6 +54,15 @@ export function ProblemText({
   readonly problem: NonNullable<ReachStep['problem']>;
 }) {
   const pt = useProblemTexts();
+  if (reason?.code === 'notForwarded')
+    return (
+      <>
+        <strong>
+          <TunnelProblem cause={about ?? ''} reason={reason} />
+        </strong>{' '}
+        <span>{pt('fix.jumpHost')}</span>
+      </>
+    );
   return (
     <>
       <strong>{pt(kind, { server, about: about ?? '', asked })}</strong>{' '}

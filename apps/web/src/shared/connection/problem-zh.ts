@@ -99,6 +99,7 @@ export const zh: Record<keyof typeof en, Message> = {
   retry: '重试',
   notForwarded: ({ server }) => `代理无法连接 ${server}。`,
   'fix.notForwarded': '请确认 ZooKeeper 已在那里运行、主机名在代理一端可以解析，且代理允许转发。',
+  'fix.jumpHost': '请确认主机名和端口在跳板机上可用，且 ZooKeeper 正在运行。',
   other: ({ server, about }) => `连接 ${server} 失败：${about}`,
   'fix.other': '服务器日志里可能有更多信息。',
   details: '测试连接',
