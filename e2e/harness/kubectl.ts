@@ -8,7 +8,7 @@ export const LOGIN_PROMPT = 'To sign in, open https://login.example.com/device a
 export class LoginPlugin {
   readonly #folder = freshDirectory('login');
   /** The `exec` entry of a kubeconfig's user. */
-  readonly exec: object;
+  readonly exec: { readonly apiVersion: string; readonly command: string; readonly args: readonly string[] };
 
   /** @param prompt empty for a plugin that opens the browser without a word */
   constructor(token: string, prompt = LOGIN_PROMPT) {
@@ -48,14 +48,14 @@ interface StandInOptions {
   /** Where the only pod of `shop/zookeeper` listens. */
   readonly podAddress: string;
   readonly clientPort?: number;
-  readonly context?: string;
   readonly namespace?: string;
   readonly plugin?: LoginPlugin;
 }
 
 /** Returns the environment variables with which `kubectl` is the stand-in. */
 export function kubectlStandIn(options: StandInOptions): Record<'PATH' | 'KUBECONFIG', string> {
-  const { podAddress, clientPort = 2181, context = 'test', namespace = 'shop', plugin } = options;
+  const { podAddress, clientPort = 2181, namespace = 'shop', plugin } = options;
+  const context = 'test';
   const folder = freshDirectory('kubectl');
   const spec = {
     containers: [{ image: 'zookeeper', ports: [{ name: 'client', containerPort: clientPort }] }],

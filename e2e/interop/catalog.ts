@@ -60,6 +60,7 @@ import { strayVotersSuite } from './suites/stray-voters.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
 import { tlsSuite } from './suites/tls.ts';
 import { kubernetesSuite } from './suites/tunnels/kubernetes.ts';
+import { loginsSuite } from './suites/tunnels/logins.ts';
 import { routesSuite } from './suites/tunnels/routes.ts';
 import { sshSuite } from './suites/tunnels/ssh.ts';
 import { wipeSuite } from './suites/wipe.ts';
@@ -133,6 +134,7 @@ export const SUITES: readonly Suite[] = [
   sshSuite,
   routesSuite,
   kubernetesSuite,
+  loginsSuite,
   solrConfigsetSuite,
   strayVotersSuite,
   subtreeReadingSuite,

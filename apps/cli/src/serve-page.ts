@@ -45,13 +45,15 @@ export function checkPort(option: string, port: string, least: number): void {
 
 /** Starts a dashboard, and closes it at SIGTERM, SIGINT or SIGHUP. Returns the exit code. */
 export async function servePage(
-  start: () => Promise<Pick<Dashboard, 'newUrl' | 'close'>>,
+  start: (signal: AbortSignal) => Promise<Pick<Dashboard, 'newUrl' | 'close'>>,
   opensBrowser: boolean,
 ): Promise<number> {
   const told = new Promise<void>(onStopOrHangUp);
+  const stop = new AbortController();
+  void told.then(() => stop.abort());
   // Ignore write errors, so that the ensemble survives a closed pipe, as in `vivarium up | head -2`.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
-  const dashboard = await start();
+  const dashboard = await start(stop.signal);
   if (opensBrowser)
     // The printed URL is single-use, so create another one for the browser.
     openPage(dashboard.newUrl(), (program) =>

@@ -55,7 +55,7 @@ Existing servers
   --trust-found-members        sends the login also to the members that Vivarium finds, so that the tree
                                works while the given servers are down
   --kube NAMESPACE/NAME        in place of --connect: the pods of a Service or StatefulSet, through your kubectl;
-                               :PORT and /CHROOT may follow
+                               :PORT and /CHROOT may follow. NAME alone uses the context's namespace
   --kube-context NAME          without it, the context that is current at the start
   --ssh USER@HOST              reaches the servers of --connect through this jump host, with your ssh;
                                :PORT may follow

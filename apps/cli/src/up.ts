@@ -9,5 +9,8 @@ export async function upCommand(args: readonly string[]): Promise<number> {
   const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
   if (kept !== null) throw new UsageError(kept);
   const options = parseUpArguments(args);
-  return servePage(() => startDashboard({ ...options, print: printLine }), upFlagValues(args).open === true);
+  return servePage(
+    (signal) => startDashboard({ ...options, signal, print: printLine }),
+    upFlagValues(args).open === true,
+  );
 }

@@ -12,7 +12,8 @@ export interface KubeTarget {
   readonly kind: 'kube';
   /** Null for kubectl's current context. */
   readonly context: string | null;
-  readonly namespace: string;
+  /** Null for the namespace of the context. */
+  readonly namespace: string | null;
   /** Name of a Service or a StatefulSet. */
   readonly name: string;
   /** Set by `sts/NAME`. Otherwise a Service of that name comes first. */
@@ -40,7 +41,7 @@ type Wrong = (key: 'ssh' | 'kube' | 'kubeContext', mistake: string) => Error;
  */
 const SSH =
   /^(?:ssh\s+|ssh:\/\/)?((?:\w[\w.-]*\\)?\w[\w.@+-]*@)?(?:([\p{L}\w][\p{L}\w.+-]*)|\[([\da-fA-F:.]+)\])(?::(\d+))?\/?$/u;
-const KUBE = /^([^/]+)\/(?:(?:svc|service|(sts|statefulset))\/)?([^/:]+)(?::(\d+))?(\/.*)?$/;
+const KUBE = /^(?:([^/:]+)\/(?:(?:svc|service|(sts|statefulset))\/)?)?([^/:]+)(?::(\d+))?(\/.*)?$/;
 const KUBE_NAME = /^[a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?$/;
 const CONTEXT = /^[^\p{Cc}-]\P{Cc}*$/u;
 
@@ -72,7 +73,8 @@ export function withRoute(ofFile: DeclaredTunnel | undefined, flags: WrittenRout
 
 /** Returns the connect string that stands for the pods of a target until they are listed. */
 export function kubeConnectString({ name, namespace, port, chroot }: KubeTarget): string {
-  return `${name}.${namespace}.svc.cluster.local:${port ?? 2181}${chroot}`;
+  const host = namespace === null ? name : `${name}.${namespace}.svc.cluster.local`;
+  return `${host}:${port ?? 2181}${chroot}`;
 }
 
 /** Chinese input methods write a wide colon before the port. */
@@ -96,11 +98,11 @@ function sshTarget(text: string, wrong: Wrong): SshTarget {
 }
 
 function kubeTarget(text: string, context: string | null, wrong: Wrong): KubeTarget {
-  const [, namespace = '', set, name = '', port, path = ''] = KUBE.exec(text) ?? [];
-  if (!isKubeName(namespace) || !isKubeName(name) || !isPort(port))
+  const [, namespace = null, set, name = '', port, path = ''] = KUBE.exec(text) ?? [];
+  if ((namespace !== null && !isKubeName(namespace)) || !isKubeName(name) || !isPort(port))
     throw wrong(
       'kube',
-      'write NAMESPACE/NAME of a Service or StatefulSet in lower case, as in default/zookeeper',
+      'write NAME or NAMESPACE/NAME of a Service or StatefulSet in lower case, as in default/zookeeper',
     );
   if (context !== null && !CONTEXT.test(context))
     throw wrong('kubeContext', 'write a name that "kubectl config get-contexts" lists');

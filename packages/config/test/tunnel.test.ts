@@ -10,6 +10,8 @@ it.each([
   ],
   [{ ssh: 'CORP\\ada@jump' }, { destination: 'CORP\\ada@jump' }],
   [{ ssh: '跳板机：22' }, { destination: '跳板机', port: 22 }],
+  [{ kube: 'zk:2181/kafka' }, { namespace: null, name: 'zk', chroot: '/kafka' }],
+  [{ kube: 'svc/zk' }, { namespace: 'svc', name: 'zk' }],
   [{ kube: 'shop/svc/zk/' }, { namespace: 'shop', name: 'zk', context: null, chroot: '' }],
   [
     { kube: 'shop/zk:2281/a/b', kubeContext: 'arn:aws:eks:cluster/a' },
@@ -23,7 +25,7 @@ it.each([
   [{ ssh: 'ada:hunter2@jump' }, /^ssh: write HOST(?!.*hunter2)/],
   [{ ssh: 'jump -p 22' }, /USER@HOST:PORT/],
   [{ ssh: 'jump:0' }, /USER@HOST:PORT/],
-  [{ kube: 'zookeeper' }, /NAMESPACE\/NAME/],
+  [{ kube: 'Zoo Keeper' }, /NAMESPACE\/NAME/],
   [{ kube: '../zk' }, /NAMESPACE\/NAME/],
   [{ kubeContext: 'prod' }, /name the ensemble/],
   [{ ssh: 'jump', proxy: 'jump' }, /only one/],
@@ -46,7 +48,7 @@ it('accepts no name that ssh, kubectl or the shell of a ProxyCommand would inter
           const words =
             tunnel?.kind === 'ssh'
               ? [tunnel.destination, tunnel.destination.split('@').at(-1)]
-              : [tunnel?.namespace, tunnel?.name];
+              : [tunnel?.namespace ?? 'default', tunnel?.name];
           for (const word of words) expect(word).toMatch(/^\w[\w@-]*$/);
         } catch (error) {
           if (!(error instanceof ConfigError)) throw error;

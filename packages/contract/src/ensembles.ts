@@ -246,9 +246,15 @@ export const addEnsembleResult = Type.Object(
 );
 export type AddEnsembleResult = Static<typeof addEnsembleResult>;
 
+const kubeScope = { context: Type.String({ maxLength: 1_000 }), namespace: Type.String({ maxLength: 253 }) };
+
 /** An empty text stands for kubectl's default. Without a context, no cluster is asked. */
 export const kubeChoicesBody = Type.Object(
-  { context: Type.String({ maxLength: 1_000 }), namespace: Type.String({ maxLength: 253 }) },
+  {
+    ...kubeScope,
+    /** Whether to repeat a login that has failed. Default: true. */
+    retryLogin: Type.Optional(Type.Boolean()),
+  },
   closed,
 );
 export type KubeChoicesBody = Static<typeof kubeChoicesBody>;
@@ -256,7 +262,7 @@ export type KubeChoicesBody = Static<typeof kubeChoicesBody>;
 /** The targets that the user's kubectl can connect to. */
 export const kubeChoices = Type.Object(
   {
-    ...kubeChoicesBody.properties,
+    ...kubeScope,
     contexts: Type.Array(Type.String()),
     /** Empty if the login may not list them. */
     namespaces: Type.Array(Type.String()),
@@ -268,6 +274,19 @@ export const kubeChoices = Type.Object(
   closed,
 );
 export type KubeChoices = Static<typeof kubeChoices>;
+
+const kubeLogin = Type.Object(
+  {
+    context: Type.String(),
+    /** What the login plugin has printed, such as a URL and a code. */
+    prompt: Type.String(),
+  },
+  closed,
+);
+export type KubeLogin = Static<typeof kubeLogin>;
+
+/** The login for which kubectl is waiting; null if there is none. */
+export const pendingKubeLogin = Type.Object({ login: orNull(kubeLogin) }, closed);
 
 export const removeEnsembleBody = Type.Object({ name: Type.String({ maxLength: 63 }) }, closed);
 

@@ -82,10 +82,12 @@ export interface DashboardOptions {
   readonly proxy?: string;
   /** Jump host to which `ssh` opens a tunnel for all connections: `[USER@]HOST[:PORT]`. */
   readonly ssh?: string;
-  /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `NAMESPACE/NAME[:PORT][/CHROOT]`. */
+  /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `[NAMESPACE/]NAME[:PORT][/CHROOT]`. */
   readonly kube?: string;
   /** Default: kubectl's current context at the start. */
   readonly kubeContext?: string;
+  /** Interrupts the wait for a tunnel. */
+  readonly signal?: AbortSignal;
   /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
   readonly clientFiles?: readonly string[];
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */

@@ -53,7 +53,9 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
   if (unlockReason !== undefined && unlockReason.trim().length < REASON_MIN)
     throw new ConfigError(`--unlock: the reason must have at least ${REASON_MIN} characters`);
   const print = (line: string): void => options.print(printable(line));
-  const external = await connectedEnsemble(connection, (warning) => print(`Warning: ${warning}`));
+  const external = await connectedEnsemble({ ...connection, signal }, (warning) =>
+    print(`Warning: ${warning}`),
+  );
   if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
   const stack = new CloseStack();
   try {

@@ -8,7 +8,8 @@ import { DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/plat
 import { KNOWN_RULES, unusedRules } from '../health/rule-settings.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/settings/watch-settings.ts';
-import { isUnreachable } from '../source/tunnels/faults.ts';
+import { isLoginPending, isUnreachable } from '../source/tunnels/faults.ts';
+import { kubeLogins } from '../source/tunnels/kube-logins.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
 import { withFlags } from './backup-services.ts';
@@ -58,7 +59,13 @@ export async function startDashboard(given: DashboardOptions = {}): Promise<Dash
   );
   const options = { ...given, print, protectedPrefixes, configWarnings };
   const dataDir = resolve(options.dataDir ?? DEFAULT_DATA_DIR);
-  const external = await connectedEnsemble(options, warn, warnOfGuard, isUnreachable);
+  kubeLogins.hasDashboard = true;
+  const external = await connectedEnsemble(
+    options,
+    warn,
+    warnOfGuard,
+    (failure) => isUnreachable(failure) || isLoginPending(failure),
+  );
   if (external !== null) configWarnings.push(...remarks(external, options));
   const { alertsFile } = options;
   const alerts = alertsFile === undefined ? {} : { alerts: await loadAlerts(alertsFile, KNOWN_RULES) };

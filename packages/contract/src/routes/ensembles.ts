@@ -7,6 +7,7 @@ import {
   ensembleList,
   kubeChoices,
   kubeChoicesBody,
+  pendingKubeLogin,
   readConnectionBody,
   readConnectionResult,
   removeEnsembleBody,
@@ -30,6 +31,12 @@ export const ensemblesRoutes = {
     body: kubeChoicesBody,
     response: kubeChoices,
     timeout: 'patient',
+  },
+  'GET /api/server/ensembles/kube/login': { right: 'connections', response: pendingKubeLogin },
+  'POST /api/server/ensembles/kube/login/cancel': {
+    right: 'connections',
+    body: Type.Object({}),
+    response: Type.Object({}),
   },
   'POST /api/server/ensembles/add': {
     right: 'connections',

@@ -56,9 +56,13 @@ export const zhReasons: ReasonTexts = {
     jumpHost === undefined
       ? `代理无法连接 ${at}`
       : [`跳板机 ${jumpHost} 无法连接 ${at}`, said && `（“${said}”）`].join(''),
-  proxyFailed: ({ at, fault, tunnel, said }) =>
+  proxyFailed: ({ at, fault, tunnel, said, candidates }) =>
     tunnel !== undefined
-      ? [zhTunnelFaults[tunnel](at), said && `（“${said}”）`].join('')
+      ? [
+          zhTunnelFaults[tunnel](at),
+          said && `（“${said}”）`,
+          candidates && `。找到的 ZooKeeper 服务：${candidates.join('、') || '该命名空间中没有'}`,
+        ].join('')
       : `代理 ${at} ${{ down: '没有应答', 'not-socks': '不是 SOCKS5 代理', login: '拒绝登录' }[fault]}`,
   connectionFailed: ({ at, error }) => `无法连接 ${at}：“${error}”`,
   notWhitelisted: ({ command, at }) => `${at} 的 4lw.commands.whitelist 中没有 ${command}`,

@@ -12,10 +12,11 @@ export const zhTunnelFaults: Record<TunnelFault, (at: string) => string> = {
   kubeMissing: () => '找不到 kubectl 程序；请安装并将其加入 PATH',
   kubeContext: (at) => `kubectl 没有用于 ${at} 的 context；请从“kubectl config get-contexts”的结果中选择`,
   kubeLogin: (at) => `kubectl 没有访问 ${at} 的有效登录；请重新登录 Kubernetes，然后重试`,
+  kubeLoginWaiting: (at) => `kubectl 正在等待登录，完成后才能连接 ${at}`,
   kubeForbidden: (at) => `你的 Kubernetes 账号缺少访问 ${at} 的权限；请向管理员申请`,
   kubeNotFound: (at) => `不存在名为 ${at} 的 Service 或 StatefulSet；请检查命名空间、名称和 context`,
   kubeNoPods: (at) => `${at} 没有 Pod；请检查副本数和 selector`,
   kubeUnreachable: (at) => `kubectl 无法连接 ${at} 所在的 Kubernetes；请检查网络或 VPN`,
-  kubeWaiting: (at) => `kubectl 尚未连上 ${at}；请在终端里试运行 kubectl，看它是否要求登录`,
+  kubeWaiting: (at) => `kubectl 仍在连接 ${at}；如果一直连不上，请在终端里试运行 kubectl`,
   kubeOther: (at) => `kubectl 访问 ${at} 失败；请在终端里试运行 kubectl`,
 };

@@ -60,9 +60,13 @@ const ENGLISH: ReasonTexts = {
     jumpHost === undefined
       ? `the proxy could not connect to ${at}`
       : [`the jump host ${jumpHost} could not connect to ${at}`, said && ` (“${said}”)`].join(''),
-  proxyFailed: ({ at, fault, tunnel, said }) =>
+  proxyFailed: ({ at, fault, tunnel, said, candidates }) =>
     tunnel !== undefined
-      ? [enTunnelFaults[tunnel](at), said && ` (“${said}”)`].join('')
+      ? [
+          enTunnelFaults[tunnel](at),
+          said && ` (“${said}”)`,
+          candidates && `. ZooKeeper services found: ${candidates.join(', ') || 'none in that namespace'}`,
+        ].join('')
       : `the proxy ${at} ${{ down: 'does not answer', 'not-socks': 'does not speak SOCKS5', login: 'refused the login' }[fault]}`,
   connectionFailed: ({ at, error }) => `${at}: ${error}`,
   notWhitelisted: ({ command, at }) => `${command} is not in 4lw.commands.whitelist of ${at}`,

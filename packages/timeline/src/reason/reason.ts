@@ -65,6 +65,8 @@ type AnswerReason =
       /** Set if Vivarium runs the tunnel itself. `said` quotes its program. */
       readonly tunnel?: TunnelFault;
       readonly said?: string;
+      /** The ZooKeeper services that were found instead of `at`, as `--kube` takes them. */
+      readonly candidates?: readonly string[];
     }
   | { readonly code: 'connectionFailed'; readonly at: string; readonly error: string }
   | { readonly code: 'notWhitelisted' | 'notInAllowList'; readonly command: string; readonly at: string }

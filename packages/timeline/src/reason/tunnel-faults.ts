@@ -17,14 +17,14 @@ export const enTunnelFaults = {
   kubeContext: (at) =>
     `kubectl has no context for ${at}; choose one that “kubectl config get-contexts” lists`,
   kubeLogin: (at) => `kubectl has no valid login for ${at}; log in to the cluster again, and then retry`,
+  kubeLoginWaiting: (at) => `kubectl is waiting for a login before it can reach ${at}`,
   kubeForbidden: (at) =>
     `your Kubernetes login lacks a right for ${at}; ask the cluster’s administrator for it`,
   kubeNotFound: (at) =>
     `there is no Service or StatefulSet ${at}; check the namespace, the name and the context`,
   kubeNoPods: (at) => `${at} has no pods; check its replicas and its selector`,
   kubeUnreachable: (at) => `kubectl cannot reach the cluster of ${at}; check your network or VPN`,
-  kubeWaiting: (at) =>
-    `kubectl has not reached ${at} yet; try kubectl in a terminal, where it can ask for a login`,
+  kubeWaiting: (at) => `kubectl is still connecting to ${at}; if this continues, try kubectl in a terminal`,
   kubeOther: (at) => `kubectl failed for ${at}; try kubectl in a terminal`,
 } satisfies Record<string, (at: string) => string>;
 

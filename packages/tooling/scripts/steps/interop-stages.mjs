@@ -61,6 +61,7 @@ export const DASHBOARD_SUITES = [
     runsAlone: true,
     gate: longForm('kubernetes'),
   },
+  { name: 'interop: kubectl logins', gate: longForm('kubectl logins') },
   { name: 'interop: routes', gate: longForm('routes') },
   { name: 'interop: jump host', gate: longForm('jump host') },
   { name: 'dashboards behind slow links', runsAlone: true, ...bothForms('slow links') },

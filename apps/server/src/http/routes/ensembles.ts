@@ -5,6 +5,7 @@ import type {
   EditEnsembleBody,
   KubeChoices,
   KubeChoicesBody,
+  KubeLogin,
   ReadConnectionBody,
   ReadConnectionResult,
   SavedConnection,
@@ -30,6 +31,7 @@ interface ListedEnsemble {
 
 interface AddedEnsembles {
   readonly names: readonly string[];
+  readonly kubeLogins: { readonly pending: KubeLogin | null; cancel(): void };
   list(): Promise<SavedConnection[]>;
   describe(body: ReadConnectionBody): Promise<ReadConnectionResult>;
   kubeChoices(body: KubeChoicesBody): Promise<KubeChoices>;
@@ -97,6 +99,11 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
     },
     'POST /api/server/ensembles/read': ({ body }) => addedIn(deps).describe(body),
     'POST /api/server/ensembles/kube': ({ body }) => addedIn(deps).kubeChoices(body),
+    'GET /api/server/ensembles/kube/login': () => ({ login: deps.added()?.kubeLogins.pending ?? null }),
+    'POST /api/server/ensembles/kube/login/cancel': () => {
+      addedIn(deps).kubeLogins.cancel();
+      return {};
+    },
     'POST /api/server/ensembles/add': (request) =>
       recorded(deps, request, 'ensemble add', request.body.title, (all) => all.add(request.body), isSaved),
     'GET /api/server/ensembles/saved': async () => ({ connections: (await deps.added()?.list()) ?? [] }),

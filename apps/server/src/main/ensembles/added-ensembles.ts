@@ -13,6 +13,7 @@ import { Turns } from '../../base/turns.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { isTunnelFailure } from '../../source/tunnels/faults.ts';
 import { kubeChoices } from '../../source/tunnels/kube-choices.ts';
+import { kubeLogins } from '../../source/tunnels/kube-logins.ts';
 import type { Asker } from '../../source/tunnels/tunnels.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { readableName } from '../../storage/state/ensemble-state.ts';
@@ -133,6 +134,7 @@ export class AddedEnsembles {
 
   readonly describe = describePasted;
   readonly kubeChoices = kubeChoices;
+  readonly kubeLogins: typeof kubeLogins = kubeLogins;
 
   add(form: AddEnsembleBody): Promise<AddEnsembleResult> {
     return this.#turns.run(async () => this.#tryAndSave(await readForm(form), null)).catch(asMistake);

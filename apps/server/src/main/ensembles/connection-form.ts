@@ -4,21 +4,21 @@ import { kubeConnectString, proxyAddress, tunnelOf } from '@vivarium/config';
 import type { AddEnsembleBody, SecretKind } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
 import { adminPortsOf } from '../../source/ensemble/settings/watch-settings.ts';
-import { currentContext } from '../../source/tunnels/kubectl.ts';
+import { findContext, readKubeConfig } from '../../source/tunnels/kube-config.ts';
 import { kubeTitle } from '../../source/tunnels/kubernetes.ts';
 import { readPasted } from './pasted-text.ts';
 import { type ConnectionSettings, withoutKeys } from './stored-connection.ts';
 
 const TITLE_MAX = 80;
 
+type FormOptions = NonNullable<AddEnsembleBody['options']>;
+
 /** Reads the form, whose fields have priority over the pasted text. @throws BAD_REQUEST if it names no servers */
 export async function readForm(form: AddEnsembleBody): Promise<ConnectionSettings> {
   const { servers, title, tag, login, tls, proxyPassword } = form;
-  const options = { ...form.options };
+  const options = await withKubeDefaults({ ...form.options });
   const tunnel = tunnelOf(options);
   const isKube = tunnel?.kind === 'kube';
-  // A saved connection must not follow kubectl's current context to another cluster.
-  if (isKube) options.kubeContext = tunnel.context ?? (await currentContext(kubeTitle(tunnel)));
   const pasted = await readPasted(isKube ? kubeConnectString(tunnel) : servers, tls !== null);
   if (typeof pasted === 'string' || pasted.connect === null) throw refuse('BAD_REQUEST');
   const { connect } = pasted;
@@ -34,6 +34,18 @@ export async function readForm(form: AddEnsembleBody): Promise<ConnectionSetting
     ...(proxyPassword === undefined ? {} : { proxyPassword }),
     options,
   };
+}
+
+/** A saved connection must not follow kubectl's current context to another cluster or namespace. */
+async function withKubeDefaults(options: FormOptions): Promise<FormOptions> {
+  const target = tunnelOf(options);
+  if (target?.kind !== 'kube') return options;
+  if (target.context !== null && target.namespace !== null)
+    return { ...options, kubeContext: target.context };
+  const at = kubeTitle(target);
+  const context = findContext(await readKubeConfig(at), target.context, at);
+  const prefix = target.namespace === null ? `${context.namespace}/` : '';
+  return { ...options, kubeContext: context.name, kube: `${prefix}${options.kube?.trim()}` };
 }
 
 /** Returns the first address with its jump host, or the name in Kubernetes with its context. */

@@ -7,7 +7,7 @@ import {
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import type { TunnelFailure } from '../tunnels/faults.ts';
+import { isLoginPending, type TunnelFailure } from '../tunnels/faults.ts';
 import { acceptingPods } from '../tunnels/pod-certificates.ts';
 import { type Asker, openTunnel } from '../tunnels/tunnels.ts';
 import { type ConnectionDescription, type ConnectionFlags, describeFlags } from './connection-description.ts';
@@ -54,16 +54,17 @@ export interface ConnectedEnsemble {
  * @throws TypeError for an invalid connect string, ConfigError for an invalid file, StartError for a failed tunnel
  */
 export async function connectedEnsemble(
-  flags: ConnectionFlags,
+  flags: ConnectionFlags & { readonly signal?: AbortSignal | undefined },
   warn?: (warning: string) => void,
   warnOfGuard = warn,
   tolerates: (failure: TunnelFailure) => boolean = () => false,
 ): Promise<ConnectedEnsemble | null> {
   const description = await describeFlags(flags, warn, warnOfGuard);
-  const external = description && (await declaredEnsemble(description, 'command'));
+  const external = description && (await declaredEnsemble(description, 'command', flags.signal));
   const failure = external?.clients.tunnel?.failure;
+  if (failure && flags.signal?.aborted) throw new StartError('interrupted');
   if (failure && !tolerates(failure)) throw new StartError(failure.message);
-  if (failure) warn?.(failure.message);
+  if (failure && !isLoginPending(failure)) warn?.(failure.message);
   return external;
 }
 
@@ -76,6 +77,7 @@ export async function connectedEnsemble(
 export async function declaredEnsemble(
   { tunnel, ...ensemble }: ConnectionDescription,
   asker: Asker = 'unattended',
+  signal?: AbortSignal,
 ): Promise<ConnectedEnsemble> {
   const { name, tag, watch, writes, clientOptions = {}, ownPorts = [], networks = [] } = ensemble;
   const { connectString, options } = await connectionOf({
@@ -86,7 +88,7 @@ export async function declaredEnsemble(
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
   const merged = withOptions<EnsembleConnection['options']>(options, clientOptions);
   const routed =
-    tunnel && (await openTunnel(tunnel, { connectString, isTls: merged.tls !== undefined, asker }));
+    tunnel && (await openTunnel(tunnel, { connectString, isTls: merged.tls !== undefined, asker, signal }));
   const isUnlisted = routed?.tunnel.kind === 'kube' && routed.tunnel.servers === undefined;
   const tls = isUnlisted && merged.tls !== undefined ? { tls: acceptingPods(merged.tls, routed.tunnel) } : {};
   const clients = new EnsembleClients({

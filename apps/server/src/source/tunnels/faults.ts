@@ -27,6 +27,12 @@ export function tunnelFailure(tunnel: TunnelFault, at: string, said = ''): Tunne
   return new TunnelError(englishReason(reason), reason);
 }
 
+/** Adds the `--kube` values that the user may have meant. */
+export function withCandidates(failure: TunnelFailure, candidates: readonly string[]): TunnelFailure {
+  const reason = { ...failure.reason, candidates };
+  return new TunnelError(englishReason(reason), reason);
+}
+
 export function isTunnelFailure(error: unknown): error is TunnelFailure {
   return error instanceof TunnelError;
 }
@@ -34,6 +40,10 @@ export function isTunnelFailure(error: unknown): error is TunnelFailure {
 /** Whether a failure may end without anything that the user must set up. */
 export function isUnreachable({ reason }: TunnelFailure): boolean {
   return reason.tunnel === 'sshUnreachable' || reason.tunnel === 'kubeUnreachable';
+}
+
+export function isLoginPending(failure: TunnelFailure | null): boolean {
+  return failure?.reason.tunnel === 'kubeLoginWaiting';
 }
 
 /** Explains the error output of a program. */

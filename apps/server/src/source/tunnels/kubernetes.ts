@@ -2,7 +2,9 @@ import { type Endpoint, formatEndpoint } from '@vivarium/client';
 import type { KubeTarget } from '@vivarium/config';
 import { hasCode } from '@vivarium/platform';
 import { isTunnelFailure, isUnreachable, serverError } from './faults.ts';
-import { currentContext, Kubectl } from './kubectl.ts';
+import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts';
+import { kubeLogins } from './kube-logins.ts';
+import { Kubectl } from './kubectl.ts';
 import type { Attempt, Link, Transport } from './managed-tunnel.ts';
 import { PortForward } from './port-forward.ts';
 import { sleep } from './program.ts';
@@ -18,17 +20,12 @@ const ALIVE_MS = 2_000;
 const READY_BUT_CLOSED =
   'the pod is ready, but this port is closed on its loopback address; check clientPortAddress, or name the port as NAMESPACE/NAME:PORT';
 
-let firstContext: string | undefined;
-
-/** Keeps the first current context, so that `kubectl config use-context` never redirects a running Vivarium. */
-async function defaultContext(at: string, signal: AbortSignal): Promise<string> {
-  firstContext ??= await currentContext(at, signal);
-  return firstContext;
-}
+/** The first current context is kept, so that `kubectl config use-context` never redirects a running Vivarium. */
+let firstContext: string | null = null;
 
 /** Returns what the page and messages call a target: `shop/zookeeper (prod)`. */
 export function kubeTitle({ namespace, name, isStatefulSet, context }: KubeTarget): string {
-  const path = `${namespace}/${isStatefulSet ? 'sts/' : ''}${name}`;
+  const path = [namespace, isStatefulSet && 'sts', name].filter(Boolean).join('/');
   return context === null ? path : `${path} (${context})`;
 }
 
@@ -37,7 +34,8 @@ export class KubeTransport implements Transport {
   readonly kind = 'kube';
   /** containerd and CRI-O wait a second for the other direction to end. */
   readonly delaysClose = true;
-  #target: KubeTarget;
+  readonly #target: KubeTarget;
+  #context: KubeContext | null = null;
   readonly #isTls: boolean;
 
   constructor(target: KubeTarget, isTls: boolean) {
@@ -46,18 +44,26 @@ export class KubeTransport implements Transport {
   }
 
   get name(): string {
-    return kubeTitle(this.#target);
+    return kubeTitle(this.kubeTarget);
+  }
+
+  get kubeTarget(): KubeTarget {
+    if (this.#context === null) return this.#target;
+    const { name, namespace } = this.#context;
+    return { ...this.#target, context: name, namespace: this.#target.namespace ?? namespace };
   }
 
   async start(attempt: Attempt): Promise<Link> {
-    const context = this.#target.context ?? (await defaultContext(this.name, attempt.signal));
-    this.#target = { ...this.#target, context };
-    const kubectl = new Kubectl(context, this.name, attempt.signal);
+    const { signal, onLoginWait } = attempt;
+    const context = await this.#readContext(signal);
+    if (attempt.isRetry) kubeLogins.allowRetry(context);
+    const kubectl = new Kubectl({ context, at: this.name, signal, onLoginWait });
     const workload = new Workload(kubectl, this.#target);
     const servers = await workload.load(this.#isTls);
-    const forwards = new Forwards(kubectl, workload, this.#target.namespace, attempt);
+    const forwards = new Forwards(kubectl, workload, this.#target.namespace ?? context.namespace, attempt);
     // Only a forward shows whether the login may forward ports. A pod that fails is reported when it is dialled.
     const first = servers.map((server) => forwards.to(server));
+    if (!kubeLogins.isCached(context)) await Promise.allSettled(first);
     const grace = (): Promise<void> => sleep(OTHER_PODS_MS);
     await Promise.race([Promise.allSettled(first), Promise.any(first).then(grace, grace)]);
     return {
@@ -66,6 +72,15 @@ export class KubeTransport implements Transport {
       },
       connect: (server, signal) => forwards.connect(server, signal),
     };
+  }
+
+  /** Keeps the first namespace too, because tools such as kubens change it. */
+  async #readContext(signal: AbortSignal): Promise<KubeContext> {
+    const config = await readKubeConfig(this.name, signal);
+    const context = findContext(config, this.#target.context ?? firstContext, this.name);
+    if (this.#target.context === null) firstContext = context.name;
+    this.#context = { ...context, namespace: this.#context?.namespace ?? context.namespace };
+    return this.#context;
   }
 }
 
@@ -149,13 +164,12 @@ class Forwards {
       slot.startedAtMs = performance.now();
       const found = await this.#workload.locate(server);
       if (found === null) throw serverError('ENOTFOUND', `${this.#kubectl.at} has no such pod`);
-      const forward = new PortForward({
+      const forward = await PortForward.open({
         ...found,
         kubectl: this.#kubectl,
         namespace: this.#namespace,
         checkCluster: this.#checkCluster,
       });
-      await forward.listening;
       slot.forward = forward;
       return forward;
     } catch (error) {

@@ -1,6 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import type { Endpoint, Tunnel } from '@vivarium/client';
-import { isTunnelFailure, isUnreachable, type TunnelFailure, tunnelFailure } from './faults.ts';
+import type { KubeTarget } from '@vivarium/config';
+import {
+  isLoginPending,
+  isTunnelFailure,
+  isUnreachable,
+  type TunnelFailure,
+  tunnelFailure,
+} from './faults.ts';
 import { type Channel, LOOPBACK, TunnelStream } from './tunnel-stream.ts';
 
 /** The programs of a tunnel end this long after its last connection, ms. */
@@ -18,7 +25,11 @@ const STEADY_MS = 10_000;
 export interface Attempt {
   /** Aborted at the end; after a failure, that is the reason. */
   readonly signal: AbortSignal;
+  /** Whether a person asked for this start, so that it may repeat a failed login. */
+  readonly isRetry: boolean;
   fail(error: unknown): void;
+  /** Reports that the program starts or stops waiting for a person to log in. */
+  onLoginWait(isWaiting: boolean): void;
 }
 
 /** A tunnel that works. */
@@ -31,8 +42,17 @@ export interface Link {
 /** The part of a tunnel that differs between `ssh` and `kubectl`. */
 export interface Transport extends Pick<Tunnel, 'name' | 'delaysClose'> {
   readonly kind: 'ssh' | 'kube';
+  /** With the context and the namespace, once they are known. */
+  readonly kubeTarget?: KubeTarget;
   /** @throws TunnelError */
   start(attempt: Attempt): Promise<Link>;
+}
+
+interface OpenOptions {
+  /** Whether to wait for a login however long it takes. Otherwise a login ends the wait, so that a page can show it. */
+  readonly awaitsLogin?: boolean;
+  /** Ends the wait. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Runs a transport while there are connections, and restarts it with back-off. It never repeats a refused login. */
@@ -46,6 +66,7 @@ export class ManagedTunnel implements Tunnel {
   #startedAtMs = 0;
   #link: Link | null = null;
   #failure: TunnelFailure | null = null;
+  #isRetry = false;
   #retryMs = 0;
   #users = 0;
   #retry: NodeJS.Timeout | undefined;
@@ -67,6 +88,10 @@ export class ManagedTunnel implements Tunnel {
     return this.#transport.delaysClose === true;
   }
 
+  get kubeTarget(): KubeTarget | undefined {
+    return this.#transport.kubeTarget;
+  }
+
   get servers(): Link['servers'] {
     return this.#link?.servers;
   }
@@ -74,16 +99,30 @@ export class ManagedTunnel implements Tunnel {
   /** Why it does not work; null if it does. */
   get failure(): TunnelFailure | null {
     if (this.#link !== null) return null;
+    if (isLoginPending(this.#failure)) return this.#failure;
     const isSlow = this.#abort !== null && performance.now() - this.#startedAtMs > SLOW_START_MS;
     return (isSlow ? null : this.#failure) ?? tunnelFailure(`${this.kind}Waiting`, this.name);
   }
 
   /** Resolves when the tunnel works or has failed, but at the latest after `waitMs`. */
-  async open(waitMs: number): Promise<void> {
+  async open(waitMs: number, { awaitsLogin = false, signal }: OpenOptions = {}): Promise<void> {
     const release = this.#use();
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, waitMs);
-      void this.#started.then(() => resolve(clearTimeout(timer)));
+      const end = (): void => {
+        clearTimeout(timer);
+        removeListener();
+        signal?.removeEventListener('abort', end);
+        resolve();
+      };
+      const check = (): void => {
+        if (signal?.aborted || (!awaitsLogin && isLoginPending(this.#failure))) end();
+        else timer.refresh();
+      };
+      const timer = setTimeout(() => (isLoginPending(this.#failure) ? check() : end()), waitMs);
+      const removeListener = this.onFailure(check);
+      signal?.addEventListener('abort', end);
+      void this.#started.then(end);
+      check();
     });
     release();
   }
@@ -94,6 +133,7 @@ export class ManagedTunnel implements Tunnel {
     clearTimeout(this.#retry);
     this.#retry = undefined;
     this.#failure = null;
+    this.#isRetry = true;
   }
 
   /** Calls `listener` when the tunnel fails in a new way. Returns a function that removes it. */
@@ -139,11 +179,27 @@ export class ManagedTunnel implements Tunnel {
         isTunnelFailure(error) ? error : tunnelFailure(`${this.kind}Other`, this.name, String(error)),
       );
     };
-    this.#started = this.#transport.start({ signal, fail }).then((link) => {
+    const onLoginWait = (isWaiting: boolean): void => {
+      if (!signal.aborted) this.#noteLoginWait(isWaiting);
+    };
+    const isRetry = this.#isRetry;
+    this.#isRetry = false;
+    this.#started = this.#transport.start({ signal, isRetry, fail, onLoginWait }).then((link) => {
       if (signal.aborted) return;
       this.#link = link;
       this.#failure = null;
     }, fail);
+  }
+
+  /** A running tunnel starts again, because it can no longer tell a member that is down from one that it cannot reach. */
+  #noteLoginWait(isWaiting: boolean): void {
+    if (isWaiting === isLoginPending(this.#failure)) return;
+    if (this.#link !== null) {
+      this.#fail(tunnelFailure('kubeLoginWaiting', this.name));
+      return;
+    }
+    this.#failure = tunnelFailure(isWaiting ? 'kubeLoginWaiting' : 'kubeWaiting', this.name);
+    for (const listener of this.#listeners) listener();
   }
 
   #fail(failure: TunnelFailure): void {
@@ -154,7 +210,8 @@ export class ManagedTunnel implements Tunnel {
     this.#stop();
     if (isNews) for (const listener of this.#listeners) listener();
     if (this.#isRefused) return;
-    const longestMs = isUnreachable(failure) ? RETRY_MS.unreachable : RETRY_MS.other;
+    const longestMs =
+      isUnreachable(failure) || isLoginPending(failure) ? RETRY_MS.unreachable : RETRY_MS.other;
     this.#retryMs = Math.min(longestMs, Math.max(RETRY_MS.first, 2 * this.#retryMs));
     this.#retry = setTimeout(() => this.#start(), Math.max(RETRY_MS.first, this.#retryMs - lastedMs)).unref();
   }

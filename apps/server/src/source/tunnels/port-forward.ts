@@ -1,7 +1,9 @@
 import { dial } from '@vivarium/client';
 import { isUnreachable, lastLine, serverError } from './faults.ts';
-import { type Kubectl, kubectlFailure } from './kubectl.ts';
+import { type CommandOptions, kubeLogins } from './kube-logins.ts';
+import type { Kubectl } from './kubectl.ts';
 import { Program, sleep } from './program.ts';
+import { kubectlFailure, PLUGIN_FAILED } from './run-kubectl.ts';
 import { type Channel, established, LOOPBACK } from './tunnel-stream.ts';
 
 /** A start that takes longer raises doubt about the cluster, and then is given up, ms. */
@@ -32,9 +34,10 @@ export interface ForwardOptions {
 
 /** One run of `kubectl port-forward`, which ends with its pod, and at the first connection that is refused or reset. */
 export class PortForward {
-  /** Resolves with the local port. Rejects with a TunnelError, or with the error of this one server. */
-  readonly listening: Promise<number>;
   hasCarriedData = false;
+  /** Resolves when kubectl listens or has ended. */
+  readonly #started: Promise<void>;
+  #localPort = 0;
   readonly #options: ForwardOptions;
   readonly #program: Program;
   /** Set once it takes no further connections. */
@@ -43,31 +46,47 @@ export class PortForward {
   #stall: NodeJS.Timeout | undefined;
   #stallAtMs: number | null = null;
 
-  constructor(options: ForwardOptions) {
+  /** @throws TunnelError, or the error of this one server */
+  static async open(options: ForwardOptions): Promise<PortForward> {
+    const forward = await kubeLogins.withLogin(options.kubectl, async (command) => {
+      const starting = new PortForward(options, command);
+      await starting.#started;
+      return starting;
+    });
+    if (forward.#localPort === 0) throw await forward.#whyNotStarted();
+    return forward;
+  }
+
+  private constructor(options: ForwardOptions, { signal, onErrors, pluginMs }: CommandOptions) {
     this.#options = options;
     const { kubectl, namespace, pod, port, checkCluster } = options;
-    const flags = [`--context=${kubectl.context}`, `--namespace=${namespace}`, `--address=${LOOPBACK}`];
+    const flags = [`--context=${kubectl.context.name}`, `--namespace=${namespace}`, `--address=${LOOPBACK}`];
     let onPort: (port: number) => void;
     const printed = new Promise<number>((resolve) => {
       onPort = resolve;
     });
     this.#program = new Program('kubectl', ['port-forward', ...flags, `pod/${pod}`, `:${port}`], {
-      signal: kubectl.signal,
+      signal,
       onOutput(text) {
         const [, local] = /^Forwarding from [\d.]+:(\d+) /m.exec(text) ?? [];
         if (local !== undefined) onPort(Number(local));
       },
-      // Some versions of kubectl keep listening after their pod is gone.
-      onErrors: (text) => FORWARD_FAILED.test(text) && this.#stop(),
+      onErrors: (text) => {
+        onErrors?.(text);
+        // Some versions of kubectl keep listening after their pod is gone, and all repeat a failed login.
+        if (FORWARD_FAILED.test(text) || PLUGIN_FAILED.test(text)) this.#stop();
+      },
     });
-    const timers = [
-      setTimeout(checkCluster, SLOW_START_MS).unref(),
-      setTimeout(() => this.#stop(), START_MS).unref(),
-    ];
-    this.listening = Promise.race([printed, this.#program.ended]).then(async (local) => {
+    const timers =
+      pluginMs === null
+        ? []
+        : [
+            setTimeout(checkCluster, SLOW_START_MS + pluginMs).unref(),
+            setTimeout(() => this.#stop(), START_MS).unref(),
+          ];
+    this.#started = Promise.race([printed, this.#program.ended]).then((local) => {
       for (const timer of timers) clearTimeout(timer);
-      if (typeof local === 'number') return local;
-      throw await this.#whyNotStarted();
+      if (typeof local === 'number') this.#localPort = local;
     });
   }
 
@@ -76,7 +95,7 @@ export class PortForward {
   }
 
   async connect(signal: AbortSignal): Promise<Channel> {
-    const local = { host: LOOPBACK, port: await this.listening };
+    const local = { host: LOOPBACK, port: this.#localPort };
     const connection = await established(dial(local), signal).catch(async () => {
       // The refusal of the local port must not pass for that of the server.
       throw (await this.#whyClosed()) ?? serverError('ECONNRESET', 'kubectl port-forward has ended');

@@ -5,7 +5,7 @@ const ERRORS_MAX = 8_192;
 /** A child of the program can keep its pipes open, so its output is awaited only this long after its exit, ms. */
 const DRAIN_MS = 1_000;
 
-interface ProgramOptions {
+export interface ProgramOptions {
   /** Stops the program. */
   readonly signal: AbortSignal;
   readonly usesTerminal?: boolean;

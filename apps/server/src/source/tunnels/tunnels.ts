@@ -1,5 +1,6 @@
 import { formatConnectString, parseConnectString } from '@vivarium/client';
 import type { DeclaredTunnel } from '@vivarium/config';
+import { kubeLogins } from './kube-logins.ts';
 import { KubeTransport } from './kubernetes.ts';
 import { ManagedTunnel } from './managed-tunnel.ts';
 import { SshTransport } from './ssh.ts';
@@ -29,12 +30,14 @@ interface TunnelUse {
   readonly isTls: boolean;
   /** The waiting caller. Only a person's request repeats a refused login. */
   readonly asker: Asker;
+  /** Ends the wait. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Opens the tunnel of a connection. Resolves also if that fails; `tunnel.failure` then says why. */
 export async function openTunnel(
   declared: DeclaredTunnel,
-  { connectString, isTls, asker }: TunnelUse,
+  { connectString, isTls, asker, signal }: TunnelUse,
 ): Promise<Routed> {
   const isSsh = declared.kind === 'ssh';
   const key = JSON.stringify([declared, isSsh || isTls]);
@@ -43,7 +46,10 @@ export async function openTunnel(
     new ManagedTunnel(isSsh ? new SshTransport(declared) : new KubeTransport(declared, isTls));
   tunnels.set(key, tunnel);
   if (asker !== 'unattended') tunnel.reset();
-  await tunnel.open(TUNNEL_WAIT_MS[asker]);
+  await tunnel.open(TUNNEL_WAIT_MS[asker], {
+    awaitsLogin: asker === 'command' && !kubeLogins.hasDashboard,
+    signal,
+  });
   const { servers: hosts = [] } = tunnel;
   if (hosts.length === 0) return { tunnel, connectString };
   return {

@@ -1,6 +1,7 @@
 import type { Endpoint } from '@vivarium/client';
 import { isKubeName, type KubeTarget } from '@vivarium/config';
-import { isTunnelFailure, type TunnelFailure, tunnelFailure } from './faults.ts';
+import { isTunnelFailure, type TunnelFailure, tunnelFailure, withCandidates } from './faults.ts';
+import { findZooKeepers } from './find-zookeepers.ts';
 import type { Kubectl } from './kubectl.ts';
 import {
   clientPort,
@@ -18,7 +19,9 @@ const DOMAIN = 'svc.cluster.local';
 /** The pods of a Service or a StatefulSet, and the host names by which Vivarium dials them. */
 export class Workload {
   readonly #kubectl: Kubectl;
-  readonly #target: KubeTarget;
+  readonly #target: KubeTarget & { readonly namespace: string };
+  /** Where else to look for candidates: a lone word may be a namespace, and `svc/NAME` is kubectl's syntax. */
+  readonly #otherNamespace: string;
   #selector = '';
   #pods: readonly Pod[] = [];
   #planned: readonly Pod[] = [];
@@ -28,7 +31,9 @@ export class Workload {
 
   constructor(kubectl: Kubectl, target: KubeTarget) {
     this.#kubectl = kubectl;
-    this.#target = target;
+    const { namespace } = kubectl.context;
+    this.#target = { ...target, namespace: target.namespace ?? namespace };
+    this.#otherNamespace = target.namespace === null ? target.name : namespace;
   }
 
   /** Reads the manifests, and returns the client address of each pod, ready or not. @throws TunnelError */
@@ -41,7 +46,7 @@ export class Workload {
       ? null
       : await this.#readIfAllowed<Service>(`/api/v1/namespaces/${namespace}/services/${name}`);
     let set = service?.spec.selector === undefined ? await readSet(name) : null;
-    if (service === null && set === null) throw this.#denial ?? tunnelFailure('kubeNotFound', at);
+    if (service === null && set === null) throw await this.#notFound();
     this.#selector = selectorText(set?.spec.selector ?? { matchLabels: service?.spec.selector });
     // An empty selector would list every pod of the namespace.
     if (this.#selector !== '') await this.refresh();
@@ -88,7 +93,7 @@ export class Workload {
     if (stable !== null) return { pod: stable, port };
     await this.refresh();
     const { name, namespace, port: given } = this.#target;
-    const isService = host === `${name}.${namespace}.${DOMAIN}`;
+    const isService = host === name || host === `${name}.${namespace}.${DOMAIN}`;
     const fitting = this.#pods.filter(
       (pod) => isService || pod.status?.podIP === host || isNameOf(host, this.#hostOf(pod)),
     );
@@ -100,6 +105,19 @@ export class Workload {
   /** Whether an address is the client port of a pod that was ready at the last listing. */
   isReadyAt({ host, port }: Endpoint): boolean {
     return port === this.#port && this.#pods.some((pod) => isReady(pod) && isNameOf(host, this.#hostOf(pod)));
+  }
+
+  /** Lists what the user may have meant. Even a single candidate is not used, because it may be another ensemble. */
+  async #notFound(): Promise<TunnelFailure> {
+    const failure = this.#denial ?? tunnelFailure('kubeNotFound', this.#kubectl.at);
+    const candidates: string[] = [];
+    let isComplete = false;
+    for (const namespace of new Set([this.#target.namespace, this.#otherNamespace])) {
+      const { items, denial } = await findZooKeepers(this.#kubectl, namespace);
+      candidates.push(...items.map((name) => `${namespace}/${name}`));
+      if (namespace === this.#target.namespace) isComplete = denial === null;
+    }
+    return isComplete || candidates.length > 0 ? withCandidates(failure, candidates) : failure;
   }
 
   /** The name of a StatefulSet's pod follows from its host, also if the pod was replaced or added since the listing. */

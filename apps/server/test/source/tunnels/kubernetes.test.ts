@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import { type KubeTarget, tunnelOf } from '@vivarium/config';
 import { expect, it } from 'vitest';
-import { Kubectl, kubectlFailure } from '../../../src/source/tunnels/kubectl.ts';
+import { Kubectl } from '../../../src/source/tunnels/kubectl.ts';
 import {
   clientPort,
   plannedPods,
@@ -9,6 +9,7 @@ import {
   zooKeepersAmong,
 } from '../../../src/source/tunnels/manifests.ts';
 import { acceptingPods } from '../../../src/source/tunnels/pod-certificates.ts';
+import { kubectlFailure } from '../../../src/source/tunnels/run-kubectl.ts';
 import { Workload } from '../../../src/source/tunnels/workload.ts';
 
 const labels = { app: 'zk' };
@@ -36,7 +37,8 @@ class OnePod extends Kubectl {
 }
 
 async function load() {
-  const kubectl = new OnePod('test', 'shop/client', AbortSignal.abort());
+  const context = { name: 'test', namespace: 'default', pluginUser: null };
+  const kubectl = new OnePod({ context, at: 'shop/client', signal: AbortSignal.abort(), onLoginWait() {} });
   const workload = new Workload(kubectl, tunnelOf({ kube: 'shop/client' }) as KubeTarget);
   return { workload, servers: await workload.load(false) };
 }
@@ -97,8 +99,10 @@ it('takes the failure of a login plugin for a refusal, unless the network caused
   const faults = [
     `MFA code: EOF\n${plugin}`,
     `dial tcp: lookup sso.example.com: no such host\n${plugin}`,
+    `context deadline exceeded\n${plugin} (Client.Timeout exceeded while awaiting headers)`,
+    'dial tcp 192.0.2.1:443: connectex: No connection could be made',
   ].map((errors) => kubectlFailure({ errors, isMissing: false }, 'shop/zk').reason.tunnel);
-  expect(faults).toEqual(['kubeLogin', 'kubeUnreachable']);
+  expect(faults).toEqual(['kubeLogin', 'kubeUnreachable', 'kubeLogin', 'kubeUnreachable']);
 });
 
 it('offers a StatefulSet apart from a Service of its name that leads elsewhere', () => {

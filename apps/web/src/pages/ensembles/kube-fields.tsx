@@ -1,6 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useId } from 'react';
-import { kubeChoicesQuery } from '../../shared/api/ensembles.ts';
+import { isLoginPending, kubeChoicesQuery } from '../../shared/api/ensembles.ts';
+import { LoginPrompt } from '../../shared/connection/login-prompt.tsx';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -16,6 +17,7 @@ const PAUSE_MS = 400;
 
 /** Asks kubectl what it can connect to. `chosen` has the defaults in place of the fields that are empty. */
 export function useKubeChoices(fields: ConnectionFields) {
+  const queries = useQueryClient();
   const enabled = fields.route === 'kube';
   // The contexts come first and alone, because the current one may not answer.
   const config = useQuery({ ...kubeChoicesQuery({ context: '', namespace: '' }), enabled });
@@ -25,14 +27,16 @@ export function useKubeChoices(fields: ConnectionFields) {
   const listing = useQuery({ ...kubeChoicesQuery({ context, namespace }), enabled });
   // The list of namespaces stays while one is typed.
   const initial = useQuery({ ...kubeChoicesQuery({ context, namespace: '' }), enabled: false });
-  const found = namespace === typed && !listing.isFetching ? listing.data : undefined;
+  const isCurrent = !listing.isFetching || isLoginPending(listing.data?.failure?.reason);
+  const found = namespace === typed && isCurrent ? listing.data : undefined;
   const [only = '', ...others] = found?.names ?? [];
   return {
     contexts: [...new Set([...(config.data?.contexts ?? []), context])],
     namespaces: (listing.data ?? initial.data)?.namespaces ?? [],
     found,
     error: listing.error,
-    reload: () => void listing.refetch(),
+    reload: () =>
+      void queries.prefetchQuery({ ...kubeChoicesQuery({ context, namespace }, true), staleTime: 0 }),
     chosen: {
       kubeContext: context,
       kubeNamespace: typed || (found?.namespace ?? ''),
@@ -79,6 +83,7 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
       <div aria-live="polite" className={css.found} data-testid="kube-found">
         {error === null ? <Found form={form} choices={choices} /> : <FaultNote fault={faultOf(error)} />}
       </div>
+      <LoginPrompt />
     </>
   );
 }
@@ -91,7 +96,7 @@ function Found({ form, choices: { found, reload } }: KubeFieldsProps) {
     return (
       <>
         <TunnelProblem {...failure} />
-        <Button onClick={reload}>{at('kube.retry')}</Button>
+        {isLoginPending(failure.reason) ? null : <Button onClick={reload}>{at('kube.retry')}</Button>}
       </>
     );
   return (

@@ -6,12 +6,14 @@ import type {
   ReadConnectionBody,
   SwitchEnsembleBody,
 } from '@vivarium/contract';
+import type { Reason } from '@vivarium/timeline';
 import { get, post } from '../wire/call.ts';
 
 /** Polling interval of the ensemble list, ms. */
 export const LIST_MS = 5_000;
 /** Polling interval in a background tab, which needs the list only for its title, ms. */
 const HIDDEN_MS = 30_000;
+const LOGIN_MS = 1_500;
 const HOURS_MS = 60_000;
 
 const ENSEMBLES = ['ensembles'] as const;
@@ -49,15 +51,31 @@ export const readConnectionQuery = (body: ReadConnectionBody) =>
     gcTime: 0,
   });
 
-/** Each request runs kubectl with the user's login, so it is never repeated unasked. */
-export const kubeChoicesQuery = (body: KubeChoicesBody) =>
+/** Each request runs kubectl with the user's login, so it is repeated only to see whether that login has ended. */
+export const kubeChoicesQuery = (body: KubeChoicesBody, retryLogin = false) =>
   queryOptions({
     queryKey: ['kube-choices', body],
-    queryFn: () => post('/api/server/ensembles/kube', body),
+    queryFn: () => post('/api/server/ensembles/kube', { ...body, retryLogin }),
+    refetchInterval: ({ state }) => isLoginPending(state.data?.failure?.reason) && LOGIN_MS,
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
     retry: false,
   });
+
+export function isLoginPending(reason: Reason | undefined): boolean {
+  return reason?.code === 'proxyFailed' && reason.tunnel === 'kubeLoginWaiting';
+}
+
+export const kubeLoginQuery = queryOptions({
+  queryKey: ['kube-login'],
+  queryFn: ({ signal }) => get('/api/server/ensembles/kube/login', {}, signal),
+  gcTime: 0,
+  refetchInterval: LOGIN_MS,
+});
+
+export const cancelKubeLoginMutation = mutationOptions({
+  mutationFn: () => post('/api/server/ensembles/kube/login/cancel', {}),
+});
 
 const invalidateEnsembles = (queries: QueryClient) => queries.invalidateQueries({ queryKey: ENSEMBLES });
 

@@ -113,6 +113,9 @@ export const en = {
   // A sentence that begins with the name of a program or host keeps its case.
   'fix.tunnel': ({ about }) => `${String(about).replace(/^(?:the|there|your) /, capital)}.`,
   retry: 'Retry',
+  'login.title': ({ context }) => `Log in to ${context}:`,
+  'login.silent': 'Look for a login page in your browser.',
+  'login.cancel': 'Cancel login',
   notForwarded: ({ server }) => `The proxy could not connect to ${server}.`,
   'fix.notForwarded':
     'Check that ZooKeeper runs there, that the name resolves at the far end, and that the proxy allows forwarding.',

@@ -4,10 +4,9 @@ import type { ReachStep } from '@vivarium/contract';
 import type { Caused } from '@vivarium/timeline';
 import { Unplug } from 'lucide-react';
 import { reachMutation } from '../api/connection.ts';
-import { ensemblesQuery } from '../api/ensembles.ts';
+import { ensemblesQuery, isLoginPending } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useExplain } from '../i18n/language.ts';
-import { createTexts } from '../i18n/texts.ts';
 import { useLive } from '../stores/live.ts';
 import { useShorten } from '../stores/member-names.ts';
 import css from '../ui/banner.module.css';
@@ -15,11 +14,10 @@ import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { ManualLink } from '../ui/manual-link.tsx';
 import { here } from '../wire/address.ts';
-import { en } from './problem-en.ts';
+import { LoginPrompt } from './login-prompt.tsx';
+import { useProblemTexts } from './problem-texts.ts';
 import { TEST_HASH } from './test-hash.ts';
 import { WithheldLogin } from './withheld-login.tsx';
-
-const useProblemTexts = createTexts(en, async () => (await import('./problem-zh.ts')).zh);
 
 /** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
@@ -34,12 +32,15 @@ export function ProblemNote() {
       <div role="alert" className={css.line} data-testid="connection-problem" data-kind={problem.kind}>
         <Unplug size={16} />
         <ProblemText server={isAboutName ? problem.server : shorten(problem.server)} problem={problem} />
-        {problem.kind === 'tunnel' && <RetryTunnel server={problem.server} />}
+        {problem.kind === 'tunnel' && !isLoginPending(problem.reason) && (
+          <RetryTunnel server={problem.server} />
+        )}
         <Link to="/c/$conn/connections" params={{ conn: here }} hash={TEST_HASH}>
           {pt('details')}
         </Link>
         <ManualLink topic="connecting" />
       </div>
+      {isLoginPending(problem.reason) && <LoginPrompt />}
       {problem.withheldFrom && <WithheldLogin addresses={problem.withheldFrom.join(', ')} />}
     </div>
   );

@@ -1,4 +1,6 @@
 import type { SavedConnection } from '@vivarium/contract';
+import { isLoginPending } from '../api/ensembles.ts';
+import { LoginPrompt } from './login-prompt.tsx';
 import { ProblemText } from './problem-note.tsx';
 import { useSavedTexts } from './saved-en.ts';
 
@@ -8,8 +10,11 @@ export function SavedStatus({ status }: Pick<SavedConnection, 'status'>) {
   if (status.kind === 'failed') return <p>{st('status.failed', { fault: status.fault })}</p>;
   if (status.kind !== 'problem') return <p className="soft">{st(`status.${status.kind}`)}</p>;
   return (
-    <p>
-      <ProblemText server={status.problem.server} problem={status.problem} />
-    </p>
+    <>
+      <p>
+        <ProblemText server={status.problem.server} problem={status.problem} />
+      </p>
+      {isLoginPending(status.problem.reason) && <LoginPrompt />}
+    </>
   );
 }

@@ -337,6 +337,7 @@ export const en = {
   },
   proxyDown: {
     title: 'The proxy works',
+    finishLogin: 'Complete the login. Its prompt is in the terminal that runs Vivarium.',
     tunnel: (at: string, why: string, isLogin: boolean): Wording => ({
       text: `Vivarium has no tunnel to ${at}`,
       evidence: `A poll failed: ${why}.`,

@@ -16,13 +16,14 @@ export const proxyDown = defineRule({
     const { failure, connectString: name } = proxy;
     if (failure === null) return {};
     const why = reasonText(failure);
-    const words = say((t, language) =>
-      t.proxyDown[failure.tunnel === undefined ? 'found' : 'tunnel'](
+    const words = say(({ proxyDown: t }, language) => {
+      const wording = t[failure.tunnel === undefined ? 'found' : 'tunnel'](
         failure.at,
         why[language],
         failure.fault === 'login',
-      ),
-    );
+      );
+      return failure.tunnel === 'kubeLoginWaiting' ? { ...wording, fix: t.finishLogin } : wording;
+    });
     return {
       found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, words }],
     };

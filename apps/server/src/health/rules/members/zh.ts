@@ -292,6 +292,7 @@ export const zh: typeof en = {
   },
   proxyDown: {
     title: '代理可用',
+    finishLogin: '请完成登录。登录提示在运行 Vivarium 的终端里。',
     tunnel: (at, why, isLogin) => ({
       text: `Vivarium 到 ${at} 的隧道不通`,
       evidence: `轮询失败：${why}。`,

@@ -1,0 +1,179 @@
+import { addAbortListener } from 'node:events';
+import type { KubeLogin } from '@vivarium/contract';
+import { isUnreachable, tunnelFailure } from './faults.ts';
+import type { KubeContext } from './kube-config.ts';
+import { PluginRun, pluginOutput } from './plugin-run.ts';
+import type { ProgramOptions } from './program.ts';
+import { kubectlFailure, PLUGIN_FAILED, runKubectl } from './run-kubectl.ts';
+
+/** A check of the login stays valid for this many times its duration, so a slow plugin is checked less often. */
+const FRESH_FACTOR = 2;
+/** A plugin that takes longer is waiting for a person, ms. */
+const PLUGIN_MAX_MS = 8_000;
+/** So is one that takes this much longer than usual. It is less than a poll's timeout, which would blame the member, ms. */
+const PLUGIN_DELAY_MS = 3_500;
+
+export interface LoginRequest {
+  readonly context: KubeContext;
+  /** Name of the place in the cluster, for messages. */
+  readonly at: string;
+  readonly signal: AbortSignal;
+  /** Called when the request starts or stops waiting for a person. */
+  readonly onLoginWait: (isWaiting: boolean) => void;
+}
+
+/** What a command of kubectl needs so that its own run of the plugin is followed too. */
+export interface CommandOptions extends ProgramOptions {
+  /** The time that the plugin is expected to add, ms. Null if it may wait for a person, so that no timeout applies. */
+  readonly pluginMs: number | null;
+}
+
+type Command<T> = (options: CommandOptions) => Promise<T>;
+
+/** The login of one user in the kubeconfig. */
+interface Account {
+  checkedAtMs: number;
+  /** The shortest run of the plugin; null until it has once succeeded without a person. */
+  fastestMs: number | null;
+  /** kubectl's message about a login that failed and must not be repeated; null if none has. */
+  failure: string | null;
+}
+
+/**
+ * Runs login plugins one at a time. Every kubectl starts the plugin, and counts its time as the network's. So a kubectl
+ * that only logs in goes first, and the others find the token in the plugin's cache.
+ */
+class KubeLogins {
+  /** Whether the local user can see prompts on a dashboard. */
+  hasDashboard = false;
+  readonly #accounts = new Map<string, Account>();
+  readonly #queued = new Set<{ readonly request: LoginRequest }>();
+  #queue: Promise<unknown> = Promise.resolve();
+  #current: PluginRun | null = null;
+
+  /** The login that is waiting for a person. */
+  get pending(): KubeLogin | null {
+    const run = this.#current;
+    return run?.isWaiting ? { context: run.context, prompt: run.prompt } : null;
+  }
+
+  cancel(): void {
+    if (this.#current?.isWaiting) this.#current.cancel();
+  }
+
+  /** Lets a failed login start again. Call it only when a person asks. */
+  allowRetry({ pluginUser }: KubeContext): void {
+    if (pluginUser !== null) this.#accountOf(pluginUser).failure = null;
+  }
+
+  /** Whether commands can run side by side. Otherwise the plugin may have no cache, and prompt for each of them. */
+  isCached({ pluginUser }: KubeContext): boolean {
+    return pluginUser === null || this.#accountOf(pluginUser).fastestMs !== null;
+  }
+
+  /** Logs in if the context needs that, and runs `command`. @throws TunnelError */
+  async withLogin<T>(request: LoginRequest, command: Command<T>): Promise<T> {
+    const { context, signal } = request;
+    if (context.pluginUser === null) return command({ signal, pluginMs: 0 });
+    const account = this.#accountOf(context.pluginUser);
+    await this.#enqueue(request, account, () => this.#checkLogin(request, account));
+    if (account.fastestMs !== null) return command({ signal, pluginMs: account.fastestMs });
+    return this.#enqueue(request, account, () =>
+      this.#follow(request, account, null, (run) =>
+        command({ signal: AbortSignal.any([signal, run.signal]), onErrors: run.onErrors, pluginMs: null }),
+      ),
+    );
+  }
+
+  #accountOf(user: string): Account {
+    const account = this.#accounts.get(user) ?? {
+      checkedAtMs: Number.NEGATIVE_INFINITY,
+      fastestMs: null,
+      failure: null,
+    };
+    this.#accounts.set(user, account);
+    return account;
+  }
+
+  /** An aborted request leaves at once, but its login goes on, because somebody may be typing its code. */
+  async #enqueue<T>(request: LoginRequest, account: Account, task: () => Promise<T>): Promise<T> {
+    const { signal, at } = request;
+    const result = this.#queue.then(() => {
+      signal.throwIfAborted();
+      if (account.failure !== null) throw tunnelFailure('kubeLogin', at, account.failure);
+      return task();
+    });
+    this.#queue = Promise.allSettled([result]);
+    const entry = { request };
+    this.#queued.add(entry);
+    request.onLoginWait(this.pending !== null);
+    try {
+      return await untilAborted(result, signal);
+    } finally {
+      this.#queued.delete(entry);
+    }
+  }
+
+  async #checkLogin(request: LoginRequest, account: Account): Promise<void> {
+    const { fastestMs, checkedAtMs } = account;
+    if (performance.now() - checkedAtMs < FRESH_FACTOR * (fastestMs ?? PLUGIN_DELAY_MS)) return;
+    // kubectl runs the plugin before it looks at the timeout, so this never waits for the cluster.
+    const args = [`--context=${request.context.name}`, 'get', '--raw=/version', '--request-timeout=1ns'];
+    const silentMs = fastestMs === null ? PLUGIN_MAX_MS : fastestMs + PLUGIN_DELAY_MS;
+    await this.#follow(request, account, silentMs, ({ signal, onErrors }) =>
+      runKubectl(args, { signal, onErrors }),
+    );
+  }
+
+  /** Runs a kubectl whose plugin may prompt, and records how the login went. */
+  async #follow<T>(
+    request: LoginRequest,
+    account: Account,
+    silentMs: number | null,
+    start: (run: PluginRun) => Promise<T>,
+  ): Promise<T> {
+    const startedAtMs = performance.now();
+    const { hasDashboard } = this;
+    const run = new PluginRun({
+      context: request.context.name,
+      hasDashboard,
+      silentMs,
+      onWait: () => this.#notify(),
+    });
+    this.#current = run;
+    const result = start(run);
+    await Promise.allSettled([result]);
+    run.end();
+    this.#current = null;
+    if (run.signal.aborted) throw recordFailure(run, account, request.at);
+    account.checkedAtMs = performance.now();
+    const tookMs = account.checkedAtMs - startedAtMs;
+    if (!run.isWaiting && tookMs < PLUGIN_MAX_MS)
+      account.fastestMs = Math.min(account.fastestMs ?? tookMs, tookMs);
+    this.#notify();
+    return result;
+  }
+
+  #notify(): void {
+    for (const { request } of this.#queued) request.onLoginWait(this.pending !== null);
+  }
+}
+
+export const kubeLogins: KubeLogins = new KubeLogins();
+
+/** A plugin that found no network has not bothered anybody, so only that failure is retried automatically. */
+function recordFailure(run: PluginRun, account: Account, at: string): Error {
+  const failure = kubectlFailure({ errors: run.errors, isMissing: false }, at);
+  if (isUnreachable(failure) && !(run.isWaiting && run.hasPrintedUrl)) return failure;
+  // The plugin's own message usually says how to log in.
+  if (!run.isWaiting) process.stderr.write(pluginOutput(run.errors));
+  account.failure = PLUGIN_FAILED.exec(run.errors)?.[0] ?? '';
+  return tunnelFailure('kubeLogin', at, account.failure);
+}
+
+function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const listener = addAbortListener(signal, () => reject(signal.reason));
+    void promise.then(resolve, reject).finally(() => listener[Symbol.dispose]());
+  });
+}

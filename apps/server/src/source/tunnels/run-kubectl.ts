@@ -1,0 +1,54 @@
+import { type FaultPatterns, failureIn, type TunnelFailure, tunnelFailure } from './faults.ts';
+import { Program, type ProgramOptions } from './program.ts';
+
+export const PLUGIN_FAILED = /getting credentials.*?(?= \(Client\.Timeout|$)/m;
+
+/**
+ * A login plugin also fails without a network, which is no refusal, so network errors come first. Timeouts come after
+ * the login, because kubectl and plugins also report an abandoned login as a timeout.
+ */
+const FAULTS: FaultPatterns = [
+  ['kubeContext', /context .* does not exist|context was not found.*/],
+  [
+    'kubeUnreachable',
+    /connection to the server \S+ was refused|connection (?:refused|reset)|(?:connectex|wsarecv): .*|no such host|no route to host|network is unreachable|i\/o timeout|handshake timeout|server misbehaving|name resolution|ServiceUnavailable|Could not connect to the endpoint|(?<=": |server: )(?:unexpected )?EOF/,
+  ],
+  ['kubeLogin', PLUGIN_FAILED],
+  ['kubeUnreachable', /Timeout exceeded|deadline exceeded/],
+  [
+    'kubeLogin',
+    /Unauthorized|Please enter Username|^error: EOF|must be logged in|provide credentials|expired certificate|failed to refresh token/,
+  ],
+  ['kubeForbidden', /cannot \w+ resource "[^"]+"|\(Forbidden\).*/],
+];
+
+interface KubectlResult extends Pick<Program, 'isMissing' | 'errors'> {
+  /** Null if kubectl failed. */
+  readonly output: string | null;
+}
+
+export async function runKubectl(args: readonly string[], options: ProgramOptions): Promise<KubectlResult> {
+  const chunks: string[] = [];
+  const kubectl = new Program('kubectl', args, { ...options, onOutput: (text) => chunks.push(text) });
+  const output = (await kubectl.ended) ? chunks.join('') : null;
+  return { output, errors: kubectl.errors, isMissing: kubectl.isMissing };
+}
+
+/** Returns the JSON that kubectl printed; null if the object does not exist. @throws TunnelError */
+export function parseOutput<T>(result: KubectlResult, at: string): T | null {
+  const { output, errors } = result;
+  if (output === null && errors.includes('(NotFound)')) return null;
+  if (output === null) throw kubectlFailure(result, at);
+  try {
+    return JSON.parse(output) as T;
+  } catch {
+    throw tunnelFailure('kubeOther', at, output);
+  }
+}
+
+export function kubectlFailure(
+  { isMissing, errors }: Pick<Program, 'isMissing' | 'errors'>,
+  at: string,
+): TunnelFailure {
+  return isMissing ? tunnelFailure('kubeMissing', at) : failureIn(errors, at, FAULTS, 'kubeOther');
+}
