@@ -69,6 +69,8 @@ export const noticeFacts = Type.Union([
       awayMs: Type.Number(),
       /** Set if the member serves. Events of earlier releases say only that it answers. */
       isServing: Type.Optional(Type.Literal(true)),
+      /** Set if the member was only unreachable from here, and may have served all the time. */
+      wasUnreachable: Type.Optional(Type.Literal(true)),
       /** Set if Vivarium was restarted meanwhile, so that `awayMs` is an upper bound. */
       isUnobserved: Type.Optional(Type.Literal(true)),
       /** Set if the member answers, but had not begun to serve 3 s later. Another event follows when it does. */

@@ -63,7 +63,7 @@ async function commands(report: SuiteReport, cluster: Cluster): Promise<void> {
     await laptop.expect(
       ['status', '--kube', 'shop/kafka'],
       3,
-      /no Service or StatefulSet shop\/kafka \(developer\)/,
+      /no Service or StatefulSet shop\/kafka \(developer\).*found: shop\/zookeeper$/m,
     );
     await laptop.expect(
       ['status', '--kube', 'shop/sts/zookeeper:2999'],
@@ -229,6 +229,8 @@ async function secured(cluster: Cluster): Promise<void> {
   const manifest = join(import.meta.dirname, 'secured.yaml');
   await cluster.shell(`kubectl create secret generic tls --from-file='${folder}/server.pem'
     kubectl apply -f '${manifest}'; kubectl rollout status deployment/secured`);
+  const plain = await cluster.laptop.expect(['status', '--kube', 'shop/secured'], 3, /requires TLS/);
+  assert.doesNotMatch(plain.stdout, /--connect /);
   const file = join(folder, 'vivarium.yaml');
   const auth = [{ scheme: 'digest', secret: { file: 'login' } }];
   writeFileSync(join(folder, 'login'), 'ada:secret');

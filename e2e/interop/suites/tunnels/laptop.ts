@@ -85,6 +85,11 @@ export class Laptop {
       const healedMs = Date.now();
       await dashboard.until('a live page', isLive, 10_000);
       report.note(`live again ${Date.now() - healedMs} ms after the cut`);
+      // A return is reported once it has lasted.
+      await delay(5_000);
+      for (const { facts, atMs } of await dashboard.notices())
+        if (facts.what === 'memberBack' && atMs >= healedMs)
+          assert(facts.wasUnreachable, JSON.stringify(facts));
     });
   }
 

@@ -5,6 +5,7 @@ import { type Course, LifeCycle } from '../../base/life-cycle.ts';
 import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
+import { inPodLog } from './look.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
 import { sayCommon } from './say.ts';
@@ -251,8 +252,12 @@ function unitsOf(courses: readonly Course<UnitCheck>[]): string[] {
 
 function withAdvice(found: FindingDraft, rule: Rule, latest: Latest): FindingDraft {
   const { procedure = rule.procedure, ...rest } = found;
-  if (!hasZooCfg(latest(status).value?.members ?? [])) return rest;
-  return { ...(rule.command && { copy: rule.command }), ...rest, ...(procedure && { procedure }) };
+  const { members = [], kubeTarget } = latest(status).value ?? {};
+  if (!hasZooCfg(members)) return rest;
+  const advised = { ...(rule.command && { copy: rule.command }), ...rest, ...(procedure && { procedure }) };
+  if (kubeTarget === undefined || advised.copy === undefined) return advised;
+  const member = members.find(({ id }) => id === found.subject.member);
+  return { ...advised, copy: inPodLog(advised.copy, kubeTarget, member?.name ?? '') };
 }
 
 function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {

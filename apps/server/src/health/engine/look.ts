@@ -1,3 +1,5 @@
+import type { KubeTarget } from '@vivarium/config';
+import { shellWord } from '@vivarium/jute';
 import { containerRuntime } from '@vivarium/platform';
 
 type Program =
@@ -48,6 +50,18 @@ export function inServerLog(pattern: string): Look {
   // Kubernetes starts a new container after a crash, whose log lacks the cause.
   const previous = runtime === 'kubernetes' ? `${CONTAINER_LOG[runtime]} --previous ${search}` : '';
   return `${CONTAINER_LOG[runtime]} ${search}${previous}${inFiles}`;
+}
+
+/**
+ * Turns a search of `inServerLog` into one in a pod's log, and returns any other command unchanged.
+ * @param member the member's name in the cluster's DNS; empty if the search concerns no single member
+ */
+export function inPodLog(command: string, { context, namespace }: KubeTarget, member: string): string {
+  const [, pattern] = /^grep -shE '(.*)' zookeeper\*\.out/m.exec(command) ?? [];
+  if (pattern === undefined || context === null || namespace === null) return command;
+  const pod = /^[a-z\d][a-z\d-]*-\d+(?=[.:]|$)/.exec(member)?.[0] ?? 'POD';
+  const logs = `kubectl logs ${pod} --context ${shellWord(context)} -n ${shellWord(namespace)}`;
+  return [logs, `${logs} --previous`].map((each) => `${each} | grep -E '${pattern}' | tail -n 20`).join('\n');
 }
 
 export const LAST_ERRORS: Look = inServerLog('WARN|ERROR');

@@ -1,3 +1,4 @@
+import type { KubeTarget } from '@vivarium/config';
 import {
   type EnsembleView,
   keeperReleaseOf,
@@ -18,6 +19,8 @@ export interface StatusFact extends Pick<EnsembleView, 'members' | 'standing' | 
   readonly writesPerSecond: number;
   /** Whether this process starts the members, and they have not served yet. */
   readonly isStarting: boolean;
+  /** Set if kubectl reaches the members. */
+  readonly kubeTarget?: KubeTarget | undefined;
 }
 
 /** Time for the first election of members that this process starts, ms. */
@@ -46,7 +49,8 @@ export const status: Collector<StatusFact> = {
           return { gaps: [{ code: 'noStatus', reason: sayCommon((t) => t.noStatus), isPending: true }] };
         const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
-        return { value: { members, standing, failovers, client, writesPerSecond, isStarting } };
+        const kubeTarget = source.writer.clients.tunnel?.kubeTarget;
+        return { value: { members, standing, failovers, client, writesPerSecond, isStarting, kubeTarget } };
       },
     };
   },

@@ -122,7 +122,9 @@ function outageOf({ told }: Dated): Down | Back | null {
 /** Returns a key that two events share if they differ only in the member, its failure and their times. */
 function wordsOf(facts: Down | Back): string {
   const state =
-    facts.what === 'memberBack' ? facts.isNotServing : facts.condition && stateName(facts.condition);
+    facts.what === 'memberBack'
+      ? [facts.isNotServing, facts.wasUnreachable]
+      : facts.condition && stateName(facts.condition);
   return [facts.what, state, facts.isUnobserved, facts.awayMs === undefined].join();
 }
 

@@ -80,8 +80,10 @@ export function endOf(
   if (member === undefined || !serves(member)) return null;
   const atMs = Math.max(answeredMs ?? earliestMs, member.condition.sinceMs ?? earliestMs);
   const forMs = atMs - sinceMs;
-  if (fault.what === 'memberDown')
-    return { facts: { what: 'memberBack', name, awayMs: forMs, isServing: true, ...unseen }, atMs };
+  if (fault.what === 'memberDown') {
+    const facts = { what: 'memberBack', name, awayMs: forMs, isServing: true, ...unseen } as const;
+    return { facts: fault.isUnobserved ? { ...facts, wasUnreachable: true } : facts, atMs };
+  }
   // The first answers of a run cannot show yet that a zxid still stands.
   if (unseen.isUnobserved && atMs - (member.condition.sinceMs ?? 0) < 2 * LATE_MS) return null;
   return hasCaughtUp(member) ? { facts: { what: 'memberCaughtUp', name, forMs, ...unseen }, atMs } : null;

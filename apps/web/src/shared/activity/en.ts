@@ -103,6 +103,7 @@ export const en = {
   'event.orEarlier': 'perhaps earlier, while Vivarium did not run',
   'event.quorumBack': 'Quorum regained',
   'event.treeLost': 'The tree was lost or replaced',
+  'event.memberReachable': '\0 became reachable again',
   'event.memberBack': '\0 answered again',
   'event.memberNotServing': '\0 answered again, but did not serve yet',
   'event.memberCaughtUp': '\0 caught up',

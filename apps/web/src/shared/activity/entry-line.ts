@@ -239,6 +239,8 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
       );
     }
     case 'memberBack':
+      if (facts.wasUnreachable)
+        return memberLine(at('event.memberReachable'), facts.name, after(formatTook(facts.awayMs, t)));
       return memberLine(
         facts.isServing
           ? t('members.became.serving', { names: '\0' })

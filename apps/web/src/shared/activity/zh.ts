@@ -101,6 +101,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.orEarlier': '也可能在 Vivarium 未运行期间就已恢复',
   'event.quorumBack': '多数派已恢复',
   'event.treeLost': '节点树已丢失或被替换',
+  'event.memberReachable': '\0 恢复可达',
   'event.memberBack': '\0 恢复应答',
   'event.memberNotServing': '\0 恢复应答，但当时尚未提供服务',
   'event.memberCaughtUp': '\0 已恢复同步',
