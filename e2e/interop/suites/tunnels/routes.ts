@@ -30,7 +30,7 @@ const COMMANDS: Record<string, (route: Route, folder: string) => Promise<unknown
   status: ({ laptop, flags }) => laptop.expect(['status', ...flags], 0, /standalone|leader/),
   async doctor({ laptop, flags }) {
     const { code, stdout, stderr } = await laptop.vivarium('doctor', ...flags, '--for', '5s');
-    assert((code === 0 || code === 1) && stdout.includes('passed'), stdout + stderr);
+    assert((code === 0 || code === 1) && stdout.includes('(open-acls)'), stdout + stderr);
   },
   cli: (route) => cli(route, ['create', `/${route.name}`, 'kept'], /Created/),
   async backup({ laptop, flags }, folder) {
@@ -51,7 +51,7 @@ const COMMANDS: Record<string, (route: Route, folder: string) => Promise<unknown
     const path = `/${route.name}`;
     await cli(route, ['delete', path], /./);
     const args = ['restore', folder, '--subtree', path, '--write', '--data', freshDirectory('restore')];
-    await route.laptop.expect([...args, ...route.flags], 0, /restored/i);
+    await route.laptop.expect([...args, ...route.flags], 0, /Created 1 znode/);
     await cli(route, ['get', path], /^kept$/m);
   },
 };
