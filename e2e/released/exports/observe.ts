@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/observe up to 5235e52. Removing one from the package fails the type check.
+// Lists every export of @vivarium/observe up to d2817af. Removing one from the package fails the type check.
 export type {
   Answer,
   AnswerLimits,
@@ -24,6 +24,7 @@ export type {
   MemberLinksOptions,
   NodeChange,
   NodeChangeKind,
+  OwnConnection,
   Parsed,
   PastTree,
   PastTreesPorts,

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/platform up to 5235e52. Removing one from the package fails the type check.
+// Lists every export of @vivarium/platform up to d2817af. Removing one from the package fails the type check.
 export type { Scratch, Unlock } from '@vivarium/platform';
 export {
   allowedFileName,
@@ -41,6 +41,7 @@ export {
   removeWhole,
   rename,
   SAVED_CONNECTIONS,
+  spawnBound,
   stopSignals,
   sweepScratch,
   syncDirectory,

@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/server up to 5235e52. Removing one from the package fails the type check.
+// Lists every export of @vivarium/server up to d2817af. Removing one from the package fails the type check.
 export type {
   AccessQuestion,
   BackupList,
@@ -33,6 +33,7 @@ export {
   listBackups,
   modeCell,
   openFiles,
+  openTunnel,
   PASSWORD_MIN,
   printReport,
   printSummary,

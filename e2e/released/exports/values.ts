@@ -1,4 +1,4 @@
-// Lists every export of @vivarium/values up to 5235e52. Removing one from the package fails the type check.
+// Lists every export of @vivarium/values up to d2817af. Removing one from the package fails the type check.
 export type {
   Bytes,
   Check,
@@ -30,10 +30,12 @@ export {
   FORMATS,
   fieldRows,
   fileNameOf,
+  findNestedKey,
   HEX_LINE_BYTES,
   hbaseHeaderBytes,
   hexOf,
   integersOf,
+  isDottedKey,
   isEncoded,
   isGzip,
   isJson,
