@@ -1,9 +1,9 @@
-import { createHash, generateKeyPairSync, type KeyObject, randomUUID, sign } from 'node:crypto';
+import { createHash, createHmac, generateKeyPairSync, type KeyObject, randomUUID, sign } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 /** A fault that a test can inject into the provider's response. */
-export type ProviderFault = 'state' | 'nonce' | 'expired' | 'key' | 'denied';
+export type ProviderFault = 'state' | 'nonce' | 'expired' | 'key' | 'denied' | 'HS256' | 'HS512';
 
 /** `rawBasic` does not decode percent signs, like Google (github.com/panva/oauth4webapi/issues/165). */
 export type ClientForm = 'basic' | 'rawBasic' | 'post';
@@ -13,6 +13,8 @@ export interface MockProvider {
   /** Claims of the person who signs in next. */
   claims: Readonly<Record<string, unknown>>;
   fault: ProviderFault | null;
+  /** Response of the userinfo endpoint: its status, its `WWW-Authenticate` header, and claims that the ID token lacks. */
+  userinfo: { readonly status: number; readonly challenge?: string; readonly claims?: object };
   /** Client id and secret, and the only form in which the token endpoint accepts them. */
   client: { readonly id: string; readonly secret: string; readonly form: ClientForm };
   /**
@@ -49,6 +51,7 @@ export async function startMockProvider(): Promise<MockProvider> {
     issuer,
     claims: { sub: '1', email: 'ada@example.com', name: 'Ada', groups: ['sre'] },
     fault: null,
+    userinfo: { status: 200 },
     client: { id: CLIENT_ID, secret: CLIENT_SECRET, form: 'basic' },
     assignedScopes: SCOPES,
     grantedScopes: [],
@@ -68,11 +71,12 @@ export async function startMockProvider(): Promise<MockProvider> {
         issuer,
         authorization_endpoint: `${issuer}/authorize`,
         token_endpoint: `${issuer}/token`,
+        userinfo_endpoint: `${issuer}/userinfo`,
         jwks_uri: `${issuer}/keys`,
         end_session_endpoint: `${issuer}/end`,
         response_types_supported: ['code'],
         subject_types_supported: ['public'],
-        id_token_signing_alg_values_supported: ['RS256'],
+        id_token_signing_alg_values_supported: ['RS256', 'HS256'],
         token_endpoint_auth_methods_supported: ['client_secret_post', 'client_secret_basic'],
         scopes_supported: SCOPES,
       }),
@@ -131,8 +135,15 @@ export async function startMockProvider(): Promise<MockProvider> {
         access_token: randomUUID(),
         token_type: 'Bearer',
         expires_in: LIFETIME_S,
-        id_token: jwt(claims, (isKnown ? published : newKeys()).privateKey, isKnown ? 'one' : 'two'),
+        id_token: provider.fault?.startsWith('HS')
+          ? hmacJwt(claims, provider.fault, secret)
+          : jwt(claims, (isKnown ? published : newKeys()).privateKey, isKnown ? 'one' : 'two'),
       });
+    },
+    '/userinfo': (_url, _request, response) => {
+      const { status, challenge, claims } = provider.userinfo;
+      if (challenge !== undefined) response.setHeader('www-authenticate', challenge);
+      json(response, { sub: provider.claims.sub, ...claims }, status);
     },
     '/end': ({ searchParams: asked }, _request, response) => {
       provider.ended += 1;
@@ -170,8 +181,14 @@ function newKeys() {
   return generateKeyPairSync('rsa', { modulusLength: 2_048 });
 }
 
+const part = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
+
+function hmacJwt(claims: object, alg: string, secret: string): string {
+  const text = `${part({ alg })}.${part(claims)}`;
+  return `${text}.${createHmac(alg.replace('HS', 'sha'), secret).update(text).digest('base64url')}`;
+}
+
 function jwt(claims: object, key: KeyObject, kid: string): string {
-  const part = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
   const text = `${part({ alg: 'RS256', kid })}.${part(claims)}`;
   return `${text}.${sign('sha256', Buffer.from(text), key).toString('base64url')}`;
 }

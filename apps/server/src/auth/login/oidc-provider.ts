@@ -19,6 +19,8 @@ export interface Attempt {
 export interface SignedIn {
   readonly claims: Readonly<Record<string, unknown>>;
   readonly idToken: string | null;
+  /** HTTP status with which the provider rejected the userinfo request. The claims are then those of the ID token. */
+  readonly userinfoStatus?: number;
 }
 
 /** How long the provider's discovery document is cached, ms. It expires because the endpoints in it may change. */
@@ -26,6 +28,8 @@ const DISCOVERED_MS = HOUR_MS;
 const TIMEOUT_S = 10;
 /** Tolerated clock skew between this server and the provider, in seconds. */
 const CLOCKS_S = 30;
+/** The statuses with which a server rejects an access token (RFC 6750, section 3.1). */
+const REJECTIONS: readonly number[] = [400, 401, 403];
 
 /** The OpenID provider named in the configuration file. `openid-client` is only loaded when it is first needed. */
 export class OidcProvider {
@@ -84,12 +88,19 @@ export class OidcProvider {
       pkceCodeVerifier: verifier,
     });
     const claims = tokens.claims() ?? { sub: '' };
-    // Many providers return name and groups only from the userinfo endpoint.
-    const more =
-      config.serverMetadata().userinfo_endpoint === undefined
-        ? {}
-        : await client.fetchUserInfo(config, tokens.access_token, claims.sub);
-    return { claims: { ...more, ...claims }, idToken: tokens.id_token ?? null };
+    const idToken = tokens.id_token ?? null;
+    if (config.serverMetadata().userinfo_endpoint === undefined) return { claims, idToken };
+    try {
+      // Many providers return name and groups only from the userinfo endpoint.
+      const more = await client.fetchUserInfo(config, tokens.access_token, claims.sub);
+      return { claims: { ...more, ...claims }, idToken };
+    } catch (error) {
+      // AD FS and Entra ID reject an access token that was issued for the application. An outage must still fail the
+      // sign-in, or the user would silently lose roles.
+      const status = statusOf(error);
+      if (status === undefined || !REJECTIONS.includes(status)) throw error;
+      return { claims, idToken, userinfoStatus: status };
+    }
   }
 
   /** Returns the provider's sign-out URL; null if the provider has none. */
@@ -139,6 +150,12 @@ export class OidcProvider {
       return authenticate(server, ...request);
     };
   }
+}
+
+/** The library puts the status on the error if the response has a challenge, and otherwise gives the response as the cause. */
+function statusOf(error: unknown): number | undefined {
+  const { status, cause } = error as { status?: number; cause?: { status?: number } };
+  return status ?? cause?.status;
 }
 
 /** Encodes only what must be encoded. The library also encodes `-`, `.` and `_`, which Google does not decode. */

@@ -19,6 +19,8 @@ export const en = {
   oidcExpired: 'The token of {title} has expired. Compare the clocks of both servers.',
   oidcKey:
     '{title} signed with a key that it does not publish. Try again in a minute, or ask the people who run it.',
+  oidcAlgorithm:
+    '{title} signed the token with {reason}, which Vivarium does not support. Ask its administrators to use RS256 for this application. In authentik, select a signing key for the provider.',
   oidcClient:
     '{title} does not accept this server. Its administrators must check clientId, clientSecret and clientAuth.',
   oidcScope:

@@ -32,6 +32,10 @@ export function causeOf(thrown: unknown): Cause {
   const details = chainOf(failure);
   const reason = [...new Set(details.flatMap(({ message }) => message ?? []))].join(': ');
   if (details.some(({ claim }) => claim === 'nonce')) return { text: 'oidcNonce', reason };
+  const hmac = details
+    .map(({ alg, header }) => String(alg ?? header?.alg))
+    .find((alg) => /^HS\d{3}$/.test(alg));
+  if (hmac !== undefined) return { text: 'oidcAlgorithm', reason: hmac };
   if (details.some(({ code }) => code === PROXY_FAILED)) return { text: 'oidcProxy', reason };
   const known = details.map(({ code }) => BY_CODE.get(code ?? '')).find((text) => text !== undefined);
   const isSilent = failure instanceof TypeError && failure.message === 'fetch failed';
@@ -42,6 +46,10 @@ interface Detail {
   readonly code?: string;
   readonly message?: string;
   readonly claim?: string;
+  /** A signing algorithm that the library does not support. */
+  readonly alg?: string;
+  /** Header of a token whose algorithm the provider's discovery document does not list. */
+  readonly header?: { readonly alg?: string };
 }
 
 /**

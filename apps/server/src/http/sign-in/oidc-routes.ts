@@ -86,7 +86,14 @@ export const oidcRoutes =
           return begin(request, reply, to, false);
         try {
           const search = request.url.slice(request.url.indexOf('?'));
-          const { claims, idToken } = await provider.finish(publicUrl(`sign-in/callback${search}`), attempt);
+          const { claims, idToken, userinfoStatus } = await provider.finish(
+            publicUrl(`sign-in/callback${search}`),
+            attempt,
+          );
+          if (userinfoStatus !== undefined)
+            deps.log(
+              `${declared.issuer.href} rejected the userinfo request with HTTP ${userinfoStatus}; using only the claims in the ID token`,
+            );
           const person = personOf(claims, declared);
           if (person === null)
             return failed(

@@ -19,6 +19,8 @@ export const zh: Record<SignInText, string> = {
   oidcNonce: '{title} 的响应属于另一次登录。请重新登录。',
   oidcExpired: '{title} 的令牌已过期。请核对两台服务器的时钟。',
   oidcKey: '{title} 使用了未公布的密钥签名。请在 1 分钟后重试，或联系其管理员。',
+  oidcAlgorithm:
+    '{title} 使用 {reason} 签名令牌，Vivarium 不支持该算法。请其管理员将此应用的签名算法改为 RS256；在 authentik 中，为提供程序选择一个签名密钥即可。',
   oidcClient: '{title} 不接受此服务器。请其管理员检查 clientId、clientSecret 和 clientAuth。',
   oidcScope: '{title} 拒绝了所请求的 scope：{reason}。请此服务器的管理员修改 login.oidc.scopes。',
   oidcClaim: '{title} 没有为 {reason} 返回可用的值。请此服务器的管理员检查该设置。',

@@ -107,6 +107,8 @@ describe('signing in at an OpenID provider', () => {
     ['nonce', 'belongs to another sign-in. Sign in again'],
     ['expired', 'has expired. Compare the clocks'],
     ['key', 'signed with a key that it does not publish. Try again'],
+    ['HS256', 'with HS256, which Vivarium does not support. Ask its administrators to use RS256'],
+    ['HS512', 'with HS512, which Vivarium does not support. Ask its administrators to use RS256'],
     ['denied', 'Example SSO refused: access_denied. Ask the people who run it'],
   ] as const)('with a wrong answer (%s) names the cause and the next step', async (fault, text) => {
     provider.fault = fault;
@@ -131,6 +133,34 @@ describe('signing in at an OpenID provider', () => {
     expect([visit.status, visit.headers.location]).toEqual([302, '/sign-in/oidc?to=%2Fc%2Fprod']);
     const stranger = await send(`${page.base}/c/prod`, { headers: { accept: 'text/html' } });
     expect(stranger.headers.location).toBe('/sign-in?to=%2Fc%2Fprod');
+  });
+});
+
+describe('the userinfo endpoint', () => {
+  it('supplies the groups that the ID token lacks', async () => {
+    provider.claims = { sub: '1', email: 'ada@example.com' };
+    provider.userinfo = { status: 200, claims: { groups: ['dba'] } };
+    expect((await me()).groups).toEqual(['dba']);
+  });
+
+  it.each([
+    { status: 401, challenge: 'Bearer error="invalid_token", error_description="MSIS9921"' },
+    { status: 403, challenge: 'Bearer error="insufficient_scope"' },
+    { status: 401 },
+    { status: 400 },
+  ])('is replaced by the ID token if it rejects the request: %o', async (userinfo) => {
+    provider.userinfo = userinfo;
+    expect(await me()).toMatchObject({ id: 'user:ada@example.com', groups: ['sre'] });
+  });
+
+  it.each([
+    { status: 429 },
+    { status: 500 },
+    { status: 503, challenge: 'Bearer realm="sso"' },
+    { status: 200, claims: { sub: 'another' } },
+  ])('fails the sign-in if it is unavailable or describes another user: %o', async (userinfo) => {
+    provider.userinfo = userinfo;
+    expect((await signIn()).status).toBe(401);
   });
 });
 
