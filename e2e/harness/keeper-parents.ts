@@ -1,11 +1,15 @@
 import { ZooKeeper } from '@vivarium/client';
-import { joinPath, OpCode, parentOf, type Stat, type Zxid } from '@vivarium/jute';
+import { joinPath, OpCode, parentOf, type SessionId, type Stat, type Zxid } from '@vivarium/jute';
+
+/** Keeper shows this `ephemeralOwner` for a container (`KeeperNodeStats::setResponseStat`); ZooKeeper shows 0. */
+const CONTAINER_OWNER = -(2n ** 63n) as SessionId;
 
 interface Parent {
   /** Keeper's `cversion` less the one that the ZooKeeper server shows. */
   ahead: number;
   /** Undefined until a child is created or the tree is converted. */
   pzxid?: Zxid;
+  isContainer?: boolean;
 }
 
 /**
@@ -18,6 +22,7 @@ interface Parent {
  * | setData  |           | + 1        |           |
  *
  * The counter of the ZooKeeper server follows the first column, so it serves as `seq_num`. No reply reveals it.
+ * That server also removes containers, by the same rule as Keeper: once they have had a child and have none left.
  */
 export class KeeperParents {
   readonly #parents = new Map<string, Parent>();
@@ -32,13 +37,15 @@ export class KeeperParents {
       return;
     }
     this.#parents.delete(path);
+    if (op === OpCode.createContainer) this.#parents.set(path, { ahead: 0, isContainer: true });
     if (op !== OpCode.delete) parent.pzxid = zxid;
   }
 
   /** Returns Keeper's stat for the ZooKeeper server's. */
   statOf(path: string, stat: Stat): Stat {
-    const { ahead = 0, pzxid = stat.pzxid } = this.#parents.get(path) ?? {};
-    return { ...stat, cversion: (stat.cversion + ahead) | 0, pzxid };
+    const { ahead = 0, pzxid = stat.pzxid, isContainer } = this.#parents.get(path) ?? {};
+    const ephemeralOwner = isContainer ? CONTAINER_OWNER : stat.ephemeralOwner;
+    return { ...stat, cversion: (stat.cversion + ahead) | 0, pzxid, ephemeralOwner };
   }
 
   /**

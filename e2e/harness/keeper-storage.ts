@@ -107,19 +107,21 @@ function afterWrite(
   keeper: KeeperStorage,
 ): Uint8Array {
   keeper.parents.wrote(op, path, zxid);
-  return op === OpCode.setData || op === OpCode.setACL ? withKeeperStat(path, reply, keeper) : reply;
+  return op === OpCode.setData || op === OpCode.setACL || op === OpCode.createContainer
+    ? withKeeperStat(path, reply, keeper)
+    : reply;
 }
 
 /** Does the same for each write of a multi. If a multi has failed, all its results are errors. */
 function afterMulti(
-  paths: readonly string[],
+  writes: readonly { readonly op: number; readonly path: string }[],
   reply: Uint8Array,
   zxid: Zxid,
   keeper: KeeperStorage,
 ): Uint8Array {
   const reader = new ByteReader(reply);
   const parts: Uint8Array[] = [];
-  for (const path of paths) {
+  for (const { op, path } of writes) {
     const header = multiHeader.read(reader);
     if (header.type === OpCode.error) return reply;
     const from = reader.offset;
@@ -127,7 +129,7 @@ function afterMulti(
     if (!hasNothing && header.type !== OpCode.setData) reader.string();
     if (!hasNothing && header.type !== OpCode.create) stat.read(reader);
     const result = reply.subarray(from, reader.offset);
-    parts.push(encoded(multiHeader, header), afterWrite(header.type, path, result, zxid, keeper));
+    parts.push(encoded(multiHeader, header), afterWrite(op, path, result, zxid, keeper));
   }
   return Buffer.concat([...parts, reply.subarray(reader.offset)]);
 }
@@ -182,8 +184,8 @@ function treatMulti(body: Uint8Array, keeper: KeeperStorage): Treatment {
   });
   const all = Buffer.concat([...parts, encoded(multiHeader, { type: -1, done: true, err: -1 })]);
   if (failed !== -1) return { err: 0, body: all };
-  const paths = writes.map(({ stored }) => pathOf(stored as Uint8Array));
-  return { forward: all, rewrite: (reply, zxid) => afterMulti(paths, reply, zxid, keeper) };
+  const sent = writes.map(({ type, stored }) => ({ op: type, path: pathOf(stored as Uint8Array) }));
+  return { forward: all, rewrite: (reply, zxid) => afterMulti(sent, reply, zxid, keeper) };
 }
 
 /**

@@ -81,6 +81,8 @@ const FEATURES: Readonly<Record<string, readonly number[]>> = {
   check_stat: [],
   persistent_watches: [OpCode.addWatch, OpCode.checkWatches, OpCode.removeWatches, OpCode.setWatches2],
   create_with_stats: [OpCode.create2],
+  // Keeper has further flags before this one, so only its line in `ftfl` is exact, not its bit.
+  create_container: [OpCode.createContainer],
 };
 
 const clusters = new Map<number, Cluster>();

@@ -5,7 +5,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { KEY_HEADER } from '@vivarium/contract';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { vi } from 'vitest';
-import { Keeper } from '../../../e2e/harness/keeper.ts';
+import { Keeper, type KeeperOptions } from '../../../e2e/harness/keeper.ts';
 import { stateOf } from '../src/storage/state/ensemble-state.ts';
 import { Asker } from './asker.ts';
 import { enter, sessionStands } from './dashboard.ts';
@@ -23,15 +23,20 @@ export interface KeeperDashboard {
 }
 
 /** Starts a mock ClickHouse Keeper and a dashboard that is connected to it, but not to the cluster's observer. */
-export async function startKeeperDashboard(): Promise<KeeperDashboard> {
+export async function startKeeperDashboard(options: Partial<KeeperOptions> = {}): Promise<KeeperDashboard> {
   const dataDir = await mkdtemp(join(tmpdir(), 'vivarium-keeper-'));
-  const config = { clientPortAddress: '127.0.0.1', clientPort: '0', '4lw.commands.whitelist': '*' };
+  const config = {
+    clientPortAddress: '127.0.0.1',
+    clientPort: '0',
+    '4lw.commands.whitelist': '*',
+    'znode.container.checkIntervalMs': '100',
+  };
   const member = await startServer(zooConfigFrom({ dataDir: join(dataDir, 'member'), ...config }), {
     logger: lineLogger(() => undefined),
   });
   const backend = member.clientPort as number;
   const cluster = [1, 2].map((id) => ({ id, endpoint: `127.0.0.1:${9233 + id}`, isLearner: id === 2 }));
-  const keeper = await Keeper.start({ backend, release: '25.8.10.7', members: cluster });
+  const keeper = await Keeper.start({ backend, release: '25.8.10.7', members: cluster, ...options });
   const members = [{ id: 1, host: '127.0.0.1', port: keeper.port, name: 'keeper-1' }];
   const serving = await serve({
     port: 0,

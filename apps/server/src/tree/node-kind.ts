@@ -2,6 +2,10 @@ import type { CreateKind } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { CATCH_UP_MS, type Replica, type ReplicaSource } from './replica.ts';
 
+const CONTAINER_OWNER = 0x8000_0000_0000_0000n;
+/** The top three bytes of a TTL node's owner. Sessions of the server with id 255 share only the first. */
+const TTL_PREFIX = 0xff_0000n;
+
 export interface NodeKind {
   readonly kind: Extract<CreateKind, 'persistent' | 'ephemeral' | 'container' | 'ttl'>;
   readonly ttlMs: number | null;
@@ -21,18 +25,20 @@ export type KindStat = Pick<Stat, 'czxid' | 'ephemeralOwner'>;
 export type KindSource = (path: string, stat: KindStat) => Promise<NodeKind>;
 
 /**
- * Derives a znode's kind from the `ephemeralOwner` that clients see. Containers and TTL nodes are reported as
- * persistent, because the client protocol does not distinguish them from persistent nodes.
+ * Derives a znode's kind from the `ephemeralOwner` that clients see. ZooKeeper shows containers and TTL nodes as
+ * persistent. ClickHouse Keeper reveals its containers (`KeeperNodeStats::setResponseStat`).
  */
 export function nodeKind(owner: bigint): NodeKind {
   const isOwned = owner !== 0n;
+  if (isOwned && BigInt.asUintN(64, owner) === CONTAINER_OWNER)
+    return { kind: 'container', ttlMs: null, isKnown: true, owner };
   return { kind: isOwned ? 'ephemeral' : 'persistent', ttlMs: null, isKnown: isOwned, owner };
 }
 
 /** Whether an `ephemeralOwner` is a session id, and not the special value of a container or TTL node. */
 export function isSession(owner: bigint): boolean {
   const id = BigInt.asUintN(64, owner);
-  return id !== 0n && id !== 0x8000_0000_0000_0000n && id >> 56n !== 0xffn;
+  return id !== 0n && id !== CONTAINER_OWNER && id >> 40n !== TTL_PREFIX;
 }
 
 /** Returns a znode's kind as the replica knows it, or else as its stat shows it. */

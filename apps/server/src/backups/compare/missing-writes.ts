@@ -1,6 +1,7 @@
 import { walk } from '@vivarium/client';
 import type { StoredZnode } from '@vivarium/host';
 import { joinPath, parentOf } from '@vivarium/jute';
+import { isSession } from '../../tree/node-kind.ts';
 import {
   type DataRead,
   namesOf,
@@ -105,7 +106,7 @@ async function undeletedBelow(
     }
     const stat = orNull(await served.stat(path));
     const { pzxid } = stored.get(parentOf(path)) as StoredZnode;
-    if (stat?.ephemeralOwner === 0n && stat.czxid < pzxid) undeleted.push(path);
+    if (stat !== null && !isSession(stat.ephemeralOwner) && stat.czxid < pzxid) undeleted.push(path);
     return { found: null, next: [] };
   };
   for await (const _ of walk(parents, visit));

@@ -7,6 +7,7 @@ import {
   type RecipeParticipant,
 } from '@vivarium/contract';
 import { hex64, joinPath } from '@vivarium/jute';
+import { isSession } from '../../tree/node-kind.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
@@ -124,7 +125,7 @@ function participants(
       name,
       path: node.path,
       number,
-      session: stat.ephemeralOwner === 0n ? null : aliasOf(stat.ephemeralOwner),
+      session: isSession(stat.ephemeralOwner) ? aliasOf(stat.ephemeralOwner) : null,
       sinceMs: stat.ctime,
       heldSinceMs: holding === undefined ? null : Math.max(holding.sinceMs, stat.ctime),
       heldSinceKind: holding?.kind ?? null,

@@ -6,6 +6,7 @@ import {
   RECIPE_ROWS_MAX,
 } from '@vivarium/contract';
 import { hex64, type Stat } from '@vivarium/jute';
+import { isSession } from '../../tree/node-kind.ts';
 import type { AliasOf } from './line-facts.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
@@ -73,7 +74,7 @@ export function groupFacts(
 ): GroupFacts {
   const live = children.filter((name) => {
     const owner = nodes.get(name)?.stat.ephemeralOwner;
-    return mayLive(owner === undefined ? 'unknown' : { session: owner === 0n ? null : owner });
+    return mayLive(owner === undefined ? 'unknown' : { session: isSession(owner) ? owner : null });
   });
   // Keep all children of a static registry, and of a group that is too large to read each of them.
   const isStatic = live.length === 0 && memory.recognised?.kind !== 'group';
@@ -84,7 +85,7 @@ export function groupFacts(
       const node = nodes.get(id);
       if (node === undefined) return [];
       const { stat, path } = node;
-      const session = stat.ephemeralOwner === 0n ? null : aliasOf(stat.ephemeralOwner);
+      const session = isSession(stat.ephemeralOwner) ? aliasOf(stat.ephemeralOwner) : null;
       return [{ id, path, session, sinceMs: stat.ctime, ...shownValue(node) }];
     }),
     total: names.length,

@@ -1,4 +1,5 @@
 import { putNewest } from '../../base/put-newest.ts';
+import { isSession } from '../../tree/node-kind.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
@@ -51,7 +52,7 @@ export const ownerChanges: Collector<ReadonlyMap<string, readonly Comeback[]>> =
     const readOwner = async ([path, track]: [string, Track]): Promise<void> => {
       const owner = orNull(await source.writer.tree.stat(path))?.ephemeralOwner ?? 0n;
       if (tracks.get(path) !== track || track.unread === null) return;
-      if (owner === 0n || track.comebacks.some((each) => each.owner === owner)) tracks.delete(path);
+      if (!isSession(owner) || track.comebacks.some((each) => each.owner === owner)) tracks.delete(path);
       else track.comebacks = [...track.comebacks, { ...track.unread, owner }];
       track.unread = null;
     };

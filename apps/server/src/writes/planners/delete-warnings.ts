@@ -55,12 +55,12 @@ export async function judgeDeletes(
   { target, mayEdit }: DeleteScope,
 ): Promise<JudgedDeletes> {
   const deleted = new Set(all.map(({ path }) => path));
-  const emptied = await emptiedAncestors(deleted, async (path) => {
+  const above = await emptiedAncestors(deleted, async (path) => {
     if (target !== null && isWithin(target, path)) return null;
     const stat = orNull(await job.patiently(() => sources.tree.stat(path)));
     return stat && { path, stat, made: await sources.kindOf(path, stat) };
   });
-  const removed: NodeToDelete[] = [...all, ...emptied.values()];
+  const removed: NodeToDelete[] = [...all, ...above.values()];
   const aclOf = await readAcls(job, sources, removed);
   const hidden = new Set<string>();
   const doubtful = removed.filter(({ path }) => !isSurelyShown(aclOf(path), checks));
@@ -71,6 +71,14 @@ export async function judgeDeletes(
     if (stat === null || checks.denies(Perms.delete, aclOf(parentOf(path)))) deleted.delete(path);
     if (!deleted.has(path)) deleted.delete(parentOf(path));
   }
+  // The servers also remove an emptied znode whose own delete they reject.
+  const remaining = new Map(
+    removed.filter(({ path }) => !deleted.has(path)).map((node) => [node.path, node]),
+  );
+  const emptied = await emptiedAncestors(deleted, async (path) => {
+    const node = remaining.get(path);
+    return node?.stat ? { ...node, stat: node.stat } : null;
+  });
   const counted = checks.hasQuotas ? await withCounters(removed) : new Set<string>();
   const needsOf = ({ path, stat, made }: NodeToDelete): Needs => {
     const bytes = stat?.dataLength ?? 0;

@@ -4,7 +4,7 @@ import type { Walked } from '../jobs/read-subtree.ts';
 
 /**
  * Finds the znodes of unknown kind that look like containers. Curator creates containers without data, as the parents
- * of the ephemeral or sequential znodes of its recipes. ClickHouse Keeper has no containers.
+ * of the ephemeral or sequential znodes of its recipes. ClickHouse Keeper reveals its containers.
  */
 export class LikelyContainers {
   readonly #emptyParents = new Set<string>();

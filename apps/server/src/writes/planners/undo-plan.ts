@@ -4,14 +4,15 @@ import { COUNTER_STEPS_MAX, type UndoView } from '@vivarium/contract';
 import { parentOf, parentOrNull } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
+import { orRefusal } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
-import { counterPlan, SequenceCounters } from '../jobs/sequence-counters.ts';
+import { counterPlan, type LookUp, SequenceCounters } from '../jobs/sequence-counters.ts';
 import { lookUpIn } from '../plans/live-node.ts';
 import type { Planning } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { type Replaced, UndoSize } from '../plans/undo-size.ts';
-import { storedParents } from '../undo/emptied-ancestors.ts';
-import type { Inverse, NodeInverse } from '../undo/inverse.ts';
+import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
+import type { Inverse, NodeInverse, Recreation } from '../undo/inverse.ts';
 import { rebased } from '../undo/rebase.ts';
 import { planCounters } from './counter-steps.ts';
 import { withLostParents } from './lost-parents.ts';
@@ -28,13 +29,14 @@ export async function planUndo({ job, tools, draft }: Planning<'undo'>): Promise
   const stored = parentsFirst(
     (await rebased(tools.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
   );
-  const emptied = storedParents(stored);
-  const all = lost === 0 ? stored : await job.patiently(() => withLostParents(stored, emptied, tools.tree));
+  const ancestors = storedParents(stored);
+  const all = lost === 0 ? stored : await job.patiently(() => withLostParents(stored, ancestors, tools.tree));
   const { report } = draft;
   report.names('create', 'change', 'delete');
   const parents = parentsIn(all);
   const created = new Set(all.flatMap(({ op, path }) => (op === 'create' ? path : [])));
   const lookUp = lookUpIn(job, tools);
+  const emptied = await emptiedSince(ancestors, lookUp);
   // An emptied parent may be removed at any moment, so its counter is planned as if it were. If not, that is a no-op.
   const shortfalls = await countersOf([...emptied.values(), ...all]).planned(async (path) => {
     const isNew =
@@ -50,6 +52,24 @@ export async function planUndo({ job, tools, draft }: Planning<'undo'>): Promise
     if (inverse.op === 'create' && inverse.kindKnown === false) report.add('kindUnknown');
     if (inverse === lastCreate) planCounters(draft, shortfalls);
   }
+}
+
+/** Returns the stored parents that the servers have removed since the write, or may remove because they are empty. */
+async function emptiedSince(
+  stored: ReadonlyMap<string, Recreation>,
+  lookUp: LookUp,
+): Promise<Map<string, Recreation>> {
+  const live = new Map(
+    await inParallel([...stored.keys()], IN_FLIGHT, async (path) => [path, await lookUp(path)] as const),
+  );
+  const empty = new Set([...live.keys()].filter((path) => live.get(path)?.stat.numChildren === 0));
+  const above = await emptiedAncestors(empty, async (path) => live.get(path) ?? null);
+  return new Map(
+    [...stored].filter(
+      ([path, { write }]) =>
+        empty.has(path) || above.has(path) || live.get(path)?.stat.czxid !== Number(write?.czxid),
+    ),
+  );
 }
 
 /** Moves the create of each parent before those of its children. `EmptiedParents` may have stored them out of order. */
@@ -174,7 +194,7 @@ export async function missingParentsOf(steps: readonly Inverse[], reader: ZnodeR
   const needed = parentsIn([...steps, ...storedParents(steps).values()]);
   for (const { op, path } of steps) if (op === 'create') needed.delete(path);
   // The record can also be shown without a connection, and the undo itself checks again.
-  const stats = await inParallel([...needed], IN_FLIGHT, (path) => reader.stat(path)).catch(
+  const stats = await inParallel([...needed], IN_FLIGHT, (path) => orRefusal(() => reader.stat(path))).catch(
     nullIf(ZooKeeperError, FaultError),
   );
   return [...needed].filter((_, at) => stats?.[at] === null);

@@ -2,6 +2,7 @@ import { TokenType } from '@streamparser/json';
 import { type AclView, PATH_DEPTH_MAX } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { refuse, tooLarge } from '../../base/faults.ts';
+import { isSession } from '../../tree/node-kind.ts';
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { entries, type Grammar, items, JsonReader, type Token, value } from './json-tokens.ts';
 import { aclEntry, bytesOf } from './node-line.ts';
@@ -89,7 +90,8 @@ function pathEntry(path: string, found: Value, into: Findings): void {
     const perms = Number(textOf(given.get('perms')) ?? Number.NaN);
     return aclEntry(textOf(id.get('scheme')), textOf(id.get('id')), perms);
   });
-  const isEphemeral = (textOf(fields.get('ephemeralOwner')) ?? '0') !== '0';
+  const owner = textOf(fields.get('ephemeralOwner')) ?? '0';
+  const isEphemeral = !/^-?\d{1,20}$/.test(owner) || isSession(BigInt(owner));
   encodedNode(path, data, acl, found.line, into, isEphemeral);
 }
 

@@ -4,15 +4,19 @@ import type { NodeKind } from '../../tree/node-kind.ts';
 import type { Inverse, Recreation } from './inverse.ts';
 
 const IN_FLIGHT = 128;
+/** Most data that a record stores for ancestors that keep other children. No plan counts it, so it must not fill the record. */
+const OCCUPIED_BYTES_MAX = 16_777_216;
 
 interface Ancestor {
-  readonly stat: { readonly numChildren: number; readonly isKeeper?: boolean };
+  readonly stat: { readonly numChildren: number; readonly dataLength: number; readonly isKeeper?: boolean };
   readonly made: NodeKind;
 }
 
-/** Whether the servers may remove a znode once it has no children. Clients cannot recognise containers and TTL nodes. */
+/** Whether the servers may remove a znode once it has no children. */
 export function mayBeReaped({ stat, made }: Ancestor): boolean {
-  return stat.isKeeper !== true && (!made.isKnown || made.kind === 'container' || made.kind === 'ttl');
+  if (made.isKnown) return made.kind === 'container' || made.kind === 'ttl';
+  // ZooKeeper hides both kinds from clients. Keeper reveals its containers, and its TTL nodes cannot have children.
+  return stat.isKeeper !== true;
 }
 
 /**
@@ -40,6 +44,37 @@ export async function emptiedAncestors<Node extends Ancestor>(
     removed = found.flat();
   }
   return emptied;
+}
+
+/**
+ * Returns the ancestors to store for the undo of these deletes. That includes those with other children, which another
+ * client may delete before the undo.
+ * @param read resolves to null for a znode that is missing or unreadable
+ */
+export async function ancestorsToStore(
+  deleted: ReadonlySet<string>,
+  read: (path: string) => Promise<Ancestor | null>,
+): Promise<string[]> {
+  const removable = new Map<string, Ancestor>();
+  for (let level = [...deleted]; level.length > 0; ) {
+    const parents = [...new Set(level.map((path) => parentOf(path)))].filter(
+      (path) => path !== '/' && !deleted.has(path) && !removable.has(path),
+    );
+    await inParallel(parents, IN_FLIGHT, async (path) => {
+      const node = await read(path);
+      if (node !== null && mayBeReaped(node)) removable.set(path, node);
+    });
+    level = parents.filter((path) => removable.has(path));
+  }
+  const emptied = await emptiedAncestors(deleted, async (path) => removable.get(path) ?? null);
+  const paths = [...emptied.keys()];
+  let freeBytes = OCCUPIED_BYTES_MAX;
+  for (const [path, { stat }] of removable) {
+    if (emptied.has(path) || stat.dataLength > freeBytes) continue;
+    freeBytes -= stat.dataLength;
+    paths.push(path);
+  }
+  return paths;
 }
 
 /** Returns the ancestors that these steps have stored, and that have no step of their own. */

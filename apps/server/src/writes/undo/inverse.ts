@@ -3,7 +3,7 @@ import { type AclView, aclView, createKind, quotaLimits } from '@vivarium/contra
 import { hex64, Perms, type Stat } from '@vivarium/jute';
 import Type, { type Static } from 'typebox';
 import { sha256 } from '../../storage/audit/audit-log.ts';
-import type { NodeKind } from '../../tree/node-kind.ts';
+import { isSession, type NodeKind } from '../../tree/node-kind.ts';
 
 const hex = Type.String();
 /** Size of the data that a job wrote, which its undo stores in turn. */
@@ -158,7 +158,7 @@ export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: St
   return (
     BigInt(czxid) > BigInt(step.madeAfter) &&
     version === 0 &&
-    step.ownerSha256 === (ephemeralOwner === 0n ? undefined : sessionHash(ephemeralOwner)) &&
+    step.ownerSha256 === (isSession(ephemeralOwner) ? sessionHash(ephemeralOwner) : undefined) &&
     sha256(data ?? '') === step.dataSha256
   );
 }

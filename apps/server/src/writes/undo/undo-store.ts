@@ -281,9 +281,9 @@ function withoutDuplicates(steps: Inverse[]): Inverse[] {
     const key = step.op === 'create' ? step.path : keyOf(step);
     if (!newest.has(key)) newest.set(key, step);
   }
-  return [...newest.values()];
+  return inheritParents([...newest.values()], steps);
 }
 
-function keyOf({ write: _, ...step }: Inverse): string {
-  return JSON.stringify(step);
+function keyOf(step: Inverse): string {
+  return JSON.stringify({ ...step, write: undefined, parents: undefined });
 }

@@ -35,7 +35,7 @@ export async function undoAll(job: Job<'undo'>, tools: Tools, steps: JobSteps): 
   const settled = new Set<string>();
   const parents = [...storedParents(all).values()]
     .filter(({ path }) => tools.writes.mayEdit(path, job.author))
-    .map((parent) => ({ ...parent, hasChildren: true }));
+    .map((parent) => ({ ...parent, hasChildren: true, survivor: Number(parent.write?.czxid) }));
   await carryOut(job, tools, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
   const left = new Set(all.filter((_, at) => !settled.has(keys[at] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.

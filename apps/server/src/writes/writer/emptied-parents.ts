@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import type { Stat } from '@vivarium/client';
 import { parentOf } from '@vivarium/jute';
 import type { DeleteStep } from '../plans/step.ts';
-import { emptiedAncestors, mayBeReaped } from '../undo/emptied-ancestors.ts';
+import { ancestorsToStore, mayBeReaped } from '../undo/emptied-ancestors.ts';
 import type { Inverse, Recreation } from '../undo/inverse.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { JobWrite } from './job-writes.ts';
@@ -17,8 +17,8 @@ interface Parent {
 }
 
 /**
- * The parents that the deletes of a job empty. Servers remove an emptied container or TTL node by themselves, also one
- * that the job was about to delete. The undo must create it all the same, or its children could not return.
+ * The parents that may be empty after a job's deletes, at once or later. Servers remove an empty container or TTL node,
+ * also one that the job was about to delete. The undo must create it all the same, or its children could not return.
  */
 export class EmptiedParents {
   readonly #ledger: UndoLedger;
@@ -31,12 +31,12 @@ export class EmptiedParents {
     this.#ledger = ledger;
   }
 
-  /** Reads the parents that these steps empty. Call it while they still have their children. */
+  /** Reads the parents that the servers may remove. Call it while they still have their children. */
   async learn(steps: readonly DeleteStep[], maker: TreeMaker): Promise<void> {
     const paths = new Set(steps.map(({ path }) => parentOf(path)));
     const parents = steps.filter(({ path }) => paths.has(path));
-    const above = await emptiedAncestors(new Set(steps.map(({ path }) => path)), maker.lookUp);
-    for (const path of above.keys()) parents.push({ op: 'delete', path, expects: {} });
+    const above = await ancestorsToStore(new Set(steps.map(({ path }) => path)), maker.lookUp);
+    for (const path of above) parents.push({ op: 'delete', path, expects: {} });
     await inParallel(parents, IN_FLIGHT, async (step) => {
       const now = await maker.read(step);
       if (now === null || now === 'NOAUTH' || !mayBeReaped(now)) return;
@@ -45,7 +45,7 @@ export class EmptiedParents {
     });
   }
 
-  /** Adds each emptied ancestor to the undo step of the first of these deletes below it, unless it is stored. */
+  /** Adds each removable ancestor to the undo step of the first of these deletes below it, unless it is stored. */
   withParents(deletes: readonly JobWrite<Stat>[]): JobWrite<Stat>[] {
     const planned = new Set<Parent>();
     const doubted = new Set<Parent>();
@@ -64,7 +64,7 @@ export class EmptiedParents {
     });
   }
 
-  /** Returns the emptied ancestors of a znode that no step carries yet, and adds them to `taken`. */
+  /** Returns the removable ancestors of a znode that no step carries yet, and adds them to `taken`. */
   #take(path: string, taken: Set<Parent>): Recreation[] {
     const parent = this.#parents.get(parentOf(path));
     if (parent === undefined || this.#carried.has(parent) || taken.has(parent)) return [];

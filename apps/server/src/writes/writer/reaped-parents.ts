@@ -45,7 +45,9 @@ export class ReapedParents {
     const nodes = await inParallel(parents, IN_FLIGHT, async (step) => {
       this.#unread.delete(step);
       const now = await this.#maker.read(step);
-      if (now !== null && now !== 'NOAUTH' && now.isUnfinished) this.#maker.finishLater(step, now.stat);
+      // If the parent was never removed, its temporary ACL entry belongs to another job.
+      if (now !== null && now !== 'NOAUTH' && now.isUnfinished && now.stat.czxid !== step.survivor)
+        this.#maker.finishLater(step, now.stat);
       return now;
     });
     return parents.filter((_, at) => nodes[at] === null);

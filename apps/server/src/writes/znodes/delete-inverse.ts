@@ -3,10 +3,10 @@ import { isMaskedAcl } from '@vivarium/contract';
 import { clientTree } from '../../tree/client-tree.ts';
 import { orNull, orRefusal } from '../../tree/tree-reader.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
-import { emptiedAncestors } from '../undo/emptied-ancestors.ts';
+import { ancestorsToStore } from '../undo/emptied-ancestors.ts';
 import { type Inverse, type Recreation, traitsOf } from '../undo/inverse.ts';
 
-/** Returns the step that undoes a delete, with the ancestors that the delete empties; null if there is none. */
+/** Returns the step that undoes a delete, with the ancestors that the servers may remove; null if there is none. */
 export async function inverseOfDelete(
   client: ZooKeeper,
   reader: ZnodeReader,
@@ -14,11 +14,11 @@ export async function inverseOfDelete(
 ): Promise<Inverse | null> {
   const step = recreationOf(node);
   if (step === null) return null;
-  const emptied = await emptiedAncestors(new Set([step.path]), async (path) => {
+  const ancestors = await ancestorsToStore(new Set([step.path]), async (path) => {
     const stat = orNull(await clientTree(() => client).stat(path));
     return stat && { stat, made: await reader.kindOf(path, stat) };
   });
-  const read = await Promise.all([...emptied.keys()].map((path) => orRefusal(() => reader.read(path))));
+  const read = await Promise.all(ancestors.map((path) => orRefusal(() => reader.read(path))));
   const parents = read.flatMap((each) => (typeof each === 'string' ? [] : (recreationOf(each) ?? [])));
   return parents.length === 0 ? step : { ...step, parents };
 }

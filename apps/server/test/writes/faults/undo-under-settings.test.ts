@@ -1,7 +1,7 @@
 // @module-tag ci
 // @module-tag fuzz
-import type { ZooKeeper } from '@vivarium/client';
-import type { JobView, PlanRow, SetResult, UndoResult, UploadResult } from '@vivarium/contract';
+import { ZooKeeper } from '@vivarium/client';
+import type { JobView, PlanRow, SetResult, UndoResult, UndoView, UploadResult } from '@vivarium/contract';
 import { hex64, isWithin, parentOf } from '@vivarium/jute';
 import { afterAll, expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
@@ -24,7 +24,7 @@ async function serverWith(maxBuffer: number): Promise<StrictServer> {
   return server;
 }
 
-async function stage(zk: ZooKeeper, { root, before, reaped, queue, quota }: SettingsScenario): Promise<void> {
+async function stage(zk: ZooKeeper, { before, reaped, queue }: SettingsScenario): Promise<void> {
   // In one transaction, no TTL node is ever without children.
   const multi = zk.multi();
   for (const [path, { acl }] of Object.entries(before)) {
@@ -33,6 +33,9 @@ async function stage(zk: ZooKeeper, { root, before, reaped, queue, quota }: Sett
   }
   await multi.create(`${queue}/taken`).delete(`${queue}/taken`).commit();
   await Promise.all(Object.entries(before).map(([path, { data }]) => zk.setData(path, data)));
+}
+
+async function setQuota(zk: ZooKeeper, { root, before, quota }: SettingsScenario): Promise<void> {
   if (quota === null) return;
   const usage = Object.values(before).reduce(
     (sum, { data }) => sum + (quota.of === 'count' ? 1 : data.length),
@@ -41,6 +44,45 @@ async function stage(zk: ZooKeeper, { root, before, reaped, queue, quota }: Sett
   const limits = `count=-1,bytes=-1=;${quota.of}HardLimit=${Math.ceil(usage * quota.share)}`;
   await zk.create(`/zookeeper/quota${root}/zookeeper_limits`, limits, { parents: true });
   await zk.create(`/zookeeper/quota${root}/zookeeper_stats`, 'count=0,bytes=0');
+}
+
+/** Creates the siblings in a second session, and returns the function that removes them. */
+async function addSiblings(
+  { member }: StrictServer,
+  { kind, siblings }: SettingsScenario,
+): Promise<() => Promise<void>> {
+  if (siblings.length === 0) return async () => undefined;
+  const second = new ZooKeeper(member.address);
+  await second.connect();
+  await second.addAuth('digest', 'super:secret');
+  // A cleanup would delete persistent ones itself.
+  const persistent = kind === 'cleanup' ? [] : siblings.slice(1);
+  for (const path of siblings)
+    await second.create(path, 'in use', persistent.includes(path) ? 'persistent' : 'ephemeral');
+  return async () => {
+    for (const path of persistent) await second.delete(path);
+    await second.close();
+  };
+}
+
+/**
+ * Returns the parents that the server's settings keep from returning. A plan warns only about parents that it empties
+ * itself, so the undo must name the others.
+ */
+async function rejectedParents(
+  asker: Asker,
+  undone: JobView | null,
+  { before, reaped, siblings, isBenign }: SettingsScenario,
+  missing: readonly string[],
+): Promise<string[]> {
+  if (isBenign) return [];
+  const items = undone === null ? [] : await asker.items(undone.id);
+  const rejected = items.filter(({ detail }) => /NOAUTH|QUOTAEXCEEDED|TOO_LARGE/.test(detail ?? ''));
+  // Without the admin permission, the server hides the hash in an ACL.
+  const hidden = missing.filter((path) => before[path]?.acl.endsWith(':cdrw'));
+  return [...hidden, ...rejected.map(({ path }) => path)].filter(
+    (path) => reaped.has(path) && siblings.some((each) => isWithin(each, path)),
+  );
 }
 
 interface Written {
@@ -102,22 +144,45 @@ function isNamed(path: string, { named }: Written, { before, reaped }: SettingsS
 
 const seeds = Array.from({ length: RUNS }, (_, at) => FIRST_SEED + at);
 
-it.for(seeds.map((seed) => [settingsScenarioOf(seed).kind, seed] as const))(
+const cases = [
+  ...seeds.map((seed) => [settingsScenarioOf(seed).kind, seed, false] as const),
+  ...seeds.map(
+    (seed) =>
+      [
+        `${settingsScenarioOf(seed, true).kind}, after a second client removed siblings,`,
+        seed,
+        true,
+      ] as const,
+  ),
+];
+
+it.for(cases)(
   "the undo of %s is complete under the server's settings, or its plan has named the rest: seed %i",
-  async ([kind, seed]) => {
-    const scenario = settingsScenarioOf(seed);
-    const { root, before, reaped, queue, item } = scenario;
+  async ([, seed, hasSiblings]) => {
+    const scenario = settingsScenarioOf(seed, hasSiblings);
+    const { kind, root, before, reaped, queue, item } = scenario;
     const server = await serverWith(scenario.maxBuffer);
     const { zk, asker } = server;
     await stage(zk, scenario);
+    const removeSiblings = await addSiblings(server, scenario);
+    await setQuota(zk, scenario);
     const written = await (kind === 'single' ? deleteOne(server, item) : runJob(server, scenario));
     if (scenario.isBenign) expect(written.named).toEqual([]);
+    await removeSiblings();
     if (scenario.waits)
       await until('the server has removed the emptied parents', async () => {
         const stats = await Promise.all([...reaped.keys()].map((path) => zk.exists(path)));
         return stats.every((stat) => stat?.numChildren !== 0);
       });
     const undone = written.undoId === undefined ? null : await undo(asker, written.undoId);
+    // A record that is wholly undone is gone, and the answer is then a fault.
+    const { missingParents = [] } = (await asker.get(`/api/undo?id=${written.undoId}`)).json<
+      Partial<UndoView>
+    >();
+    const rejected = await rejectedParents(asker, undone, scenario, missingParents);
+    // The copies of a move stay if their originals cannot return.
+    const isExplained = (path: string): boolean =>
+      rejected.some((parent) => isWithin(path, parent) || isWithin(parent, path) || !(path in before));
     const about = JSON.stringify([
       scenario.quota,
       written.named.map(({ path, warnings }) => [path, warnings]),
@@ -125,10 +190,10 @@ it.for(seeds.map((seed) => [settingsScenarioOf(seed).kind, seed] as const))(
     ]);
     const end = await readTree(zk, root);
     expect(
-      differences(before, end).filter((path) => !isNamed(path, written, scenario)),
+      differences(before, end).filter((path) => !isNamed(path, written, scenario) && !isExplained(path)),
       about,
     ).toEqual([]);
-    if (written.named.length === 0) {
+    if (written.named.length + rejected.length === 0) {
       expect(undone?.fault ?? null, about).toBeNull();
       const { cversion, numChildren } = (await zk.getData(queue)).stat;
       expect((cversion + numChildren) / 2, 'the sequence counter').toBeGreaterThanOrEqual(2);
@@ -172,6 +237,19 @@ it('writes a value of 16 MiB, and brings it back after its delete', async () => 
   expect(data.equals((await server.zk.getData('/large')).data ?? Buffer.of())).toBe(true);
 });
 
+it('undoes the first of two deletes after the server has removed their container', async () => {
+  const server = await serverWith(10_240);
+  const { asker, zk } = server;
+  await zk.create('/svc', 'registry', 'container');
+  for (const path of ['/svc/a', '/svc/b']) await zk.create(path);
+  const { '/svc/b': _, ...expected } = await readTree(zk, '/svc');
+  const { undoId = '' } = await deleteOne(server, '/svc/a');
+  await deleteOne(server, '/svc/b');
+  await until('the server has removed the container', async () => (await zk.exists('/svc')) === null);
+  await undo(asker, undoId);
+  expect(await readTree(zk, '/svc')).toEqual(expected);
+});
+
 it('warns of a parent that cannot return only if the ticked rows empty it', async () => {
   const { asker, zk } = await serverWith(10_240);
   await zk.create('/shared', '', { acl: entriesOf('world:anyone:r') });
@@ -192,5 +270,17 @@ it('warns of a parent that cannot return only if the ticked rows empty it', asyn
     [2, 0],
     [0, 1],
     [0, 1],
+  ]);
+});
+
+it('warns of an emptied parent that cannot return although its own delete is denied', async () => {
+  const { asker, zk } = await serverWith(10_240);
+  await zk.create('/locked', '', { acl: entriesOf('world:anyone:r') });
+  await zk.create('/locked/svc', '', 'container');
+  await zk.create('/locked/svc/a');
+  const plan = await asker.run('/api/bulk/delete-plan', { path: '/locked/svc' });
+  expect((await asker.rows(plan.id)).map(({ warnings }) => warnings)).toEqual([
+    ['undoNeedsParent'],
+    ['denied'],
   ]);
 });

@@ -263,7 +263,7 @@ describe('a preview', () => {
     const { id, digest } = await asker.run('/api/bulk/delete-plan', { path: '/parent/db' });
     const job = await asker.run('/api/bulk/delete', { plan: id, digest });
     await zk.multi().delete('/parent/other').delete('/parent').commit();
-    expect((await asker.get(`/api/undo?id=${job.id}`)).json<UndoView>().missingParents).toEqual(['/parent']);
+    expect((await asker.get(`/api/undo?id=${job.id}`)).json<UndoView>().restoredParents).toEqual(['/parent']);
   });
 });
 

@@ -105,15 +105,11 @@ function allowedBy(rows: readonly PlanRow[]): string[] {
   );
 }
 
-/** Returns the writes that bring back an emptied parent. An undo cannot tell the rival's delete from a container's end. */
-function parentWrites(before: Tree, after: Tree, rows: readonly PlanRow[], rival: Rival): string[] {
-  const returns = (path: string): boolean => rows.some((row) => row.op === 'create' && row.path === path);
-  const wasEmptied = (parent: string): boolean => {
-    const children = Object.keys(before).filter((path) => parentOf(path) === parent);
-    const isGone = (path: string): boolean => returns(path) || wasEmptied(path);
-    return children.some(isGone) && children.every((path) => isGone(path) || !(path in after));
-  };
-  return [...rival.deleted].filter(wasEmptied).flatMap((gone) => [`create ${gone}`, `acl ${gone}`]);
+/** Returns the writes that bring back a missing parent. An undo cannot tell the rival's delete from a container's end. */
+function parentWrites(rows: readonly PlanRow[], rival: Rival): string[] {
+  const isNeeded = (parent: string): boolean =>
+    rows.some((row) => row.op === 'create' && isWithin(row.path, parent));
+  return [...rival.deleted].filter(isNeeded).flatMap((gone) => [`create ${gone}`, `acl ${gone}`]);
 }
 
 /** Checks that every value and ACL is the one from before, the rival's, or the one that the plan showed. */
@@ -182,7 +178,7 @@ async function runScenario(kind: string, { before: nodes, wanted, inJob, inUndo 
   const undone = await contested(startUndo, rival, undoWrites);
   if (undone.job) {
     const undoRows = await asker.rows(undone.job.id);
-    const allowed = [...allowedBy(undoRows), ...parentWrites(before, after, undoRows, rival)];
+    const allowed = [...allowedBy(undoRows), ...parentWrites(undoRows, rival)];
     expect(allowed).toEqual(expect.arrayContaining(undone.sent));
   }
   const end = await readTree(zk, root);

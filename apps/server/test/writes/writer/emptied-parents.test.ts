@@ -2,7 +2,7 @@ import { OPEN_ACL } from '@vivarium/client';
 import { expect, it } from 'vitest';
 import { nodeKind } from '../../../src/tree/node-kind.ts';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
-import { storedParents } from '../../../src/writes/undo/emptied-ancestors.ts';
+import { ancestorsToStore, storedParents } from '../../../src/writes/undo/emptied-ancestors.ts';
 import { UndoLedger } from '../../../src/writes/undo/undo-ledger.ts';
 import { EmptiedParents } from '../../../src/writes/writer/emptied-parents.ts';
 import { deleteWrite } from '../../../src/writes/writer/step-writes.ts';
@@ -34,3 +34,11 @@ it.each([1, 2, 3, 4, 5, 6, 7].flatMap((bits) => [false, true].map((isInDoubt) =>
     expect(steps.filter((step) => 'parents' in step)).toHaveLength(1);
   },
 );
+
+it('limits the stored data of parents that keep a child, but stores every parent that becomes empty', async () => {
+  const deleted = new Set(Array.from({ length: 40 }, (_, at) => `/p${at}/child`));
+  const stored = (numChildren: number): Promise<string[]> =>
+    ancestorsToStore(deleted, async () => ({ ...node, stat: { numChildren, dataLength: 1_048_576 } }));
+  expect(await stored(1)).toHaveLength(40);
+  expect(await stored(2)).toHaveLength(16);
+});

@@ -204,7 +204,7 @@ describe('the undo of a delete from the page', () => {
     await other.create(`${parent}/sibling`);
     const { undo: offer } = (await remove(await read())).json<SetResult>();
     await other.multi().delete(`${parent}/sibling`).delete(parent).commit();
-    expect((await asker.get(`/api/undo?id=${offer?.id}`)).json<UndoView>().missingParents).toEqual([parent]);
+    expect((await asker.get(`/api/undo?id=${offer?.id}`)).json<UndoView>().restoredParents).toEqual([parent]);
   });
 
   it('is not offered if the server hides a hash in the ACL', async () => {

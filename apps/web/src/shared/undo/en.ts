@@ -15,7 +15,7 @@ export const en = {
   'step.wider': '(wider ACL)',
   final: 'This undo is too large to be undone in turn.',
   missingParents: 'Some znodes cannot be brought back until you create their missing parents:',
-  restoredParents: 'The undo also brings back these parents, which were removed once they were empty:',
+  restoredParents: 'The undo will also restore these parents, which no longer exist:',
   lostParents: 'The undo also creates these missing parents, without data. Check their ACLs afterwards:',
   'loss.containers': ({ n }) =>
     `${many(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,

@@ -1,6 +1,7 @@
 import { dueIn, sequenceCounterOf } from '@vivarium/base';
 import { DAY_MS } from '@vivarium/timeline';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum-observer.ts';
+import { isSession } from '../../../tree/node-kind.ts';
 import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
@@ -121,7 +122,7 @@ function leakOf(node: FollowedNode, limit: number, trends: TreeTrends): Leak | n
   if (idle * weight >= (isPool ? DOUBT_FACTOR : 1) * limit)
     return { level: 'soon', idle, isGrowing, isWaste: owner === null };
   if (!isGrowing) return null;
-  const leaves = sample.filter(({ stat }) => stat.numChildren === 0 && stat.ephemeralOwner === 0n);
+  const leaves = sample.filter(({ stat }) => stat.numChildren === 0 && !isSession(stat.ephemeralOwner));
   const isNeverEmptied = children >= 0.9 * sequenceCounterOf(stat);
   const isPile =
     leaves.length * weight >= DOUBT_FACTOR * limit &&
