@@ -69,6 +69,7 @@ test('a write refused by the ACL keeps its text and offers to authenticate @ci',
   await expect(page.getByRole('alert').filter({ hasText: 'NOAUTH' })).toBeVisible();
   await expect(editor).toHaveText('as I would have it');
   await expect(page.getByRole('button', { name: 'Authenticate as…' })).toBeVisible();
+  await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'ACL' }).click();
   await expect(page.getByTestId('acl-perms')).toHaveText('--r--');
 });

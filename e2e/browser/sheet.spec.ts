@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
@@ -228,4 +229,31 @@ test('changes that are too large for one transaction are saved one after the oth
   await other.sync('/');
   for (const path of ['/app/a', '/app/b'])
     expect((await other.exists(path))?.dataLength).toBe(text.length + 3);
+});
+
+test('authenticating in the review clears its ACL warning, and Enter then saves @release', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const id = `sheet:${createHash('sha1').update('sheet:secret').digest('base64')}`;
+  await plant(other, { a: '1' });
+  await other.create('/app/b', '2', {
+    acl: [
+      { scheme: 'world', id: 'anyone', perms: 1 },
+      { scheme: 'digest', id, perms: 31 },
+    ],
+  });
+  await vivarium.open(page, treeUrl('/app'));
+  await cellOf(page, 'a').and(page.locator('[data-editable=true]')).click();
+  await page.keyboard.type('10\n20');
+  await page.keyboard.press('Control+s');
+  await expect(page.getByLabel('What will change')).toBeFocused();
+  await press(page, 'Authenticate as…');
+  await page.getByLabel('User').fill('sheet');
+  await page.getByLabel('Password').fill('secret');
+  await press(page, 'Authenticate');
+  await expect(page.locator('[data-warning=denied]')).toHaveCount(0);
+  await page.getByLabel('What will change').press('Enter');
+  await expect(page.locator('[data-value]')).toHaveText(['10', '20']);
 });

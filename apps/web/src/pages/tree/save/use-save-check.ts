@@ -6,6 +6,7 @@ import { undoForecastQuery } from '../../../shared/api/undo.ts';
 import { protectingPrefix } from '../../../shared/guard/protecting.ts';
 import { PLAN_WARNINGS, sumOf } from '../../../shared/jobs/plan-counts.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
+import { changes as stream } from '../../../shared/stores/changes.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -37,6 +38,8 @@ export interface SaveCheck {
 /** Asks the server what stands in the way of saving these changes together. */
 export function useSaveCheck(changes: readonly PreparedChange[]): SaveCheck {
   const check = useLatestCheck(changes);
+  // The stream announces a new login in this way, and that may grant a missing permission.
+  useEffect(() => stream.onMissed(check.retry));
   // Keep the last notes while another selection is checked, so that the rows do not move twice.
   const lastNotes = useRef(check.notes);
   useEffect(() => {

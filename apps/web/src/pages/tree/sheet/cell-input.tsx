@@ -5,6 +5,7 @@ import { usePlace } from '../../../shared/url/use-place.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
 import { draftOver, keepDraft } from '../save/conflicts.ts';
+import { focusAfter } from '../workbench/navigation-focus.ts';
 import css from './sheet.module.css';
 import { type SheetRow, storedOf } from './sheet-row.ts';
 
@@ -81,7 +82,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     const draft = { ...(drafts.get(row.path) ?? cell.opened), text: typed + value.slice(selectionEnd) };
     drafts.set(row.path, draft);
     continuedDrafts.set(draft, { anchor: typed.length, head: typed.length });
-    void go({ path: row.path, tab: 'data', show: undefined });
+    void focusAfter(go({ path: row.path, tab: 'data', show: undefined }));
   };
   return (
     <textarea
