@@ -52,13 +52,13 @@ test('cells are edited by keyboard, survive a reload, and are saved and undone t
   await vivarium.open(page, treeUrl('/app'));
   const cells = page.locator('[data-value]');
   await cellOf(page, 'host').and(page.locator('[data-editable=true]')).dblclick();
-  await page.keyboard.type('b\n2\ndropped');
+  await page.keyboard.type('b\n12\ndropped');
   await page.keyboard.press('Escape');
   await page.reload();
-  await expect(cells).toHaveText(['a → b', '1 → 2', 'app']);
+  await expect(cells).toHaveText(['a → b', '1 → 12', 'app']);
   await press(page, 'Save all');
   await expect(page.getByText('Saved 2 values')).toBeVisible();
-  await expect(cells).toHaveText(['b', '2', 'app']);
+  await expect(cells).toHaveText(['b', '12', 'app']);
   await expect(page.getByRole('grid')).toBeFocused();
   await page.keyboard.press('Control+z');
   await expect(cells).toHaveText(['a', '1', 'app']);

@@ -14,6 +14,8 @@ export interface OpenCell {
   /** The edit as it was when the cell was opened. Esc returns to it. */
   readonly opened: Draft;
   readonly hadDraft: boolean;
+  /** Whether typing has begun. The text cannot tell, because the first key may equal the old value. */
+  readonly isTyped: boolean;
   readonly text: string;
 }
 
@@ -37,7 +39,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
   const t = useChildrenTexts();
   const { go } = usePlace();
   const input = useRef<HTMLTextAreaElement>(null);
-  const isUntouched = useRef(cell.text === cell.opened.text);
+  const isUntouched = useRef(!cell.isTyped);
   useLayoutEffect(() => {
     const field = input.current;
     if (field === null) return;
@@ -52,14 +54,14 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
   }, []);
   useLayoutEffect(() => {
     // The Save bar appears with the first edit, and may cover the row.
-    if (cell.text !== cell.opened.text) input.current?.closest('td')?.scrollIntoView({ block: 'nearest' });
+    if (cell.isTyped) input.current?.closest('td')?.scrollIntoView({ block: 'nearest' });
   }, [cell]);
   useLayoutEffect(() => {
     if (input.current !== null) fitOverlay(input.current);
   });
   const type = (text: string): void => {
     keepTyped(row, { ...cell, text });
-    onChange({ ...cell, text });
+    onChange({ ...cell, text, isTyped: true });
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing) return;

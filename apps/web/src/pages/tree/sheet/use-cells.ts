@@ -56,10 +56,18 @@ export function useCells(
     const opened = cellDraftOf(row);
     if (typeof opened === 'string' || !canWrite(row)) return false;
     // A cell that was scrolled out of view is still open.
-    const next =
+    const current =
       cell?.path === row.path
-        ? { ...cell, text: cell.text + (typed ?? '') }
-        : { path: row.path, opened, hadDraft: opened === drafts.get(row.path), text: typed ?? opened.text };
+        ? cell
+        : {
+            path: row.path,
+            opened,
+            hadDraft: opened === drafts.get(row.path),
+            isTyped: false,
+            text: opened.text,
+          };
+    const kept = current.isTyped ? current.text : '';
+    const next = typed === undefined ? current : { ...current, isTyped: true, text: kept + typed };
     if (typed !== undefined) keepTyped(row, next);
     leaveSelection();
     setCell(next);
