@@ -1,3 +1,4 @@
+import type { Route } from '@playwright/test';
 import { LAPTOP } from './page-checks.ts';
 import { jumpTo, pressOn } from './real-input.ts';
 import { editor, expect, result, row, searchField, test, treeUrl } from './vivarium.ts';
@@ -75,4 +76,22 @@ test('a saved search result keeps its row, and the others their labels, until th
   await pressOn(searchField(page));
   for (const key of ['Backspace', 'Enter']) await page.keyboard.press(key);
   await expect(page.locator('[data-result]')).toHaveText([/prod/]);
+});
+
+test('a click cancels a dialog that is still loading, and gets the keys @release', async ({
+  page,
+  vivarium,
+}) => {
+  await vivarium.open(page, treeUrl('/n'));
+  await expect(page.getByRole('grid')).toBeVisible();
+  const requested = new Promise<Route>((resolve) => void page.route(/create-dialog.*\.js/, resolve));
+  await pressOn(page.getByRole('button', { name: 'Create child' }));
+  const script = await requested;
+  await pressOn(searchField(page));
+  await page.keyboard.type('ho');
+  await script.continue();
+  await page.keyboard.type('st');
+  await expect(page.locator('[data-result]')).toHaveCount(2);
+  await expect(searchField(page)).toHaveValue('host');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
 });

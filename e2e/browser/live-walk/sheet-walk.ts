@@ -153,7 +153,7 @@ export class SheetWalk {
     if (/^Save all|^\d+ unsaved/.test(label)) return this.#finishSave();
     if (label === 'Discard all') unsaved.clear();
     if (label === 'Discard this change') unsaved.delete(row);
-    // Dialogs load on first use, so one may open after the first Esc.
+    // Close whatever the click has opened.
     await expect(async () => {
       await user.key('Escape');
       expect(await page.locator('dialog, :popover-open, [role=menu]').count()).toBe(0);

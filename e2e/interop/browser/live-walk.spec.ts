@@ -45,17 +45,20 @@ test('typing reaches the clicked control, and only listed changes are written to
   const failed: number[] = [];
   const runLane = async (): Promise<void> => {
     const context = await browser.newContext();
+    const page = await context.newPage();
+    await keepMessages(page);
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      const page = await context.newPage();
-      await keepMessages(page);
       await vivarium.open(page, '/favicon.svg');
+      await page.evaluate(() => {
+        localStorage.clear();
+        sessionStorage.clear();
+      });
       const error = await new SheetWalk(page, site, seed).run().catch((cause: Error) => cause);
       console.log(`seed ${seed}: ${error?.message ?? 'passed'}`);
       if (error !== undefined) {
         failed.push(seed);
         await page.screenshot({ path: test.info().outputPath(`seed-${seed}.png`) });
       }
-      await page.close();
     }
     await context.close();
   };

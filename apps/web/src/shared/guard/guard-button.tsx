@@ -24,7 +24,7 @@ export function GuardButton() {
   if (guard === null) return null;
   const { mode, unlockedUntilMs } = guard;
   const dialog = (
-    <Part fallback={null}>
+    <Part fallback={null} takesKeys onCancel={() => setOpen(false)}>
       {isOpen ? <GuardDialog guard={guard} onClose={() => setOpen(false)} /> : null}
     </Part>
   );

@@ -8,14 +8,16 @@ export interface PartProps {
   readonly fallback: ReactNode;
   /** Set for dialogs with a text field: keys typed while the code loads go into that field. */
   readonly takesKeys?: boolean;
+  /** With `takesKeys`: called on Esc, Ctrl+K or a click during loading, so the dialog cannot take the focus later. */
+  readonly onCancel?: () => void;
   readonly children: ReactNode;
 }
 
 /** Loading and error boundary for a lazily loaded component. If loading fails, the rest of the page keeps working. */
-export function Part({ fallback, takesKeys = false, children }: PartProps) {
+export function Part({ fallback, takesKeys = false, onCancel, children }: PartProps) {
   return (
     <Catch fallback={<Missing>{fallback}</Missing>}>
-      <Suspense fallback={takesKeys ? <TypedAhead /> : fallback}>{children}</Suspense>
+      <Suspense fallback={takesKeys ? <TypedAhead onCancel={onCancel} /> : fallback}>{children}</Suspense>
     </Catch>
   );
 }

@@ -53,7 +53,14 @@ export function ZnodeActions(props: ZnodeActionsProps) {
   return (
     <>
       {menu && <ZnodeMenu {...menu} onClose={() => rowMenu.set(null)} />}
-      <Part fallback={null} takesKeys>
+      <Part
+        fallback={null}
+        takesKeys
+        onCancel={() => {
+          asked.set(null);
+          props.onCancel?.();
+        }}
+      >
         {action && <ActionDialog {...props} {...action} />}
       </Part>
     </>
