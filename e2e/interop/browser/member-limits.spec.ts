@@ -86,9 +86,7 @@ test('an undiscovered member is named, and is harmed only after a confirmation @
   await close();
 });
 
-test('a member that is down is named for an import, a save, an undo and a copy @release', async ({
-  page,
-}) => {
+test('a member that is down is named for an import, saves, an undo and a copy @release', async ({ page }) => {
   const ensemble = await start();
   const { user, zk, membersUp, close } = await connect(page, ensemble, [1, 2, 3]);
   const { server } = ensemble.member(2);
@@ -118,14 +116,26 @@ test('a member that is down is named for an import, a save, an undo and a copy @
   await user.open('/app/large');
   await user.editor.locator('.cm-line').first().click();
   await page.keyboard.type('!');
-  await user.press('Review changes');
-  await user.press('Save');
-  await answer(page, server.address, 'Write anyway');
-  await expect.poll(() => sizeOf('/app/large')).toBe(HARMFUL.length + 1);
+  await user.press('Save all');
+  await expect(user.dialog).toContainText(server.address);
+  await cancelThenConfirm('/app/large', () => user.press('Save'));
   await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
   await user.press('Undo');
   await answer(page, server.address, 'Write anyway');
   await expect.poll(() => sizeOf('/app/large')).toBe(HARMFUL.length);
+
+  await user.given({ '/app/port': '6379' });
+  await user.editor.locator('.cm-line').first().click();
+  await expect(user.editor).not.toContainText('!');
+  await page.keyboard.type('?');
+  await user.open('/app', 'Children');
+  await user.press('6379');
+  await page.keyboard.type('80');
+  await page.keyboard.press('Control+s');
+  await expect(user.dialog).toContainText(server.address);
+  await cancelThenConfirm('/app/large', () => user.press('Save 2 changes'));
+  await user.stored('/app/port', '80');
+  await expect(user.dialog).toHaveCount(0);
 
   await user.choose('/app/large', 'Copy to…');
   await user.dialog.getByLabel('Path of the copy').fill('/copy');
