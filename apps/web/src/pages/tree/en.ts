@@ -211,7 +211,7 @@ export const en = {
   'quota.above': ({ path }) =>
     `The quota is set on the ancestor ${path}. ZooKeeper does not allow another quota below it.`,
   'quota.note':
-    'Members only log a warning for a write over a soft limit. They refuse a write over a hard limit if they run with enforceQuota=true.',
+    'Members with enforceQuota=true reject a write over a hard limit and log a warning for a write over a soft limit. Without that setting, ZooKeeper 3.7 and later do neither.',
   'quota.nodes': 'Znodes',
   'quota.bytes': 'Data size',
   'quota.soft': ({ n }) => `soft limit ${n}`,

@@ -195,7 +195,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'quota.none': '此处及上级均无配额。',
   'quota.here': '配额设在此节点。',
   'quota.above': ({ path }) => `配额设在上级节点 ${path}。ZooKeeper 不允许在其下再设配额。`,
-  'quota.note': '超过软限制时成员只记录警告；超过硬限制时，若 enforceQuota=true 则拒绝写入。',
+  'quota.note':
+    '设置了 enforceQuota=true 的成员会拒绝超过硬限制的写入，并对超过软限制的写入记录警告。未设置时，ZooKeeper 3.7 及以上版本既不拒绝，也不记录。',
   'quota.nodes': '节点',
   'quota.bytes': '数据大小',
   'quota.soft': ({ n }) => `软限制 ${n}`,
