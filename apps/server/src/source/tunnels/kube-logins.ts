@@ -79,9 +79,7 @@ class KubeLogins {
     await this.#enqueue(request, account, () => this.#checkLogin(request, account));
     if (account.fastestMs !== null) return command({ signal, pluginMs: account.fastestMs });
     return this.#enqueue(request, account, () =>
-      this.#follow(request, account, null, (run) =>
-        command({ signal: AbortSignal.any([signal, run.signal]), onErrors: run.onErrors, pluginMs: null }),
-      ),
+      this.#follow(request, account, null, (run) => runWithPlugin(command, run, signal)),
     );
   }
 
@@ -148,7 +146,7 @@ class KubeLogins {
     if (run.signal.aborted) throw recordFailure(run, account, request.at);
     account.checkedAtMs = performance.now();
     const tookMs = account.checkedAtMs - startedAtMs;
-    if (!run.isWaiting && tookMs < PLUGIN_MAX_MS)
+    if (!run.isWaiting && !request.signal.aborted && tookMs < PLUGIN_MAX_MS)
       account.fastestMs = Math.min(account.fastestMs ?? tookMs, tookMs);
     this.#notify();
     return result;
@@ -160,6 +158,16 @@ class KubeLogins {
 }
 
 export const kubeLogins: KubeLogins = new KubeLogins();
+
+/** Runs a command whose plugin may prompt. While a person is logging in, `signal` stops it only after the login. */
+function runWithPlugin<T>(command: Command<T>, run: PluginRun, signal: AbortSignal): Promise<T> {
+  const abort = new AbortController();
+  const stop = (): void => abort.abort();
+  addAbortListener(run.signal, stop);
+  const result = command({ signal: abort.signal, onErrors: run.onErrors, pluginMs: null });
+  addAbortListener(signal, () => (run.isWaiting ? void result.then(stop, stop) : stop()));
+  return result;
+}
 
 /** A plugin that found no network has not bothered anybody, so only that failure is retried automatically. */
 function recordFailure(run: PluginRun, account: Account, at: string): Error {
