@@ -4,14 +4,10 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { DashboardClient } from '../../../e2e/harness/dashboard-client.ts';
-import {
-  freshDirectory,
-  type RunningServer,
-  startServer,
-  vivariumCommand,
-} from '../../../e2e/harness/index.ts';
+import { freshDirectory, type RunningServer, startServer } from '../../../e2e/harness/index.ts';
 import { kubectlStandIn, LOGIN_PROMPT, LoginPlugin } from '../../../e2e/harness/kubectl.ts';
 import { Vivarium } from '../../../e2e/harness/vivarium-up.ts';
+import { launcher } from './built.ts';
 
 let server: RunningServer;
 beforeAll(async () => {
@@ -24,7 +20,7 @@ function start(args: string[], options: { plugin?: LoginPlugin; namespace?: stri
     ...process.env,
     ...kubectlStandIn({ podAddress: '127.0.0.1', clientPort: server.port, ...options }),
   };
-  const child = spawn(vivariumCommand.file, [...vivariumCommand.args, ...args, '--admin-port', '0'], { env });
+  const child = spawn(process.execPath, [launcher, ...args, '--admin-port', '0'], { env });
   onTestFinished(() => void child.kill('SIGKILL'));
   const command = { child, stderr: '', exitCode: once(child, 'close').then(([code]) => code) };
   child.stderr.on('data', (text) => {
