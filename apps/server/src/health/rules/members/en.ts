@@ -2,6 +2,7 @@ import { count, many, span, type Wording } from '@vivarium/base';
 import { enStates, neededOf, type SeenCause, type StateName, stateClause } from '@vivarium/timeline';
 import type { Stall } from '../../facts/stalls.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
+import { proxyEn } from './proxy-en.ts';
 
 const STATUS = 'srvr of each member';
 const CHECK_DNS =
@@ -335,28 +336,7 @@ export const en = {
       fix: `The newest release on Vivarium’s list of ${LISTED_IN} is ${LATEST}, or ${LATEST_OF_3_9} without Java 17; there may be a later one. Read its release notes, and Apache’s Upgrade FAQ: from 3.4 and 3.5, an upgrade can need further steps.`,
     }),
   },
-  proxyDown: {
-    title: 'The proxy works',
-    finishLogin: 'Complete the login. Its prompt is in the terminal that runs Vivarium.',
-    tunnel: (at: string, why: string, isLogin: boolean): Wording => ({
-      text: `Vivarium has no tunnel to ${at}`,
-      evidence: `A poll failed: ${why}.`,
-      source: 'Vivarium’s own connection',
-      consequence: 'Nothing is known about the members behind it. Their clients may be unaffected.',
-      fix: isLogin
-        ? 'Renew the login, and press Retry. A team’s server tries again when its file changes.'
-        : 'Remove that cause. Vivarium reconnects by itself.',
-    }),
-    found: (at: string, why: string, isLogin: boolean): Wording => ({
-      text: `Vivarium cannot use the SOCKS proxy ${at}`,
-      evidence: `The last poll failed: ${why}.`,
-      source: 'Vivarium’s own connection',
-      consequence: 'Nothing is known about the members behind it. Their clients may be unaffected.',
-      fix: isLogin
-        ? 'Correct the user name and the password of the proxy.'
-        : 'Check its address, and whether the proxy or the "ssh -D" tunnel runs. Vivarium reconnects by itself.',
-    }),
-  },
+  ...proxyEn,
   sharedAddress: {
     title: 'One address for each member',
     found: (address: string): Wording => ({
