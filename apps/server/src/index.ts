@@ -22,4 +22,5 @@ export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';
 export { type AccessQuestion, explainAccess } from './main/team/explain-access.ts';
 export { serveTeam, type TeamOptions, type TeamServer } from './main/team/serve-team.ts';
 export { readTeamFile } from './main/team/team-file.ts';
+export { discoveringChoice } from './source/ensemble/discovering-choice.ts';
 export { openTunnel } from './source/tunnels/tunnels.ts';

@@ -4,7 +4,9 @@ import {
   setRequestBytes,
   ZooKeeper,
   ZooKeeperError,
+  type ZooKeeperOptions,
 } from '@vivarium/client';
+import { discoveringChoice } from '@vivarium/server';
 
 const MARSHALLING_ERROR = -5;
 const DEFAULT_MAX_BUFFER = 1_048_575;
@@ -13,6 +15,10 @@ const REPLY_BYTES = 88;
 
 /** Refuses a value that is too large for the servers, which would only close the connection. */
 export class SizeCheckedClient extends ZooKeeper {
+  constructor(connectString: string, options: ZooKeeperOptions) {
+    super(connectString, { ...options, serverChoice: discoveringChoice({ connectString, options }) });
+  }
+
   override async create(...call: Parameters<ZooKeeper['create']>): ReturnType<ZooKeeper['create']> {
     const [path, data, options] = call;
     const { acl, ttlMs } = typeof options === 'object' ? options : {};
@@ -29,7 +35,7 @@ export class SizeCheckedClient extends ZooKeeper {
   }
 
   async #check(path: string, bytes: number, valueBytes: number): Promise<void> {
-    const { fits, uncheckedMembers } = await checkRequest(this, bytes);
+    const { fits, uncheckedMembers, refusedBy } = await checkRequest(this, bytes);
     if (fits) {
       if (uncheckedMembers.length > 0)
         process.stderr.write(
@@ -42,8 +48,10 @@ export class SizeCheckedClient extends ZooKeeper {
         );
       return;
     }
+    const limit =
+      refusedBy === undefined ? 'jute.maxbuffer, or the limit of 32 MiB' : `jute.maxbuffer on ${refusedBy}`;
     // The shell prints only the code of an error, as zkCli.sh does.
-    process.stderr.write(`A request of ${bytes} bytes exceeds jute.maxbuffer, or the limit of 32 MiB.\n`);
+    process.stderr.write(`A request of ${bytes} bytes exceeds ${limit}.\n`);
     throw new ZooKeeperError(MARSHALLING_ERROR, path);
   }
 }

@@ -13,6 +13,8 @@ const UNLISTED_MEMBERS = 'server.*';
 export interface RequestCheck {
   /** False if the client or a server refuses the size. */
   readonly fits: boolean;
+  /** The address of the first member that refused, if the members were asked. */
+  readonly refusedBy?: string;
   /** For a request that fits, but exceeds ZooKeeper's default limit: the members whose limit is unknown. */
   readonly uncheckedMembers: readonly string[];
 }
@@ -79,7 +81,7 @@ class RequestLimit {
     // One at a time, because trials that share a slow link would time out, which looks like a refusal.
     for (const server of servers) {
       const result = await this.#limitOf(server).check(bytes, (size) => tryServer(server, size));
-      if (result.outcome === 'refused') return TOO_LARGE;
+      if (result.outcome === 'refused') return { ...TOO_LARGE, refusedBy: server.address };
       if (result.outcome === 'accepted') accepted.set(server.address, result.idByte);
     }
     if (!accepted.has(this.#client.peer?.address) && !(await this.checkOwnServer(bytes)).fits)

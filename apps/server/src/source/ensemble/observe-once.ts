@@ -1,6 +1,6 @@
 import { formatEndpoint, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { SpareAddress } from '@vivarium/contract';
-import { type Answer, type Ask, EnsembleObserver } from '@vivarium/observe';
+import { type Answer, type Ask, EnsembleObserver, type PolledMember } from '@vivarium/observe';
 import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { reporterTo } from './event-reporter.ts';
@@ -15,6 +15,8 @@ const ANSWERS_MS = 6_000;
 const ATTEMPTS_MIN = 3;
 
 export interface ObservedOnce extends EnsembleView {
+  /** The given and the discovered addresses. */
+  readonly polledMembers: readonly PolledMember[];
   readonly spareAddresses: readonly SpareAddress[];
 }
 
@@ -46,7 +48,7 @@ export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnc
     observer.start();
     await polled(observer, isInSync);
     if (observer.view.members.every(({ failure }) => failure?.kind === 'refused'))
-      return { ...observer.view, spareAddresses };
+      return { ...observer.view, polledMembers: members, spareAddresses };
     // A session would wait for each silent address that it happens to try first.
     const first = members.find(({ id }) => id === observer.view.members.find(isInSync)?.id);
     if (first !== undefined && members.length > 1) {
@@ -60,7 +62,7 @@ export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnc
     await Promise.all([membership.refresh(), polled(observer)]);
     await membership.settled();
     await polled(observer);
-    return { ...observer.view, spareAddresses };
+    return { ...observer.view, polledMembers: members, spareAddresses };
   } finally {
     membership.stop();
     await Promise.all([observer.close(), session.close({ deadlineMs: CLOSE_MS })]);

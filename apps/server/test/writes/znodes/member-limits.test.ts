@@ -1,4 +1,6 @@
 // @module-tag ci
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { checkRequest, ZooKeeper } from '@vivarium/client';
 import {
   CONFIRMED_MEMBERS_HEADER,
@@ -11,6 +13,7 @@ import {
 import { hex64 } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Ensemble, startEnsemble } from '../../../../../e2e/harness/ensemble.ts';
+import { run, vivariumCommand } from '../../../../../e2e/harness/index.ts';
 import { until } from '../../../../../e2e/harness/until.ts';
 import { freshDirectory } from '../../../../../e2e/harness/work-directory.ts';
 import { requirePackages, USUAL_PACKAGES } from '../../../../../e2e/interop/debian-packages.ts';
@@ -100,6 +103,16 @@ it('needs no confirmation if every member accepts the size, and warns about Java
 it('names the configured members that a plain client has no address for', async () => {
   const uncheckedMembers = ['server.1 (127.0.0.1)', 'server.2 (127.0.0.1)'];
   expect(await checkRequest(zk, LARGE.length)).toEqual({ fits: true, uncheckedMembers });
+});
+
+it('the command line asks the members that it discovers, and names the one that refuses', async () => {
+  const input = join(freshDirectory('input'), 'value');
+  writeFileSync(input, Buffer.alloc(3_000_000));
+  await zk.create('/cli', 'small');
+  const args = ['cli', '-server', ensemble.member(3).server.address, '--input', input, 'set', '/cli'];
+  const { code, stderr } = await run(vivariumCommand.file, [...vivariumCommand.args, ...args]);
+  expect(stderr).toContain(`exceeds jute.maxbuffer on ${low}`);
+  expect([code, (await zk.exists('/cli'))?.dataLength]).toEqual([1, 5]);
 });
 
 describe('while a member is down', () => {
