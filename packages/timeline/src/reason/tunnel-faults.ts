@@ -16,10 +16,11 @@ export const enTunnelFaults = {
   kubeMissing: () => 'the program kubectl was not found; install it, and put it on the PATH',
   kubeContext: (at) =>
     `kubectl has no context for ${at}; choose one that “kubectl config get-contexts” lists`,
-  kubeLogin: (at) => `kubectl has no valid login for ${at}; log in to the cluster again, and then retry`,
+  kubeLogin: (at) =>
+    `kubectl has no valid login for ${at}; retry to start a new login, or log in with your cluster’s own tool first`,
   kubeLoginWaiting: (at) => `kubectl is waiting for a login before it can reach ${at}`,
   kubeForbidden: (at) =>
-    `your Kubernetes login lacks a right for ${at}; ask the cluster’s administrator for it`,
+    `your Kubernetes login lacks a right for ${at}; check the namespace, or ask the cluster’s administrator`,
   kubeNotFound: (at) =>
     `there is no Service or StatefulSet ${at}; check the namespace, the name and the context`,
   kubeNoPods: (at) => `${at} has no pods; check its replicas and its selector`,

@@ -82,6 +82,7 @@ export const en = {
   add: 'Test and add',
   testing: 'Testing…',
   save: 'Save',
+  'notSaved.login': 'Submit the form again after you have logged in.',
   'notSaved.tunnel': 'Nothing was saved.',
   'notSaved.failed': 'Nothing was saved, because no server passed all tests.',
   'notSaved.foreign': ({ addresses }) =>

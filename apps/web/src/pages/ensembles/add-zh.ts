@@ -80,6 +80,7 @@ export const zh: Record<keyof typeof en, Message> = {
   add: '测试并添加',
   testing: '测试中…',
   save: '保存',
+  'notSaved.login': '请在登录完成后再次提交。',
   'notSaved.tunnel': '未保存。',
   'notSaved.failed': '没有服务器通过全部测试，因此未保存。',
   'notSaved.foreign': ({ addresses }) =>

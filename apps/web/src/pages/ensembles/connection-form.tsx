@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { AddEnsembleResult, ReadConnectionResult, SavedConnection } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
 import { useState } from 'react';
-import { readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
+import { isLoginPending, readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
@@ -47,7 +47,11 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   const { submit, isPending, data: result, fault, reset } = useSubmit(saveEnsembleMutation);
   const save = (trusted: string[]): void =>
     void submit(saved === undefined ? bodyOf(sent) : { ...bodyOf(sent), name: saved.name, keep, trusted }, {
-      onSuccess: ({ name }) => name !== null && location.assign(pageAddress(`/c/${name}`)),
+      onSuccess({ name }) {
+        if (name !== null) location.assign(pageAddress(`/c/${name}`));
+        // The test may have started a new login.
+        else if (fields.route === 'kube') kube.refresh();
+      },
     });
   const isBusy = isPending || typeof result?.name === 'string';
   return (
@@ -177,7 +181,8 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
         {refusal?.kind === 'mistake' ? at('notSaved.mistake', { text: refusal.text }) : null}
         {refusal?.kind === 'tunnel' ? (
           <>
-            {at('notSaved.tunnel')} <TunnelProblem {...refusal} />
+            {at('notSaved.tunnel')}{' '}
+            {isLoginPending(refusal.reason) ? at('notSaved.login') : <TunnelProblem {...refusal} />}
           </>
         ) : null}
       </p>

@@ -35,6 +35,7 @@ export function useKubeChoices(fields: ConnectionFields) {
     namespaces: (listing.data ?? initial.data)?.namespaces ?? [],
     found,
     error: listing.error,
+    refresh: () => void listing.refetch(),
     reload: () =>
       void queries.prefetchQuery({ ...kubeChoicesQuery({ context, namespace }, true), staleTime: 0 }),
     chosen: {

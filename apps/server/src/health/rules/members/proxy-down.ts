@@ -22,7 +22,7 @@ export const proxyDown = defineRule({
         why[language],
         failure.fault === 'login',
       );
-      return failure.tunnel === 'kubeLoginWaiting' ? { ...wording, fix: t.finishLogin } : wording;
+      return failure.tunnel === 'kubeLoginWaiting' ? { ...wording, ...t.pendingLogin } : wording;
     });
     return {
       found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, words }],

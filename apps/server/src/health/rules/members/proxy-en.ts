@@ -3,7 +3,10 @@ import type { Wording } from '@vivarium/base';
 export const proxyEn = {
   proxyDown: {
     title: 'The proxy works',
-    finishLogin: 'Complete the login. Its prompt is in the terminal that runs Vivarium.',
+    pendingLogin: {
+      text: 'kubectl is waiting for a login',
+      fix: 'Follow the login prompt. If the page does not show it, look in the terminal that runs Vivarium.',
+    },
     tunnel: (at: string, why: string, isLogin: boolean): Wording => ({
       text: `Vivarium has no tunnel to ${at}`,
       evidence: `A poll failed: ${why}.`,

@@ -3,7 +3,10 @@ import type { proxyEn } from './proxy-en.ts';
 export const proxyZh: typeof proxyEn = {
   proxyDown: {
     title: '代理可用',
-    finishLogin: '请完成登录。登录提示在运行 Vivarium 的终端里。',
+    pendingLogin: {
+      text: 'kubectl 正在等待登录',
+      fix: '请按提示完成登录。如果页面上没有提示，请查看运行 Vivarium 的终端。',
+    },
     tunnel: (at, why, isLogin) => ({
       text: `Vivarium 到 ${at} 的隧道不通`,
       evidence: `轮询失败：${why}。`,
