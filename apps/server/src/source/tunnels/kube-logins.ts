@@ -12,6 +12,10 @@ const FRESH_FACTOR = 2;
 const PLUGIN_MAX_MS = 8_000;
 /** So is one that takes this much longer than usual. It is less than a poll's timeout, which would blame the member, ms. */
 const PLUGIN_DELAY_MS = 3_500;
+/** Without a request timeout, kubectl still gives up on a dead connection within this time, ms. */
+const NETWORK_MAX_MS = 50_000;
+/** The plugin could not even reach its provider. */
+const NOT_CONNECTED = /dial tcp|name resolution|Could not connect to the endpoint/;
 
 export interface LoginRequest {
   readonly context: KubeContext;
@@ -79,7 +83,7 @@ class KubeLogins {
     await this.#enqueue(request, account, () => this.#checkLogin(request, account));
     if (account.fastestMs !== null) return command({ signal, pluginMs: account.fastestMs });
     return this.#enqueue(request, account, () =>
-      this.#follow(request, account, null, (run) => runWithPlugin(command, run, signal)),
+      this.#follow(request, account, NETWORK_MAX_MS, (run) => runWithPlugin(command, run, signal)),
     );
   }
 
@@ -127,7 +131,7 @@ class KubeLogins {
   async #follow<T>(
     request: LoginRequest,
     account: Account,
-    silentMs: number | null,
+    silentMs: number,
     start: (run: PluginRun) => Promise<T>,
   ): Promise<T> {
     const startedAtMs = performance.now();
@@ -172,7 +176,8 @@ function runWithPlugin<T>(command: Command<T>, run: PluginRun, signal: AbortSign
 /** A plugin that found no network has not bothered anybody, so only that failure is retried automatically. */
 function recordFailure(run: PluginRun, account: Account, at: string): Error {
   const failure = kubectlFailure({ errors: run.errors, isMissing: false }, at);
-  if (isUnreachable(failure) && !(run.isWaiting && run.hasPrintedUrl)) return failure;
+  const mayHavePrompted = run.isWaiting && (run.hasPrintedUrl || !NOT_CONNECTED.test(run.errors));
+  if (isUnreachable(failure) && !mayHavePrompted) return failure;
   // The plugin's own message usually says how to log in.
   if (!run.isWaiting) process.stderr.write(pluginOutput(run.errors));
   account.failure = PLUGIN_FAILED.exec(run.errors)?.[0] ?? '';

@@ -15,8 +15,8 @@ interface PluginRunOptions {
   readonly context: string;
   /** Whether the local user can see the prompt on a dashboard. */
   readonly hasDashboard: boolean;
-  /** How long the plugin may run without a word before it counts as waiting for a person; null for any time. */
-  readonly silentMs: number | null;
+  /** How long the plugin may run without a word before it counts as waiting for a person. */
+  readonly silentMs: number;
   readonly onWait: () => void;
 }
 
@@ -33,7 +33,7 @@ export class PluginRun {
 
   constructor(options: PluginRunOptions) {
     this.#options = options;
-    if (options.silentMs !== null) this.#schedule(() => this.#startWaiting(), options.silentMs);
+    this.#schedule(() => this.#startWaiting(), options.silentMs);
   }
 
   get context(): string {

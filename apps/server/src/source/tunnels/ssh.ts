@@ -66,11 +66,11 @@ export class SshTransport implements Transport {
     const { signal } = attempt;
     // While `vivarium cli` reads keys, it would take a password for a command.
     const usesTerminal = isatty(0) ? !process.stdin.isRaw : isatty(2);
-    const options = optionsFor(await this.#readSettings(signal), usesTerminal).flatMap((each) => [
-      '-o',
-      each,
-    ]);
-    const socket = this.#needsPort ? null : await reservePrivateSocket();
+    const settings = await this.#readSettings(signal);
+    const options = optionsFor(settings, usesTerminal).flatMap((each) => ['-o', each]);
+    // A program that only imitates OpenSSH's flags may not support Unix sockets.
+    const canUseSocket = !this.#needsPort && /^streamlocalbind/m.test(settings);
+    const socket = canUseSocket ? await reservePrivateSocket() : null;
     const proxy = { host: LOOPBACK, port: socket === null ? await freePort() : 0, socketPath: socket?.path };
     const args = ['-N', '-D', socket?.path ?? formatEndpoint(proxy), ...options, ...this.#destination];
     let isListening = false;
