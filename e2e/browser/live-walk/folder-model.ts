@@ -4,7 +4,8 @@ import type { ZooKeeper } from '@vivarium/client';
 /** More rows than a laptop shows. */
 const ROWS = 24;
 const LONG = `jdbc:mysql://orders-db.internal.example.com:3306/orders?${'useUnicode=true&'.repeat(7)}id=`;
-const PREFIXES = ['', LONG, '', 'first line\nsecond line\n', LONG, ''];
+/** Every typed word begins with `v`, so typing over that value passes through the stored text. */
+const VALUES = ['300', LONG, 'v', 'first line\nsecond line\nthird line', LONG, 'INFO'];
 
 /** What one folder must contain, and which changes the user has not saved. Also writes there as another client. */
 export class FolderModel {
@@ -38,14 +39,14 @@ export class FolderModel {
   async populate(): Promise<void> {
     await this.#client.create(this.path);
     await Promise.all(
-      Array.from({ length: ROWS }, (_, nth) => this.create(String(nth), PREFIXES[nth % PREFIXES.length])),
+      Array.from({ length: ROWS }, (_, nth) => this.create(String(nth), VALUES[nth % VALUES.length])),
     );
   }
 
   /** By default, the new row sorts near the top. */
-  async create(suffix = `0-${this.nextWord()}`, valuePrefix = ''): Promise<void> {
+  async create(suffix = `0-${this.nextWord()}`, value = this.nextWord()): Promise<void> {
     const name = this.prefix + suffix;
-    this.recordWrite(name, valuePrefix + this.nextWord());
+    this.recordWrite(name, value);
     await this.#client.create(`${this.path}/${name}`, this.valueOf(name));
   }
 
