@@ -36,7 +36,11 @@ export async function loseTheSite(report: SuiteReport, { s3File, objects }: Buck
   await tool('age-keygen', '-o', key);
   const recipient = (await tool('age-keygen', '-y', key)).trim();
   await installApacheVersion(NEWEST_APACHE);
-  const ensemble = await startEnsemble({ members: [APACHE, APACHE, APACHE], label: 'lost-site' });
+  const ensemble = await startEnsemble({
+    members: [APACHE, APACHE, APACHE],
+    config: { '4lw.commands.whitelist': 'srvr' },
+    label: 'lost-site',
+  });
   const stops: (() => Promise<unknown>)[] = [() => ensemble.end()];
   try {
     const client = await connect(ensemble.address);

@@ -39,7 +39,7 @@ async function backUpApache(report: SuiteReport): Promise<void> {
   };
   const ensemble = await startEnsemble({
     members: [APACHE, APACHE, APACHE],
-    config: { maxSessionTimeout: '120000' },
+    config: { maxSessionTimeout: '120000', '4lw.commands.whitelist': 'srvr' },
     configOf: (sid) => (sid === 1 ? admin : {}),
     label: 'backups',
   });

@@ -43,7 +43,11 @@ export const restoreSuite: Suite = {
   tag: 'ci',
   async run(report) {
     await Promise.all([NEWEST_APACHE, '3.4.14'].map(installApacheVersion));
-    const ensemble = await startEnsemble({ members: [APACHE, APACHE, APACHE], label: 'restore' });
+    const ensemble = await startEnsemble({
+      members: [APACHE, APACHE, APACHE],
+      config: { '4lw.commands.whitelist': 'srvr' },
+      label: 'restore',
+    });
     const stops: (() => Promise<unknown>)[] = [() => ensemble.end()];
     try {
       await incident(report, ensemble, stops);
