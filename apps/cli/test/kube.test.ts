@@ -49,6 +49,13 @@ it('stops waiting for a kubectl login at Ctrl+C', async () => {
   expect(command.stderr).toContain('interrupted');
 });
 
+it('stops vivarium compare at Ctrl+C during a kubectl login', async () => {
+  const { command } = await startLogin('compare', freshDirectory('backup'));
+  command.child.kill('SIGINT');
+  await expect.poll(() => command.stderr).toContain('interrupted');
+  expect(await command.exitCode).not.toBe(0);
+});
+
 it('serves the page during a kubectl login, and repeats a failed login only when asked', async () => {
   const data = freshDirectory('up');
   const { plugin, command } = await startLogin('up', '--port', '0', '--data', data);

@@ -38,7 +38,9 @@ export async function compareCopies({
   print,
   signal,
 }: CompareOptions): Promise<Outcome[]> {
-  const external = await connectedEnsemble(connection, (warning) => print(`Warning: ${warning}`));
+  const external = await connectedEnsemble({ ...connection, signal }, (warning) =>
+    print(`Warning: ${warning}`),
+  );
   if (external === null || external.clients.chroot !== '')
     throw new ConfigError('name the ensemble with --connect or --connect-config, without a chroot');
   const outcomes: Outcome[] = [];

@@ -7,6 +7,7 @@ import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts'
 import { kubeLogins } from './kube-logins.ts';
 import { Kubectl } from './kubectl.ts';
 import type { Service } from './manifests.ts';
+import { resetKubeTunnels } from './tunnels.ts';
 
 const ALL_MS = 45_000;
 
@@ -20,7 +21,10 @@ export async function kubeChoices({ retryLogin = true, ...asked }: KubeChoicesBo
     const context = findContext(config, choices.context, choices.context || 'Kubernetes');
     choices.namespace ||= context.namespace;
     if (asked.context === '' || !isKubeName(choices.namespace)) return choices;
-    if (retryLogin) kubeLogins.allowRetry(context);
+    if (retryLogin) {
+      kubeLogins.allowRetry(context);
+      resetKubeTunnels(context.name);
+    }
     return { ...choices, ...(await askCluster(context, choices.namespace)) };
   } catch (error) {
     if (!isTunnelFailure(error)) throw error;

@@ -57,3 +57,9 @@ export async function openTunnel(
     connectString: formatConnectString({ hosts, chroot: parseConnectString(connectString).chroot }),
   };
 }
+
+/** Lets the tunnels of a kubectl context start again after a failed login. Call it only when a person asks. */
+export function resetKubeTunnels(context: string): void {
+  for (const tunnel of tunnels.values())
+    if (tunnel.kubeTarget?.context === context && tunnel.failure?.reason.fault === 'login') tunnel.reset();
+}

@@ -17,7 +17,7 @@ export function LoginPrompt(): ReactNode {
   const { submit, isPending, fault } = useSubmit(cancelKubeLoginMutation);
   if (!login) return null;
   return (
-    <div className={css.prompt} data-testid="login-prompt">
+    <div ref={scrollIntoView} className={css.prompt} data-testid="login-prompt">
       <p>
         <b>{t('login.title', { context: login.context })}</b> {linkify(login.prompt || t('login.silent'))}
       </p>
@@ -27,6 +27,11 @@ export function LoginPrompt(): ReactNode {
       <FaultNote fault={fault} />
     </div>
   );
+}
+
+/** A login can start from a button at the far end of a form. */
+function scrollIntoView(prompt: HTMLElement | null): void {
+  prompt?.scrollIntoView({ block: 'nearest' });
 }
 
 function linkify(text: string): ReactNode[] {
