@@ -67,6 +67,7 @@ export class PageBench {
     report({ link: { state: 'live' }, ensemble: ensemble(), guard: OPEN });
     onTestFinished(() => {
       cleanup();
+      this.queries.clear();
       // With no view left, this empties the store of znodes.
       changes.tell({ kind: 'reread' });
       savingDrafts.set(new Map());

@@ -1,10 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useState } from 'react';
-import { nodeExists, nodeQuery } from '../../shared/api/tree.ts';
+import { nodeExists } from '../../shared/api/tree.ts';
 import { nameOf, parentOf, readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { lastTreePlace } from '../../shared/stores/last-tree-place.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
+import { useNode } from '../../shared/stores/use-node.ts';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -51,7 +51,7 @@ function Resume(): null {
 function LiveTreePage() {
   const tree = useTree();
   const { path, search, go } = usePlace();
-  const { data: node } = useQuery(nodeQuery(path));
+  const { data: node } = useNode(path);
   useLiveNode(path);
   const { copy = '', source, target = '' } = search;
   useEffect(() => {

@@ -1,3 +1,4 @@
+import { statOf } from '../../shared/stores/known.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { say } from '../../shared/ui/toast.ts';
@@ -10,7 +11,7 @@ export function useExpandItems(path: string): MenuItem[] {
   const nt = useNodeTexts();
   const tree = useTree();
   const { go } = usePlace();
-  if (tree.model.node(path)?.stat?.numChildren === 0) return [];
+  if (statOf(tree.model.node(path))?.numChildren === 0) return [];
   const run = async (): Promise<void> => {
     // A search hides the branches, and a row of the table may have none yet.
     await go({ ...NO_SEARCH, path }, true);

@@ -14,6 +14,7 @@ import {
   type SetBody,
 } from '@vivarium/contract';
 import { parentOf } from '../path.ts';
+import { znodes } from '../stores/znodes.ts';
 import type { Query } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
@@ -60,13 +61,26 @@ export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<re
 export const fetchMatches = (body: MatchesBody, signal?: AbortSignal) =>
   post('/api/tree/matches', body, signal);
 
-/** A znode of the live tree. The WebSocket reports its changes only while it is shown, so it is not kept longer. */
+/** Reads a znode of the live tree into the store. The query holds only the load state; `useNode` returns both. */
 export const nodeQuery = (path: string) =>
   queryOptions({
     queryKey: [...NODES, path],
-    queryFn: ({ signal }) => fetchNode(path, null, signal),
+    async queryFn({ signal }) {
+      const requestedAt = znodes.clock;
+      const node = await fetchNode(path, null, signal);
+      signal.throwIfAborted();
+      znodes.recordNode(path, node, requestedAt);
+      return true;
+    },
     gcTime: 0,
   });
+
+/** The WebSocket reports a whole value only while it is shown, so the store keeps it no longer than its query. */
+export function releaseClosedNodes(queries: QueryClient): void {
+  queries.getQueryCache().subscribe(({ type, query: { queryKey } }) => {
+    if (type === 'removed' && queryKey[0] === NODES[0]) znodes.releaseNode(queryKey[1]);
+  });
+}
 
 /** Starts `nodeQuery` before its page is rendered, and keeps the result until the returned function is called. */
 export function readNodeAhead(queries: QueryClient, path: string): () => void {
@@ -113,7 +127,8 @@ export const largestNodesQuery = queryOptions({
 });
 
 export function cacheNode(queries: QueryClient, path: string, node: NodeView): void {
-  queries.setQueryData(nodeQuery(path).queryKey, node);
+  znodes.recordNode(path, node);
+  queries.setQueryData(nodeQuery(path).queryKey, true);
 }
 
 export const invalidateNode = (queries: QueryClient, path: string) =>
@@ -135,15 +150,14 @@ export const setDataMutation = mutationOptions({
   mutationFn: (body: SetBody) => post('/api/tree/set', body),
   onSuccess: ({ stat }, { path, data, isNull }, _, { client }) => {
     // The WebSocket may have reported a later write before this answer arrived.
-    client.setQueryData(nodeQuery(path).queryKey, (now) =>
-      now === undefined || isNewerStat(now.stat, stat)
-        ? now
-        : { ...now, data, isNull: isNull === true && data === '', stat },
-    );
+    const now = znodes.node(path);
+    if (now === undefined || isNewerStat(now.stat, stat)) znodes.record([[path, { stat }]]);
+    else cacheNode(client, path, { ...now, data, isNull: isNull === true && data === '', stat });
   },
   onError: (error, { path }, _, { client }) => {
     const { current, code } = faultOf(error);
-    if (current) cacheNode(client, path, current);
+    if (current && client.getQueryState(nodeQuery(path).queryKey)) cacheNode(client, path, current);
+    else if (current) znodes.record([[path, { stat: current.stat }]]);
     else if (code === 'UNKNOWN_OUTCOME' || code === 'PROXY_TIMEOUT') void invalidateNode(client, path);
   },
 });

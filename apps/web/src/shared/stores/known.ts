@@ -1,12 +1,13 @@
 import type { ChildRow, Fault, StatView } from '@vivarium/contract';
 import { nameOf } from '../path.ts';
+import type { ZnodeEntry } from './znodes.ts';
 
 export type Mark = 'created' | 'changed' | 'deleted';
 
 /** A znode that the tree view has loaded. */
 export interface Known {
   readonly path: string;
-  stat: StatView | null;
+  readonly entry: Readonly<ZnodeEntry>;
   /** Set for a znode that only an event has named. Its stat is read when it comes into view. */
   isUnread: boolean;
   /** When viewing a past tree: how the znode has changed since. */
@@ -26,6 +27,8 @@ export interface Known {
   open: boolean;
   loading: boolean;
   fault: Fault | null;
+  /** The ACL version at the time of `fault`. Another ACL may allow the read. */
+  faultAversion: number | undefined;
   /** Cached row object of this znode, reused while nothing changes. */
   row: NodeRow | null;
   /** Index of the cached row in the list of rows; may be outdated. */
@@ -64,6 +67,11 @@ export interface NoteRow {
 
 export type Row = NodeRow | NoteRow;
 
+/** Returns the stat to draw. While a new znode is unread, the store may still have that of its predecessor. */
+export function statOf(node: Readonly<Known> | undefined): StatView | null {
+  return node === undefined || node.isUnread ? null : node.entry.lastStat;
+}
+
 /** Returns the number of children that have not been fetched. */
 export function unlistedOf({ more, total, names }: Readonly<Known>): number {
   return more ? Math.max(0, total - (names?.length ?? 0)) : 0;
@@ -71,8 +79,9 @@ export function unlistedOf({ more, total, names }: Readonly<Known>): number {
 
 /** Returns the existing row if nothing has changed, so that components can compare it by identity. */
 export function rowOf(node: Known, depth: number, position: number, setSize: number): NodeRow {
-  const { path, stat, since, mark, open, row } = node;
-  const loading = node.loading || (node.isUnread && stat === null);
+  const { path, since, mark, open, row } = node;
+  const stat = statOf(node);
+  const loading = node.loading || node.isUnread;
   const isSame =
     row !== null &&
     row.stat === stat &&
@@ -89,10 +98,10 @@ export function rowOf(node: Known, depth: number, position: number, setSize: num
   return node.row;
 }
 
-export function blank(path: string): Known {
+export function blank(path: string, entry: Readonly<ZnodeEntry>): Known {
   return {
     path,
-    stat: null,
+    entry,
     isUnread: false,
     since: undefined,
     mark: null,
@@ -105,6 +114,7 @@ export function blank(path: string): Known {
     open: path === '/',
     loading: false,
     fault: null,
+    faultAversion: undefined,
     row: null,
     at: -1,
   };

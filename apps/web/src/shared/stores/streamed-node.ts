@@ -1,19 +1,16 @@
-import type { UseQueryResult } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { useMemo, useRef } from 'react';
 import { base64OfBytes, bytesOfText } from '../wire/bytes.ts';
 import { faultOf } from '../wire/fault.ts';
 import { live, treeAsOfMs, useLive } from './live.ts';
+import type { NodeResult } from './use-node.ts';
 import { useZnode, wholeText } from './znodes.ts';
 
 /**
  * Returns the result of a znode's read, and until then what the stream has sent. That stays beside the error of a failed
  * read, because the user may be editing it. With a null `path`, only the read counts.
  */
-export function useEarliestNode(
-  path: string | null,
-  { data, error }: UseQueryResult<NodeView>,
-): NodeView | undefined {
+export function useEarliestNode(path: string | null, { data, error }: NodeResult): NodeView | undefined {
   const isDenied = error !== null && faultOf(error).code === 'NOAUTH';
   const awaitedPath = data === undefined && !isDenied ? path : null;
   const streamed = useStreamedNode(awaitedPath);

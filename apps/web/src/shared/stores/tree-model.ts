@@ -1,14 +1,15 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
-import { blank, type Known, type Mark, type NoteRow, type Row, rowOf, unlistedOf } from './known.ts';
+import { blank, type Known, type Mark, type NoteRow, type Row, rowOf, statOf, unlistedOf } from './known.ts';
+import { type ZnodeReport, ZnodeStore } from './znodes.ts';
 
 /** Sort order of children: by name, by creation (newest or oldest first), or by last data change (newest first). */
 export type ChildrenOrder = 'name' | 'newest' | 'oldest' | 'changed';
 
 /**
  * The loaded part of the znode tree as flat rows. It does no I/O and reads no clock: callers supply pages of children,
- * changes and timestamps.
+ * changes and timestamps. It keeps the structure, and the stats are in a `ZnodeStore`.
  */
 export class TreeModel {
   readonly #known = new Map<string, Known>();
@@ -20,8 +21,11 @@ export class TreeModel {
   #isTelling = false;
   #order: ChildrenOrder = 'name';
 
-  constructor() {
-    this.#known.set('/', blank('/'));
+  readonly #znodes: ZnodeStore;
+
+  constructor(znodes = new ZnodeStore()) {
+    this.#znodes = znodes;
+    this.#ensure('/');
   }
 
   subscribe = (listener: () => void): (() => void) => {
@@ -65,10 +69,13 @@ export class TreeModel {
   }
 
   /** Gives an unlisted znode a row below the fetched children of its parent. `found` is null if it does not exist. */
-  pin(path: string, found: Pick<ChildRow, 'stat' | 'since'> | null): void {
+  pin(path: string, found: Pick<ChildRow, 'stat' | 'since'> | null, requestedAt = Infinity): void {
     const name = nameOf(path);
     if (!this.isUnlisted(path)) return;
-    if (found !== null) this.#place(parentOf(path), { ...found, name }, false, 0);
+    if (found !== null) {
+      this.#znodes.record([[path, reportOf(found)]], requestedAt);
+      this.#place(parentOf(path), { ...found, name }, false, 0);
+    }
     this.#ensure(parentOf(path)).pinned = found === null ? null : name;
     this.#changed();
   }
@@ -113,16 +120,19 @@ export class TreeModel {
     const node = this.#ensure(path);
     node.loading = false;
     node.fault = fault;
+    node.faultAversion = statOf(node)?.aversion;
     this.#changed();
   }
 
   /** Adds a page of children, replacing the loaded names in the range that the page covers. Highlights changed rows. */
-  page(page: ChildrenPage, after: string | undefined, nowMs: number): void {
+  page(page: ChildrenPage, after: string | undefined, nowMs: number, requestedAt = Infinity): void {
     const node = this.#ensure(page.path);
     node.loading = false;
     node.fault = null;
-    node.stat = page.stat;
-    node.total = page.total;
+    this.#record(page, nowMs, requestedAt);
+    node.isUnread = false;
+    const stat = statOf(node);
+    node.total = stat && page.stat && isNewerStat(stat, page.stat) ? stat.numChildren : page.total;
     node.since = page.since;
     const before = node.names ?? [];
     const wasListed = node.names !== null;
@@ -164,8 +174,9 @@ export class TreeModel {
     if (!isListed && parent.pinned !== name) return;
     if (isListed && isNew) parent.names.splice(at, 0, name);
     const known = this.#known.get(path);
-    const node = known === undefined || known.mark === 'deleted' ? blank(path) : known;
-    node.isUnread = node.stat === null;
+    const node =
+      known === undefined || known.mark === 'deleted' ? blank(path, this.#znodes.entry(path)) : known;
+    node.isUnread = !node.entry.state?.stat;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
     if (isListed) parent.kids?.splice(at, isNew ? 0 : 1, node);
@@ -187,25 +198,20 @@ export class TreeModel {
     this.#redraw(node);
   }
 
-  stat(path: string, stat: StatView | null): void {
-    const node = this.#known.get(path);
-    if (node === undefined || stat === null) return;
-    if ((!node.more || stat.numChildren === node.total) && JSON.stringify(stat) === JSON.stringify(node.stat))
-      return;
-    node.stat = stat;
-    const isListedAnew = node.open && (node.names === null || (node.more && stat.numChildren !== node.total));
-    node.total = stat.numChildren;
-    if (isListedAnew) this.#changed();
-    else this.#redraw(node);
-  }
-
-  /** Notes that a znode may not be read. */
-  denied(path: string): void {
-    const node = this.#known.get(path);
-    if (node === undefined) return;
-    node.stat = null;
-    node.isUnread = false;
-    this.#redraw(node);
+  /** Redraws the znodes whose state has changed in the store. */
+  refresh(paths: Iterable<string> = this.#known.keys()): void {
+    for (const path of paths) {
+      const node = this.#known.get(path);
+      const { stat, isDenied } = node?.entry.state ?? {};
+      if (node === undefined || !(stat || isDenied)) continue;
+      const total = stat?.numChildren ?? node.total;
+      const isDrawn = !node.isUnread && node.row?.stat === stat;
+      const isListedAnew = node.open && (node.names === null || (node.more && total !== node.total));
+      node.isUnread = false;
+      node.total = total;
+      if (isListedAnew) this.#changed();
+      else if (!isDrawn) this.#redraw(node);
+    }
   }
 
   /** Whether `stat` shows that the listed children of a znode are outdated. */
@@ -213,12 +219,6 @@ export class TreeModel {
     const node = this.#known.get(path);
     if (!node?.names || node.loading || node.more || node.fault !== null) return false;
     return this.#kidsOf(node).filter(({ mark }) => mark !== 'deleted').length !== stat.numChildren;
-  }
-
-  /** Applies a stat that arrived while a request for children was in flight, unless the response had a newer stat. */
-  missedStat(path: string, stat: StatView | null): void {
-    const loaded = this.#known.get(path)?.stat ?? null;
-    if (stat !== null && (loaded === null || isNewerStat(stat, loaded))) this.stat(path, stat);
   }
 
   /** Clears expired change highlights. Returns when the next one expires; null if none are left. */
@@ -250,24 +250,34 @@ export class TreeModel {
   #ensure(path: string): Known {
     let node = this.#known.get(path);
     if (node === undefined) {
-      node = blank(path);
+      node = blank(path, this.#znodes.entry(path));
       this.#known.set(path, node);
     }
     return node;
   }
 
+  /** Passes the stats of a page to the store, and highlights the rows whose value has changed. */
+  #record(page: ChildrenPage, nowMs: number, requestedAt: number): void {
+    const reports = page.rows.map((row) => [joinPath(page.path, row.name), reportOf(row)] as const);
+    const nodes = this.#order === 'name' ? reports.flatMap(([path]) => this.#known.get(path) ?? []) : [];
+    const before = nodes.map((node) => statOf(node)?.mzxid);
+    this.#znodes.record([[page.path, reportOf(page)], ...reports], requestedAt);
+    for (const [index, node] of nodes.entries()) {
+      const mzxid = statOf(node)?.mzxid;
+      if (mzxid && before[index] && mzxid !== before[index]) this.#mark(node, 'changed', nowMs);
+    }
+  }
+
   #place(parent: string, row: ChildRow, isNews: boolean, nowMs: number): Known {
     const path = joinPath(parent, row.name);
     const known = this.#known.get(path);
-    const node = known ?? blank(path);
+    const node = known ?? blank(path, this.#znodes.entry(path));
     if (isNews && known === undefined) this.#mark(node, 'created', nowMs);
-    if (isNews && known?.stat && row.stat && known.stat.mzxid !== row.stat.mzxid)
-      this.#mark(node, 'changed', nowMs);
     if (node.mark === 'deleted' && row.stat !== null) {
       node.mark = null;
       this.#marked.delete(node);
     }
-    node.stat = row.stat;
+    node.isUnread = false;
     node.since = row.since;
     this.#known.set(path, node);
     return node;
@@ -386,7 +396,7 @@ export class TreeModel {
       rows.push({ kind, path: node.path, depth: depth + 1, left, fault: node.fault });
     };
     if (node.fault !== null) note('fault', 0);
-    else if (node.names === null) note('loading', node.stat?.numChildren ?? 0);
+    else if (node.names === null) note('loading', statOf(node)?.numChildren ?? 0);
     const count = this.#kidsOf(node).length + unlistedOf(node);
     let at = 0;
     for (const child of this.#kidsOf(node)) {
@@ -400,6 +410,10 @@ export class TreeModel {
     if (left > 0 || pinned === undefined) note('more', left);
     if (pinned !== undefined) this.#flattenInto(rows, pinned, depth + 1, 0, count);
   }
+}
+
+function reportOf({ stat }: Pick<ChildRow, 'stat'>): ZnodeReport {
+  return stat === null ? { stat, isDenied: true } : { stat };
 }
 
 function lowerBound(names: readonly string[], name: string): number {

@@ -1,13 +1,14 @@
 import type { ChildrenPage, ChildrenQuery } from '@vivarium/contract';
 import { fetchPastChildren } from '../api/past.ts';
 import { fetchChildLists, fetchChildren } from '../api/tree.ts';
-import { compareNames, isWithin, joinPath, lineageOf, parentOf } from '../path.ts';
+import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
+import { statOf } from './known.ts';
 import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 import { type ZnodeNews, ZnodeView } from './znode-view.ts';
-import { znodes } from './znodes.ts';
+import { ZnodeStore, znodes } from './znodes.ts';
 
 /** Query parameters that request each sort order from the server. */
 const ORDERS: Readonly<Record<ChildrenOrder, Pick<ChildrenQuery, 'order' | 'descending'>>> = {
@@ -45,7 +46,7 @@ interface Load {
  * Client-side store of the znode tree. Loads children when a node is expanded and applies changes from the WebSocket.
  */
 export class TreeStore {
-  readonly model = new TreeModel();
+  readonly model: TreeModel;
   readonly session = new Session();
   /** True while the server can sort a large folder only by name, because it has no replica of the tree. */
   readonly unsorted = createStore(false);
@@ -72,6 +73,8 @@ export class TreeStore {
   readonly #loads = new Set<Load>();
   /** First pages that were requested together. They are used in place of single requests. */
   #lists: Promise<readonly ChildrenPage[]> | null = null;
+  #listsRequestedAt = 0;
+  #unsubscribe: (() => void) | undefined;
 
   /** The past point in time that is shown; null for the live tree. */
   #at: string | null;
@@ -79,6 +82,7 @@ export class TreeStore {
   #later: string | null;
 
   constructor(at: string | null = null, later: string | null = null) {
+    this.model = new TreeModel(at === null ? znodes : new ZnodeStore());
     this.#at = at;
     this.#later = later;
   }
@@ -94,6 +98,9 @@ export class TreeStore {
   /** Keeps the tree current until `stop` is called. */
   follow(what: 'rows' | 'children'): void {
     this.#follows = what;
+    this.#unsubscribe?.();
+    this.#unsubscribe = znodes.subscribe((paths) => this.model.refresh(paths));
+    this.model.refresh();
     this.#settle();
     this.#look();
   }
@@ -102,6 +109,7 @@ export class TreeStore {
     this.#follows = 'nothing';
     this.#current = new Set();
     this.#view.hide();
+    this.#unsubscribe?.();
     clearTimeout(this.#settling);
   }
 
@@ -125,20 +133,20 @@ export class TreeStore {
 
   /** Reads a single row. Paging up to it could take hundreds of requests, and a read for each sibling. */
   async #pin(path: string): Promise<void> {
+    const requestedAt = this.#requestClock();
     try {
-      this.model.pin(path, await this.#fetch(path, undefined));
-      this.#applyStoredStats([path]);
+      this.model.pin(path, await this.#fetch(path, undefined), requestedAt);
     } catch (error) {
       const { code } = faultOf(error);
       if (code === 'NOAUTH' || code === 'NONODE')
-        this.model.pin(path, code === 'NOAUTH' ? { stat: null } : null);
+        this.model.pin(path, code === 'NOAUTH' ? { stat: null } : null, requestedAt);
     }
   }
 
-  /** Updates the rows of a response that the stream has overtaken. */
-  #applyStoredStats(paths: readonly string[]): void {
-    if (this.#at !== null) return;
-    for (const path of paths) this.model.missedStat(path, znodes.get(path)?.stat ?? null);
+  /** Returns the store's clock for a `#fetch` that begins now. Nothing overtakes a response about the past. */
+  #requestClock(): number {
+    if (this.#at !== null) return Infinity;
+    return this.#lists === null ? znodes.clock : this.#listsRequestedAt;
   }
 
   async open(path: string): Promise<void> {
@@ -153,11 +161,13 @@ export class TreeStore {
 
   /** Reads the upper levels of the live tree in one request. `open` uses that reading until `catchUp` is called. */
   readAhead(depth: number): void {
+    this.#listsRequestedAt = znodes.clock;
     this.#lists = fetchChildLists(['/'], depth);
   }
 
   /** Reads the children of expanded nodes in one request, after a time in which the stream did not report them. */
   async catchUp(paths = this.model.openPaths()): Promise<void> {
+    this.#listsRequestedAt = znodes.clock;
     this.#lists = fetchChildLists(paths);
     const reloads = paths.map((path) => this.reload(path));
     this.#lists = null;
@@ -252,22 +262,18 @@ export class TreeStore {
     const load: Load = { path, missed: [] };
     this.#loads.add(load);
     this.model.loading(path);
+    const requestedAt = this.#requestClock();
     try {
       const page = await this.#fetch(path, after);
       if (signal.aborted) return null;
       const isSortable = page.readFrom === 'replica' || page.rows.length === page.total;
       if (this.model.order !== 'name' && !isSortable) this.unsorted.set(true);
-      this.model.page(page, after, Date.now());
+      this.model.page(page, after, Date.now(), requestedAt);
       this.readAtMs.set(page.readAtMs);
       for (const missed of load.missed) {
         if (missed.kind === 'children') void this.reload(path);
         else this.model[missed.kind](missed.path, Date.now());
       }
-      const named = [
-        ...page.rows.map(({ name }) => joinPath(path, name)),
-        ...load.missed.map((each) => each.path),
-      ];
-      this.#applyStoredStats([path, ...named]);
       this.#settle();
       return page;
     } catch (error) {
@@ -299,20 +305,18 @@ export class TreeStore {
     this.#settleSoon();
   }
 
-  /** Applies a stat, and reads a list again if the stat shows a change for which no event has come. */
+  /** Reads a list again if a stat shows a change for which no event has come. */
   #stat(news: ZnodeNews): void {
     const { path, stat, isCheck } = news;
     const isDenied = news.isDenied === true && stat === null;
     const node = this.model.node(path);
     if (node === undefined) return;
     const isAccessChanged = isDenied
-      ? node.stat !== null
-      : node.fault !== null && stat?.aversion !== node.stat?.aversion;
+      ? node.fault?.code !== 'NOAUTH'
+      : node.fault !== null && stat?.aversion !== node.faultAversion;
     const isMiscounted = isCheck && stat !== null && this.model.isMiscounted(path, stat);
     if (node.open && (isAccessChanged || isMiscounted)) void this.reload(path);
-    if (isDenied) this.model.denied(path);
-    else if (stat !== null) this.model.stat(path, stat);
-    else if (node.mark !== 'deleted' && node.stat !== null)
+    if (!isDenied && stat === null && node.mark !== 'deleted' && statOf(node) !== null)
       void (this.model.isUnlisted(path) ? this.#pin(path) : this.reload(parentOf(path)));
   }
 

@@ -1,8 +1,9 @@
-import type { StatView } from '@vivarium/contract';
+import type { NodeView, StatView } from '@vivarium/contract';
 import { useSyncExternalStore } from 'react';
 import { bytesOfText } from '../wire/bytes.ts';
 import { isNewerStat } from '../zxid.ts';
 import { changes } from './changes.ts';
+import { live } from './live.ts';
 import { shownByView, type ZnodeNews } from './znode-view.ts';
 
 /** Znodes that have left the view are kept up to this number, so that a row that scrolls back shows no older value. */
@@ -10,7 +11,7 @@ const UNFOLLOWED_MAX = 2_000;
 /** The server previews this many bytes of a value. */
 export const PREVIEW_BYTES = 200;
 
-type ZnodeReport = Pick<ZnodeNews, 'stat' | 'text' | 'data' | 'isMasked' | 'isDenied'>;
+export type ZnodeReport = Pick<ZnodeNews, 'stat' | 'text' | 'data' | 'isMasked' | 'isDenied'>;
 
 /** The latest known state of a znode. `stat` is null if it is deleted, or if access is denied. */
 export interface ZnodeState extends ZnodeReport {
@@ -22,93 +23,236 @@ export interface ZnodeState extends ZnodeReport {
   readonly flash?: string | undefined;
 }
 
-/** The page's one store of znode states. Responses are snapshots, which views combine with it when they render. */
-class ZnodeStore {
-  readonly #states = new Map<string, ZnodeState>();
-  readonly #listeners = new Set<(path: string) => void>();
-  #followed: ReadonlySet<string> = new Set();
+/** The store's record of a znode. It lasts while a view refers to it, so views need not release their rows. */
+export interface ZnodeEntry {
+  /** Undefined until the znode is reported, and after changes were missed. */
+  state: ZnodeState | undefined;
+  /** The stat to draw, which outlasts a deletion and missed changes. Null if there was none, or access is denied. */
+  lastStat: StatView | null;
+  /** The store's `clock` at the last report. */
+  reportedAt: number;
+}
 
-  constructor() {
-    changes.on('znode', (news) => {
-      // The other kinds of changes are followed by a stat.
-      if (news.change === 'stat' || (news.change === 'deleted' && this.#states.has(news.path)))
-        this.#apply(news.path, news, this.#followed.has(news.path));
-    });
-    changes.onMissed(() => this.#invalidate());
+type ZnodeListener = (paths: readonly string[]) => void;
+
+/** Holds the stat, value and deletion of znodes, and decides between the stream and responses that overtake each other. */
+export class ZnodeStore {
+  readonly #entries = new Map<string, WeakRef<ZnodeEntry>>();
+  readonly #collected = new FinalizationRegistry<string>((path) => {
+    if (this.#find(path) === undefined) this.#entries.delete(path);
+  });
+  /** Keeps the entries that are followed, or that the stream has recently reported. */
+  readonly #recent = new Map<string, ZnodeEntry>();
+  readonly #nodes = new Map<string, NodeView>();
+  readonly #listeners = new Set<ZnodeListener>();
+  #followed: ReadonlySet<string> = new Set();
+  #clock = 0;
+  #invalidatedAt = 0;
+
+  /** Returns a store that follows the stream. A view of the past uses one that does not. */
+  static following(): ZnodeStore {
+    const store = new ZnodeStore();
+    changes.on('znode', (news) => store.#receive(news));
+    changes.onMissed(() => store.#invalidate());
     shownByView.subscribe(() => {
       const views = [...shownByView.get().values()];
-      this.#followed = new Set(
+      store.#followed = new Set(
         views.flatMap(({ focus = [], stats = [], values = [] }) => [focus, stats, values].flat()),
       );
       // One view can hand a znode over to another within a render.
-      queueMicrotask(() => this.#releaseUnfollowed());
+      queueMicrotask(() => store.#releaseUnfollowed());
     });
+    return store;
+  }
+
+  /** Counts the reports. Read it before a request, and pass it to `record` with the response. */
+  get clock(): number {
+    return this.#clock;
   }
 
   get(path: string): ZnodeState | undefined {
-    return this.#states.get(path);
+    return this.#find(path)?.state;
   }
 
-  subscribe = (listener: (path: string) => void): (() => void) => {
+  entry(path: string): Readonly<ZnodeEntry> {
+    const known = this.#find(path);
+    if (known !== undefined) return known;
+    const entry: ZnodeEntry = { state: undefined, lastStat: null, reportedAt: 0 };
+    this.#entries.set(path, new WeakRef(entry));
+    this.#collected.register(entry, path);
+    return entry;
+  }
+
+  /** Returns the last version of an open znode that is known in full. The editor also needs it after a deletion. */
+  node(path: string): NodeView | undefined {
+    return this.#nodes.get(path);
+  }
+
+  /** Whether `node(path)` is the latest known version. */
+  isNodeCurrent(path: string): boolean {
+    const node = this.node(path);
+    const state = this.get(path);
+    return node !== undefined && state !== undefined && advanceNode(node, state) !== null;
+  }
+
+  subscribe = (listener: ZnodeListener): (() => void) => {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   };
 
-  /** Records the response to a read or a write, unless the stream is ahead of it. */
-  record(path: string, report: ZnodeReport & { readonly stat: StatView }): void {
-    const known = this.get(path);
-    const isNewer = known?.stat ? isNewerStat(report.stat, known.stat) : !known?.isLive;
+  /** Records the znodes of a response, except those of which a later state is known. */
+  record(reports: readonly (readonly [string, ZnodeReport])[], requestedAt = 0): void {
+    const changed: string[] = [];
+    for (const [path, report] of reports) {
+      const entry = this.entry(path);
+      const known = entry.state;
+      if (isOutdated(report, entry, requestedAt)) continue;
+      // A login or a mask may have changed what can be read since the request.
+      const isSuperseded = requestedAt < this.#invalidatedAt && report.text !== undefined;
+      this.#apply(path, isSuperseded ? { stat: report.stat } : report, known?.isLive ?? false);
+      if (entry.state !== known) changed.push(path);
+    }
+    this.#notify(changed);
+  }
+
+  /** Records a whole znode, and keeps it current until `releaseNode`. */
+  recordNode(path: string, node: NodeView, requestedAt = 0): void {
+    const { stat, isMasked } = node;
+    this.#keep(path);
     // The stream does not say whether a large value is masked.
-    const addsMask = report.isMasked && !known?.isMasked && known?.stat?.mzxid === report.stat.mzxid;
-    if (isNewer || addsMask) this.#apply(path, report, known?.isLive ?? false);
+    this.record([[path, isMasked ? { stat, isMasked } : { stat }]], requestedAt);
+    const state = this.get(path);
+    this.#nodes.set(path, (state && advanceNode(node, state)) ?? node);
+    this.#notify([path]);
+  }
+
+  releaseNode(path: string): void {
+    this.#nodes.delete(path);
+  }
+
+  #find(path: string): ZnodeEntry | undefined {
+    return this.#entries.get(path)?.deref();
+  }
+
+  #receive({ kind: _kind, isCheck: _isCheck, change, path, ...report }: ZnodeNews): void {
+    // The other kinds of changes are followed by a stat.
+    if (change !== 'stat' && !(change === 'deleted' && this.#entries.has(path))) return;
+    this.#keep(path);
+    this.#apply(path, report, this.#followed.has(path));
+    this.#notify([path]);
   }
 
   #apply(path: string, report: ZnodeReport, isLive: boolean): void {
-    const known = this.get(path);
-    const { stat } = report;
+    const entry: ZnodeEntry = this.entry(path);
+    const known = entry.state;
+    const stat = report.stat && reuseIfEqual(entry.lastStat, report.stat);
     const isSameValue = stat !== null && known?.stat?.mzxid === stat.mzxid;
+    const changesAccess =
+      report.isMasked ||
+      report.isDenied ||
+      (report.text !== undefined && (known?.isMasked || known?.isDenied));
     const keepsValue =
       isSameValue &&
-      known.isLive &&
-      report.text === undefined &&
-      !report.isMasked &&
+      entry.reportedAt > this.#invalidatedAt &&
+      !changesAccess &&
       known.stat?.aversion === stat.aversion;
     const isWrite = known?.isLive && known.stat !== null && !isSameValue;
-    this.#set(path, {
+    entry.state = reuseIfEqual<ZnodeState>(known, {
       ...(keepsValue && known),
       ...report,
+      stat,
       isLive,
-      czxid: stat?.czxid ?? known?.czxid,
+      czxid: stat?.czxid ?? entry.lastStat?.czxid,
       flash: isWrite ? stat?.mzxid : known?.flash,
     });
-    for (const oldest of this.#states.keys()) {
-      if (this.#states.size <= this.#followed.size + UNFOLLOWED_MAX) break;
-      if (!this.#followed.has(oldest)) this.#set(oldest, undefined);
+    if (stat !== null || report.isDenied) entry.lastStat = stat;
+    this.#clock += 1;
+    entry.reportedAt = this.#clock;
+    const node = this.node(path);
+    if (node !== undefined) this.#nodes.set(path, advanceNode(node, entry.state) ?? node);
+  }
+
+  #keep(path: string): void {
+    this.#recent.set(path, this.entry(path));
+    for (const [oldest, entry] of this.#recent) {
+      if (this.#recent.size <= this.#followed.size + UNFOLLOWED_MAX) break;
+      if (this.#followed.has(oldest)) continue;
+      unfollow(entry);
+      this.#recent.delete(oldest);
     }
   }
 
   #releaseUnfollowed(): void {
-    for (const [path, state] of this.#states) {
-      if (this.#followed.has(path) || (!state.isLive && state.data === undefined)) continue;
-      const { data: _, ...preview } = state;
-      this.#set(path, { ...preview, isLive: false, flash: undefined });
-    }
+    const changed: string[] = [];
+    for (const [path, entry] of this.#recent)
+      if (!this.#followed.has(path) && unfollow(entry)) changed.push(path);
+    this.#notify(changed);
   }
 
   /** The stream will report the followed znodes again. A login or a mask may have changed what can be read. */
   #invalidate(): void {
-    for (const [path, state] of this.#states)
-      this.#set(path, this.#followed.has(path) && !state.isDenied ? { ...state, isLive: false } : undefined);
+    this.#clock += 1;
+    this.#invalidatedAt = this.#clock;
+    const paths = [...this.#entries.keys()];
+    for (const path of paths) {
+      const entry = this.#find(path);
+      if (entry?.state === undefined) continue;
+      entry.state =
+        this.#followed.has(path) && !entry.state.isDenied ? { ...entry.state, isLive: false } : undefined;
+    }
+    this.#notify(paths);
   }
 
-  #set(path: string, state: ZnodeState | undefined): void {
-    if (state === undefined) this.#states.delete(path);
-    else this.#states.set(path, state);
-    for (const listener of this.#listeners) listener(path);
+  #notify(paths: readonly string[]): void {
+    if (paths.length > 0) for (const listener of this.#listeners) listener(paths);
   }
 }
 
-export const znodes = new ZnodeStore();
+/** The page's one store of the live tree's znodes. */
+export const znodes = ZnodeStore.following();
+
+/** Reduces an entry to its preview. Returns whether that changed it. */
+function unfollow(entry: ZnodeEntry): boolean {
+  if (entry.state === undefined) return false;
+  const { data, ...preview } = entry.state;
+  if (!preview.isLive && data === undefined) return false;
+  entry.state = { ...preview, isLive: false, flash: undefined };
+  return true;
+}
+
+/** Whether the store is ahead of a response. Versions alone cannot tell, because a restored ensemble has lower ones. */
+function isOutdated(
+  { stat }: ZnodeReport,
+  { state, lastStat, reportedAt }: ZnodeEntry,
+  requestedAt: number,
+): boolean {
+  const isOvertaken = reportedAt > requestedAt;
+  if (state === undefined || !(isOvertaken || state.isLive)) return false;
+  if (stat === null || lastStat === null) return isOvertaken;
+  if (state.stat === null) return BigInt(stat.czxid) <= BigInt(lastStat.czxid);
+  return isNewerStat(state.stat, stat);
+}
+
+/** Returns a whole znode after a change; null if the change does not say enough. */
+function advanceNode(node: NodeView, { stat, data }: ZnodeState): NodeView | null {
+  if (stat === null || stat.czxid !== node.stat.czxid || stat.aversion > node.stat.aversion) return null;
+  if (!isNewerStat(stat, node.stat)) return node;
+  if (data === undefined && stat.mzxid !== node.stat.mzxid) return null;
+  return {
+    ...node,
+    ...(data !== undefined && { data, isNull: false }),
+    // Only a read of the whole znode tells a container or a TTL node from a persistent one.
+    stat: { ...stat, ephemeralOwner: node.stat.ephemeralOwner },
+    readAtMs: Date.now() + live.get().skewMs,
+  };
+}
+
+/** Views compare by identity, so a repeated report must not render them again. */
+function reuseIfEqual<T extends object>(known: T | null | undefined, next: T): T {
+  if (known == null) return next;
+  const keys = Object.keys({ ...known, ...next }) as (keyof T)[];
+  return keys.every((key) => known[key] === next[key]) ? known : next;
+}
 
 export function useZnode(path: string | null): ZnodeState | undefined {
   return useSyncExternalStore(znodes.subscribe, () => (path === null ? undefined : znodes.get(path)));

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
+import { ZnodeStore } from '../../../src/shared/stores/znodes.ts';
 
 const stat = (numChildren = 0, mzxid = '0x1'): StatView => ({
   czxid: '0x1',
@@ -32,6 +33,18 @@ const pageOf = (
   readAtMs: 0,
 });
 
+let store: ZnodeStore;
+
+function createModel(): TreeModel {
+  store = new ZnodeStore();
+  return new TreeModel(store);
+}
+
+function reportStat(model: TreeModel, path: string, next: StatView): void {
+  store.record([[path, { stat: next }]], store.clock);
+  model.refresh([path]);
+}
+
 let tree: TreeModel;
 const drawn = (): string[] =>
   tree.rows().map((row) => {
@@ -40,7 +53,7 @@ const drawn = (): string[] =>
   });
 
 beforeEach(() => {
-  tree = new TreeModel();
+  tree = createModel();
   tree.page(pageOf('/', ['a', 'c', 'zookeeper']), undefined, 0);
 });
 
@@ -100,7 +113,7 @@ describe('tree model', () => {
   });
 
   it('reloads part of a folder without losing or duplicating nodes', () => {
-    tree = new TreeModel();
+    tree = createModel();
     tree.page(pageOf('/', ['a', 'b'], 5, true), undefined, 0);
     tree.page(pageOf('/', ['c', 'd'], 5, true), 'b', 0);
     tree.page(pageOf('/', ['b', 'bb'], 5, true), undefined, 10);
@@ -110,15 +123,15 @@ describe('tree model', () => {
   });
 
   it('does not list created nodes behind the last loaded page', () => {
-    tree = new TreeModel();
+    tree = createModel();
     tree.page(pageOf('/', ['a', 'b'], 1_000, true), undefined, 0);
     tree.created('/z', 0);
-    tree.stat('/', stat(1_001));
+    reportStat(tree, '/', stat(1_001));
     expect(drawn()).toEqual(['/', '  a', '  b', '  (more 999)']);
   });
 
   it('keeps the row of a selected node behind the last loaded page when that is recreated', () => {
-    tree = new TreeModel();
+    tree = createModel();
     tree.page(pageOf('/', ['a'], 9, true), undefined, 0);
     tree.pin('/z', { stat: stat() });
     tree.deleted('/z', 0);
@@ -202,7 +215,7 @@ describe('incrementally updated rows', () => {
   function take(model: TreeModel, next: Step, nowMs: number): number {
     if ('ms' in next) model.settle(nowMs + next.ms, 900, 1_200);
     else if ('names' in next) model.page(pageOf('/a', next.names), undefined, nowMs);
-    else if ('children' in next) model.stat(next.path, stat(next.children));
+    else if ('children' in next) reportStat(model, next.path, stat(next.children));
     else if ('path' in next && (next.kind === 'open' || next.kind === 'close')) model[next.kind](next.path);
     else if ('path' in next) model[next.kind as 'created' | 'changed' | 'deleted'](next.path, nowMs);
     return 'ms' in next ? nowMs + next.ms : nowMs;
@@ -221,7 +234,7 @@ describe('incrementally updated rows', () => {
   it('equal completely rebuilt ones after any changes', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
-        const model = new TreeModel();
+        const model = createModel();
         model.page(pageOf('/', ['a', 'c', 'zookeeper']), undefined, 0);
         model.open('/a');
         model.rows();

@@ -11,7 +11,7 @@ import {
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
 import { remembered } from '../../../shared/remembered.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
-import { type Known, unlistedOf } from '../../../shared/stores/known.ts';
+import { type Known, statOf, unlistedOf } from '../../../shared/stores/known.ts';
 import { CHARS_MAX } from './layout.ts';
 
 /** Znodes of ZooKeeper and of Vivarium, which are not drawn. */
@@ -72,7 +72,7 @@ function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(pat
     kind: 'znode',
     path,
     label,
-    count: node?.open && node.names ? node.names.length + unlistedOf(node) : (node?.stat?.numChildren ?? 0),
+    count: node?.open && node.names ? node.names.length + unlistedOf(node) : (statOf(node)?.numChildren ?? 0),
     isEphemeral: isEphemeral(node),
     isOpen,
     rows: source.rowsOf(path),
@@ -159,7 +159,8 @@ function groupLabel(paths: readonly string[]): string {
 }
 
 function isEphemeral(node: Readonly<Known> | undefined): boolean {
-  return node?.stat ? ownerKind(node.stat.ephemeralOwner) === 'session' : false;
+  const stat = statOf(node);
+  return stat !== null && ownerKind(stat.ephemeralOwner) === 'session';
 }
 
 /** Whether a branch stands for a znode: as that znode, or as the closed ancestor or group that hides it. */

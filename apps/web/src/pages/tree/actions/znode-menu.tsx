@@ -1,11 +1,10 @@
-import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import { Ellipsis } from 'lucide-react';
-import { nodeQuery } from '../../../shared/api/tree.ts';
 import { useHold } from '../../../shared/guard/unlock-step.ts';
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { decodedName, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button, type ButtonProps } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
@@ -108,7 +107,7 @@ function MenuOfOne({
   ...menu
 }: PartProps & { readonly selection?: Selection }) {
   const nt = useNodeTexts();
-  const { data: node, error } = useQuery(nodeQuery(path));
+  const { data: node, error } = useNode(path);
   const exists = error === null || faultOf(error).code !== 'NONODE';
   const facts = node === undefined ? ofRow : factsOf(node.stat);
   const isMasked = node?.isMasked === true;

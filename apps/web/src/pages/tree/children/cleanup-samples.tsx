@@ -1,7 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
 import type { JobItem } from '@vivarium/contract';
-import { nodeQuery } from '../../../shared/api/tree.ts';
 import { visible } from '../../../shared/path.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import css from './children.module.css';
@@ -29,7 +28,7 @@ export function CleanupSamples({ samples }: { readonly samples: readonly JobItem
 /** Reads the value as the tree does, so that masks apply and the stored preview holds no data. */
 function Value({ path }: { readonly path: string }) {
   const t = useChildrenTexts();
-  const { data: node, isError } = useQuery(nodeQuery(path));
+  const { data: node, isError } = useNode(path);
   if (node === undefined) return <span className="soft">{isError ? t('unknown') : '…'}</span>;
   if (node.isMasked === true) return <span className="soft">{t('value.masked')}</span>;
   const text = new TextDecoder().decode(bytesOfBase64(node.data)).replace(/\s+/g, ' ');

@@ -1,7 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
 import { COUNTER_STEPS_MAX, counterBoundsOf, isMaskedAcl, type NodeView } from '@vivarium/contract';
 import { useState } from 'react';
-import { deleteNodeMutation, nodeQuery } from '../../../shared/api/tree.ts';
+import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
@@ -14,6 +13,7 @@ import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { visible } from '../../../shared/path.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
@@ -35,7 +35,7 @@ export function DeleteDialog({ onClose, onGone, ...scope }: Scope & Exits) {
   const isSelected = isSelection(scope) || scope.marks !== undefined;
   // Decide once whether it is a leaf, so that live updates of the children do not switch the dialog.
   const [leaf, setLeaf] = useState<NodeView | null | undefined>(isSelected ? null : undefined);
-  const { data: node, isError } = useQuery({ ...nodeQuery(scope.path), enabled: leaf === undefined });
+  const { data: node, isError } = useNode(scope.path, leaf === undefined);
   if (leaf === undefined) {
     if (node !== undefined || isError) setLeaf(node?.stat.numChildren === 0 ? node : null);
     return null;

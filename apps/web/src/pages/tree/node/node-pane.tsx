@@ -1,13 +1,12 @@
-import { useQuery } from '@tanstack/react-query';
 import { Plus } from 'lucide-react';
 import { useMemo } from 'react';
-import { nodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { useEarliestNode } from '../../../shared/stores/streamed-node.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -31,7 +30,7 @@ export interface NodePaneProps {
 export function NodePane({ onCreate }: NodePaneProps) {
   const nt = useNodeTexts();
   const { path, search, go } = usePlace();
-  const query = useQuery(nodeQuery(path));
+  const query = useNode(path);
   const block = useWriteBlock('edit', path);
   const canWrite = block === null;
   const needsRead = search.tab === 'acl' || search.tab === 'stat';

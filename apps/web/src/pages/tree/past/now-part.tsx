@@ -2,9 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { isSameAcl, type NodeView } from '@vivarium/contract';
 import { deletedHistoryQuery } from '../../../shared/api/history.ts';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
-import { nodeQuery } from '../../../shared/api/tree.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useSessionId } from '../../../shared/stores/session-ids.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { BROWSING_MS, useSettled } from '../../../shared/ui/use-settled.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
@@ -15,7 +15,7 @@ import css from './past.module.css';
 
 /** Returns the znode's current state: `gone` if it does not exist, undefined while its state is unknown. */
 export function useNow(path: string): NodeView | 'gone' | undefined {
-  const { data, error } = useQuery(nodeQuery(path));
+  const { data, error } = useNode(path);
   if (error !== null && faultOf(error).code === 'NONODE') return 'gone';
   return data;
 }

@@ -151,7 +151,13 @@ function useFollowedDrafts(all: DraftMap): void {
     const version = draft === undefined ? null : resolveTrivialConflict(path, draft);
     if (version !== null) say(nt('editor.stored', { version }));
   });
-  useEffect(() => znodes.subscribe((path) => resolve(path)), []);
+  useEffect(
+    () =>
+      znodes.subscribe((paths) => {
+        for (const path of paths) resolve(path);
+      }),
+    [],
+  );
   useEffect(() => {
     for (const path of all.keys()) resolve(path);
   }, [all]);

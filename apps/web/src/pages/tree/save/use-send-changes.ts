@@ -10,7 +10,6 @@ import { isComplete } from '../../../shared/jobs/outcome.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { znodes } from '../../../shared/stores/znodes.ts';
 import { useNodeTexts } from '../en.ts';
 import { savesNull } from '../node/draft.ts';
 import { keepDraft } from './conflicts.ts';
@@ -52,7 +51,6 @@ export function useSendChanges(): ChangeSender {
       {
         onSuccess({ stat, undo }) {
           failure = null;
-          znodes.record(path, { stat });
           offerUndo(
             nt('editor.saved', { name: readable(nameOf(path)), version: stat.version }),
             undo,
@@ -62,7 +60,6 @@ export function useSendChanges(): ChangeSender {
         },
         onError(fault) {
           failure = failureOf(fault, [path]);
-          if (fault.current) znodes.record(path, { stat: fault.current.stat });
         },
       },
     );

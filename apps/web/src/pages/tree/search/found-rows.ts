@@ -1,6 +1,6 @@
 import { compareNames, isWithin, lineageOf, nameOf, parentOf } from '../../../shared/path.ts';
 import type { NodeRow, Row } from '../../../shared/stores/known.ts';
-import type { Hit } from './use-hits.ts';
+import type { Hit } from './hit.ts';
 
 export interface Found {
   readonly text: string;

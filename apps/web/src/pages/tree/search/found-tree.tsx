@@ -1,11 +1,9 @@
-import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { SearchBody } from '@vivarium/contract';
 import { ArrowLeft, CornerDownLeft, Ellipsis } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent, useMemo, useState, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
 import { cancelJob, searchMutation } from '../../../shared/api/jobs.ts';
-import { nodeQuery } from '../../../shared/api/tree.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { countOf } from '../../../shared/jobs/job-words.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
@@ -13,6 +11,7 @@ import { lineageOf, parentOf, readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../../shared/ui/field.tsx';
@@ -35,13 +34,14 @@ import { useTreeActs } from '../use-tree-acts.ts';
 import { resultsSlot } from '../workbench/workbench.tsx';
 import { useSearchTexts } from './en.ts';
 import { foundRows } from './found-rows.ts';
+import type { Hit } from './hit.ts';
 import { GapNote, ReplaceButton } from './hit-acts.tsx';
 import { HitTable, type HitTableProps, readUnread, rowOf } from './hit-table.tsx';
 import css from './search.module.css';
 import { EVERY_NAME, QUERY_MAX, searchBodyOf } from './search-body.ts';
 import { znodeIn } from './tree-search-field.tsx';
 import { useHitFolder } from './use-hit-folder.ts';
-import { type Hit, useHits } from './use-hits.ts';
+import { useHits } from './use-hits.ts';
 import { useMatches } from './use-matches.ts';
 
 /** The tree, reduced to the znodes that match a text. */
@@ -178,7 +178,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
   const [inTable, setInTable] = useState<readonly string[]>([]);
   const [inTree, setInTree] = useState<readonly string[]>([]);
   useEffect(() => onShow([...new Set([...inTable, ...inTree])]), [onShow, inTable, inTree]);
-  const isLeaf = useQuery(nodeQuery(path)).data?.stat.numChildren === 0;
+  const isLeaf = useNode(path).data?.stat.numChildren === 0;
   const folder = within ?? (isLeaf ? parentOf(path) : path);
   const advanced = { ...searchOfFilter(mark), under: within };
   const items = [

@@ -9,8 +9,9 @@ import { finishWrite } from '../actions/asked.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, scopeOfSelection } from '../selection/selection.ts';
 import { useSearchTexts } from './en.ts';
+import type { Hit } from './hit.ts';
 import css from './search.module.css';
-import type { Hit, Hits } from './use-hits.ts';
+import type { Hits } from './use-hits.ts';
 
 /** An excerpt has at least this much of a match. */
 const EXCERPT_CHARS = 80;

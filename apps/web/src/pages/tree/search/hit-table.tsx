@@ -20,8 +20,8 @@ import { isLocked } from '../sheet/use-picking.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
 import { focusAfter } from '../workbench/navigation-focus.ts';
 import { useSearchTexts } from './en.ts';
+import type { Hit } from './hit.ts';
 import css from './search.module.css';
-import type { Hit } from './use-hits.ts';
 import { PATHS_PER_READ } from './use-matches.ts';
 
 export interface HitTableProps {

@@ -1,7 +1,7 @@
 import { commonAncestor } from '@vivarium/jute';
 import { useMemo, useState } from 'react';
 import { parentOf } from '../../../shared/path.ts';
-import type { Hit } from './use-hits.ts';
+import type { Hit } from './hit.ts';
 
 /** Returns the common folder of all hits since `searchKey` changed, so that no label shrinks when a hit disappears. */
 export function useHitFolder(hits: readonly Hit[], searchKey: string): string {

@@ -1,4 +1,4 @@
-import { isReadOnlyJob, type JobView, type Match, type SearchBody } from '@vivarium/contract';
+import { isReadOnlyJob, type JobView, type SearchBody } from '@vivarium/contract';
 import { useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -6,14 +6,9 @@ import { useStore } from '../../../shared/store.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { edited } from '../../../shared/stores/drafts.ts';
 import { useLive } from '../../../shared/stores/live.ts';
+import type { Hit } from './hit.ts';
 import { EVERY_NAME, searchBodyOf } from './search-body.ts';
 import { useMatches } from './use-matches.ts';
-
-/** A znode that a search has found. It has no `stat` until it has been in view. */
-export interface Hit extends Omit<Match, 'stat'> {
-  readonly stat?: Match['stat'];
-  readonly bytes?: number | null;
-}
 
 export interface Hits {
   /** One for each znode. */

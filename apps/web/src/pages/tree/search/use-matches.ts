@@ -1,11 +1,12 @@
-import type { EventView, Match, SearchBody, StatView } from '@vivarium/contract';
+import type { EventView, SearchBody } from '@vivarium/contract';
 import { useEffect, useEffectEvent, useReducer, useState } from 'react';
 import { fetchMatches } from '../../../shared/api/tree.ts';
 import { isWithin } from '../../../shared/path.ts';
 import { changes } from '../../../shared/stores/changes.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
-import { znodes } from '../../../shared/stores/znodes.ts';
+import { ZnodeStore, znodes } from '../../../shared/stores/znodes.ts';
+import { type Hit, hitOf, isTested, type MatchResult, recordMatches } from './hit.ts';
 
 const PAUSE_MS = 250;
 export const PATHS_PER_READ = 200;
@@ -14,8 +15,10 @@ export const PATHS_PER_READ = 200;
 interface Checks {
   readonly key: string;
   /** Null for a znode that is gone or does not match. */
-  matches: ReadonlyMap<string, Match | null>;
-  /** The znodes to read again, always or only if the store has another stat than their match. */
+  readonly results: Map<string, MatchResult | null>;
+  /** Derived from `results` and the store whenever either changes. */
+  matches: ReadonlyMap<string, Hit | null>;
+  /** The znodes to read again, always or only if the store has another value than was tested. */
   readonly due: Map<string, 'always' | 'ifChanged'>;
   /** Whether changes out of view may have been missed. */
   hasGap: boolean;
@@ -35,43 +38,65 @@ export interface MatchesOptions {
 
 const checksOf = (key: string): Checks => ({
   key,
+  results: new Map(),
   matches: new Map(),
   due: new Map(),
   hasGap: false,
   error: null,
 });
 
-function isSame(a: StatView | null | undefined, b: StatView | null): boolean {
-  return b !== null && a?.mzxid === b.mzxid && a.pzxid === b.pzxid && a.numChildren === b.numChildren;
+function deriveMatches(checks: Checks): void {
+  checks.matches = new Map([...checks.results].map(([path, result]) => [path, result && hitOf(result)]));
 }
 
 /** Keeps the results of a search current. The server tests a znode when it comes into view, and after each change. */
-export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Omit<Checks, 'key' | 'due'>> {
+export function useMatches({
+  search,
+  inView,
+  job,
+}: MatchesOptions): Readonly<Omit<Checks, 'key' | 'due' | 'results'>> {
   const key = JSON.stringify([search, job?.id]);
   const [checks, setChecks] = useState(() => checksOf(key));
   if (checks.key !== key) setChecks(checksOf(key));
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const isLive = search !== null && search.at === undefined;
+  const isUnread = (path: string): boolean => {
+    const hit = checks.matches.get(path);
+    return hit !== null && hit?.stat === undefined;
+  };
+  useEffect(() => {
+    if (!isLive) return;
+    let isScheduled = false;
+    return znodes.subscribe((paths) => {
+      if (isScheduled || !paths.some((path) => checks.results.get(path))) return;
+      isScheduled = true;
+      queueMicrotask(() => {
+        isScheduled = false;
+        deriveMatches(checks);
+        redraw();
+      });
+    });
+  }, [checks, isLive]);
   const read = async (signal: AbortSignal): Promise<void> => {
-    const { due } = checks;
-    for (const [path, when] of due)
-      if (when === 'ifChanged' && isSame(checks.matches.get(path)?.stat, znodes.get(path)?.stat ?? null))
-        due.delete(path);
-    const unread = inView.filter((path) => !checks.matches.has(path));
+    const { due, results } = checks;
+    for (const [path, when] of due) if (when === 'ifChanged' && isTested(results.get(path))) due.delete(path);
+    const unread = inView.filter(isUnread);
     const paths = [...new Set([...unread, ...due.keys()])].slice(0, PATHS_PER_READ);
     if (search === null || paths.length === 0) return;
     for (const path of paths) due.delete(path);
+    const store = isLive ? znodes : new ZnodeStore();
+    const requestedAt = store.clock;
     try {
       const { matches } = await fetchMatches({ ...search, paths }, signal);
       signal.throwIfAborted();
-      const next = new Map(checks.matches);
       // Names of sequential znodes never repeat, so keep only what overrules a result.
       for (const path of paths) {
-        if (job?.isWhole && !job.has(path) && !inView.includes(path)) next.delete(path);
-        else next.set(path, null);
+        if (job?.isWhole && !job.has(path) && !inView.includes(path)) results.delete(path);
+        else results.set(path, null);
       }
-      for (const match of matches) next.set(match.path, match);
-      checks.matches = next;
+      for (const result of recordMatches(store, matches, requestedAt))
+        results.set(result.location.path, result);
+      deriveMatches(checks);
       checks.error = null;
       if (due.size > 0) void view.reload();
     } catch (error) {
@@ -92,7 +117,7 @@ export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Om
     redraw();
   };
   const view = useZnodeView(
-    { stats: isLive ? inView : [] },
+    { values: isLive ? inView : [] },
     {
       pauseMs: PAUSE_MS,
       read: (_, signal) => read(signal),
@@ -119,7 +144,7 @@ export function useMatches({ search, inView, job }: MatchesOptions): Readonly<Om
     for (const event of live.get().events) if (event.path !== null) onEvent(event);
     return changes.on('event', ({ event }) => onEvent(event));
   }, [key]);
-  const unread = search === null ? '' : inView.filter((path) => !checks.matches.has(path)).join('\n');
+  const unread = search === null ? '' : inView.filter(isUnread).join('\n');
   // biome-ignore lint/correctness/useExhaustiveDependencies: another search may have the same rows.
   useEffect(() => {
     if (unread !== '') void view.reload();

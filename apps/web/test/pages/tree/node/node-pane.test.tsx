@@ -18,6 +18,7 @@ import { cacheNode, invalidateNode, nodeQuery } from '../../../../src/shared/api
 import { changes } from '../../../../src/shared/stores/changes.ts';
 import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { type ZnodeNews, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
+import { znodes } from '../../../../src/shared/stores/znodes.ts';
 import { toast } from '../../../../src/shared/ui/toast.ts';
 import {
   button,
@@ -306,9 +307,10 @@ it('reads a znode again when it is reopened, because changes are followed only w
   const earlier = new QueryObserver(bench.queries, nodeQuery('/a'));
   const leave = earlier.subscribe(ignore);
   await settle();
-  expect(earlier.getCurrentResult().data).toEqual(nodeOf('old'));
+  expect(znodes.node('/a')).toEqual(nodeOf('old'));
   leave();
   await settle();
+  expect(znodes.node('/a')).toBeUndefined();
   bench.answers['/tree/node'] = () => nodeOf('changed meanwhile', 4);
   await bench.show(PANE, 'tree?path=/a');
   await settle();
@@ -397,7 +399,7 @@ it('no longer takes a znode for null after a value was saved in it', async () =>
   await receive({ ...nodeOf(''), isNull: true });
   type('new');
   await save();
-  expect(bench.queries.getQueryData(nodeQuery('/a').queryKey)).toMatchObject({
+  expect(znodes.node('/a')).toMatchObject({
     data: base64('new'),
     isNull: false,
   });

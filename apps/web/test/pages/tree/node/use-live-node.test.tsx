@@ -1,10 +1,9 @@
 // @vitest-environment happy-dom
-import { useQuery } from '@tanstack/react-query';
 import type { NodeView, StatView } from '@vivarium/contract';
 import { expect, it, vi } from 'vitest';
 import { useLiveNode } from '../../../../src/pages/tree/node/use-live-node.ts';
-import { nodeQuery } from '../../../../src/shared/api/tree.ts';
 import { changes } from '../../../../src/shared/stores/changes.ts';
+import { useNode } from '../../../../src/shared/stores/use-node.ts';
 import { PageBench, refusal, settle, textOf } from '../../../page-bench.tsx';
 
 const stat: StatView = {
@@ -16,7 +15,7 @@ const node = (data: string): NodeView => ({ path: '/a', data, stat, acl: [], acl
 
 function Value() {
   useLiveNode('/a');
-  return <p data-testid="value">{useQuery(nodeQuery('/a')).data?.data}</p>;
+  return <p data-testid="value">{useNode('/a').data?.data}</p>;
 }
 
 async function open(firstAnswer: unknown): Promise<void> {
