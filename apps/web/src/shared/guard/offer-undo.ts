@@ -23,8 +23,9 @@ export function useOfferUndo() {
       : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning });
   const outcomeText = async (job: JobView): Promise<string> => {
     if (job.state === 'done' && job.fault === null) return t('undone');
-    if (job.fault === null || !wroteNothing(job)) return t('undo.incomplete');
-    const [culprit] = await failedItemsOf(job);
+    const failedItems = await failedItemsOf(job);
+    if (job.fault === null || !wroteNothing(job, failedItems)) return t('undo.incomplete');
+    const [culprit] = failedItems;
     return rejectionText(culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
   };
   return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {

@@ -16,7 +16,11 @@ export function isOutcomeUnknown({ code }: Fault): boolean {
 }
 
 /** Whether a save or an undo has certainly ended without a write. */
-export function wroteNothing({ counts, undo, isAtMost, state, fault }: JobView): boolean {
+export function wroteNothing(
+  { counts, undo, isAtMost, state, fault }: JobView,
+  failedItems: ReadonlyMap<string, string>,
+): boolean {
+  if ([...failedItems.values()].some((code) => UNCERTAIN_CODES.includes(code))) return false;
   if (undo !== null || isAtMost || state === 'interrupted' || (fault !== null && isOutcomeUnknown(fault)))
     return false;
   return !counts.some(([name, n]) => n > 0 && ['changed', 'undone', 'counterSteps'].includes(name));

@@ -24,6 +24,7 @@ export const en = {
     'The save was not confirmed and may have been applied. Your edits are kept; check the values before you retry.',
   culprit: ({ path }) => `The change to ${path} was rejected. Fix or uncheck it, then save again.`,
   reason: ({ reason }) => `Rejected: ${reason}`,
+  unconfirmed: ({ reason }) => `Not confirmed: ${reason}`,
   'waiting.approval':
     'Nothing has been changed yet. A second person must approve this save within 30 minutes.',
   'waiting.ensemble': 'The ensemble is not responding. The save will continue when it is back.',

@@ -25,10 +25,13 @@ import css from './save.module.css';
 import { rejectedDrafts, saveRequest } from './save-state.ts';
 import { useDiscard } from './use-discard.ts';
 import type { ChangeNotes } from './use-save-check.ts';
+import type { SaveFailure } from './use-send-changes.ts';
 
 interface ReviewRowProps {
   readonly change: PreparedChange;
   readonly notes: ChangeNotes | undefined;
+  /** The outcome of the last attempt in this review. */
+  readonly failure: SaveFailure | null;
   readonly isIncluded: boolean;
   /** Whether no other change is included, so that no plan checks its size. */
   readonly isOnlyWrite: boolean;
@@ -38,7 +41,15 @@ interface ReviewRowProps {
 }
 
 /** One change in the review, with its diff and its warnings. */
-export function ReviewRow({ change, notes, isIncluded, isOnlyWrite, isSending, onInclude }: ReviewRowProps) {
+export function ReviewRow({
+  change,
+  notes,
+  failure,
+  isIncluded,
+  isOnlyWrite,
+  isSending,
+  onInclude,
+}: ReviewRowProps) {
   const t = useSaveTexts();
   const ct = useChildrenTexts();
   const jt = useJobTexts();
@@ -46,7 +57,12 @@ export function ReviewRow({ change, notes, isIncluded, isOnlyWrite, isSending, o
   const { path, draft } = change;
   const conflict = useConflict(path, isSending ? undefined : draft);
   const rebased = rebasedLine(draft, conflict);
-  const code = useStore(rejectedDrafts, (all) => all.get(draft)) ?? notes?.code;
+  const isRejected = useStore(rejectedDrafts, (all) => all.has(draft));
+  const isUncertain = failure?.outcome === 'unknown';
+  const failedCode = isRejected || isUncertain ? failure?.codes.get(path) : undefined;
+  const code = failedCode ?? notes?.code;
+  const isExplainedBelow =
+    failedCode !== undefined && failure?.fault?.code === failedCode && !failure.fault.current;
   const isLine =
     rebased !== null ||
     (onInclude !== null && fitsCell(draft) && change.shown === draft.text && !savesNull(draft));
@@ -83,9 +99,13 @@ export function ReviewRow({ change, notes, isIncluded, isOnlyWrite, isSending, o
       </div>
       {isLine ? onInclude === null && line : <ChangeDiff change={change} />}
       {conflict !== null && <ConflictChoice {...{ path, draft, conflict }} />}
-      {conflict === null && code !== undefined && <Rejection path={path} code={code} />}
+      {conflict === null && code !== undefined && !isExplainedBelow && (
+        <Rejection {...{ path, code, isUncertain }} />
+      )}
       <ChangeProblem change={change} />
-      {isOnlyWrite && <SizeWarnings op="setData" path={path} bytes={change.bytes.after} />}
+      {isOnlyWrite && !(isExplainedBelow && code === 'TOO_LARGE') && (
+        <SizeWarnings op="setData" path={path} bytes={change.bytes.after} />
+      )}
       {warnings.map((warning) => (
         <p key={warning} className="caution" data-warning={warning}>
           {warning === 'denied'
@@ -100,13 +120,20 @@ export function ReviewRow({ change, notes, isIncluded, isOnlyWrite, isSending, o
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
-function Rejection({ path, code }: { readonly path: string; readonly code: string }) {
+interface RejectionProps {
+  readonly path: string;
+  readonly code: string;
+  /** Whether the save may have been applied. */
+  readonly isUncertain: boolean;
+}
+
+function Rejection({ path, code, isUncertain }: RejectionProps) {
   const t = useSaveTexts();
   const reason =
     reasonText({ path, what: 'failed', detail: code }, useJobTexts(), useTransferTexts()) ?? code;
   return (
     <p ref={reveal} className={css.error}>
-      {code === 'MASKED' ? t('masked') : t('reason', { reason })}
+      {code === 'MASKED' ? t('masked') : t(isUncertain ? 'unconfirmed' : 'reason', { reason })}
     </p>
   );
 }

@@ -54,10 +54,15 @@ export function SaveReview() {
               key={change.path}
               change={change}
               notes={check.notes.get(change.path)}
+              failure={flow.failure}
               isIncluded={included.includes(change)}
               isOnlyWrite={included.length === 1 && included[0] === change}
               isSending={isSending}
-              onInclude={changes.length > 1 ? (isOn) => flow.include([change.path], isOn) : null}
+              onInclude={
+                changes.length > 1 || included.length === 0
+                  ? (isOn) => flow.include([change.path], isOn)
+                  : null
+              }
             />
           ))}
         </ul>
@@ -93,9 +98,9 @@ function Status({ flow }: { readonly flow: SaveFlow }) {
   const { failure, check, job, changes, included } = flow;
   if (job?.state === 'waiting') return <Waiting job={job} />;
   const isSeveral = changes.length > 1;
-  const culprit = included.find(({ path }) => failure?.codes.has(path));
-  // The row explains a conflict, and the rejection of a transaction.
-  const isExplained = failure?.fault?.current != null || (isSeveral && Boolean(failure?.codes.size));
+  const culprit = included.find(({ path }) => failure?.outcome === 'rejected' && failure.codes.has(path));
+  // The row explains a conflict.
+  const isExplained = failure?.fault?.current != null;
   // The list may be scrolled, so name the changes that need attention.
   const flagged = included.filter(
     ({ path, draft, problem }) =>
@@ -107,7 +112,7 @@ function Status({ flow }: { readonly flow: SaveFlow }) {
     .join(', ');
   return (
     <>
-      {failure && (
+      {failure && failure.fault?.code !== 'WRITE_CANCELED' && (
         <p role="alert" className="caution" data-testid="save-failure">
           <strong>{t(failure.outcome)}</strong>{' '}
           {culprit && isSeveral && t('culprit', { path: readable(culprit.path) })}

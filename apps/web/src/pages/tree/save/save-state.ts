@@ -7,5 +7,5 @@ export const saveRequest = createStore<'direct' | 'review' | null>(null);
 /** The drafts that have been sent, and whose outcome is not known yet. */
 export const savingDrafts = createStore<DraftMap>(new Map());
 
-/** The drafts that made the last save fail, with their error codes. Editing one replaces it, which clears its mark. */
-export const rejectedDrafts = createStore<ReadonlyMap<Draft, string>>(new Map());
+/** The drafts that made the last save fail. Editing one replaces it, which clears its mark. */
+export const rejectedDrafts = createStore<ReadonlySet<Draft>>(new Set());

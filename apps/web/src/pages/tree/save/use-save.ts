@@ -42,7 +42,7 @@ export function useSave(): SaveFlow {
   const [excluded, setExcluded] = useState<readonly string[]>([]);
   // A direct save writes what was on screen when it began, although the user may type on.
   const { changes, isPreparing } = usePreparedChanges(!showsReview || isSending);
-  const included = changes.filter(({ path }) => changes.length === 1 || !excluded.includes(path));
+  const included = changes.filter(({ path }) => !excluded.includes(path));
   const paths = included.map(({ path }) => path);
   const hasConflicts = useConflictCount(new Map(included.map(({ path, draft }) => [path, draft]))) > 0;
   const isWritable = !hasConflicts && included.every(({ write }) => write !== null);

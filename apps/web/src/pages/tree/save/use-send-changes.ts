@@ -19,6 +19,7 @@ import { rejectedDrafts, savingDrafts } from './save-state.ts';
 export interface SaveFailure {
   /** `unknown` if the write may have been applied. */
   readonly outcome: 'rejected' | 'unknown';
+  /** Null if `codes` explain the failure. */
   readonly fault: Fault | null;
   /** The error codes of the znodes responsible. */
   readonly codes: ReadonlyMap<string, string>;
@@ -77,10 +78,11 @@ export function useSendChanges(): ChangeSender {
         async onSuccess(started) {
           const job = await endOf(started.job.id);
           if (!isComplete(job)) {
+            const codes = await failedItemsOf(job);
             failure = {
-              outcome: wroteNothing(job) ? 'rejected' : 'unknown',
-              fault: job.fault,
-              codes: await failedItemsOf(job),
+              outcome: wroteNothing(job, codes) ? 'rejected' : 'unknown',
+              fault: codes.size > 0 ? null : job.fault,
+              codes,
             };
             return;
           }
@@ -98,7 +100,7 @@ export function useSendChanges(): ChangeSender {
   const send: ChangeSender['send'] = async (changes, plan, guard) => {
     const sent = new Map(changes.map(({ path, draft }) => [path, draft]));
     savingDrafts.set(new Map([...savingDrafts.get(), ...sent]));
-    rejectedDrafts.set(new Map());
+    rejectedDrafts.set(new Set());
     let failure: SaveFailure | null = NOT_SENT;
     if (plan !== undefined) failure = await sendPlan(plan, [...sent.keys()], guard);
     else if (changes.length === 1 && changes[0]?.write) failure = await sendOne(changes[0].write, guard);
@@ -115,6 +117,7 @@ const NOT_SENT: SaveFailure = { outcome: 'rejected', fault: null, codes: new Map
 
 function failureOf(fault: Fault, paths: readonly string[]): SaveFailure {
   if (isOutcomeUnknown(fault)) return { outcome: 'unknown', fault, codes: new Map() };
+  if (fault.code === 'WRITE_CANCELED') return { ...NOT_SENT, fault };
   return { outcome: 'rejected', fault, codes: new Map(paths.map((path) => [path, fault.code])) };
 }
 
@@ -124,8 +127,8 @@ function settle({ path, draft: sent, write }: PreparedChange, failure: SaveFailu
   if (draft?.baseVersion !== sent.baseVersion || draft.baseCzxid !== sent.baseCzxid) return;
   if (failure !== null) {
     keepDraft(path, draft);
-    const code = failure.codes.get(path);
-    if (code !== undefined) rejectedDrafts.set(new Map(rejectedDrafts.get()).set(sent, code));
+    if (failure.outcome === 'rejected' && failure.codes.has(path))
+      rejectedDrafts.set(new Set(rejectedDrafts.get()).add(sent));
   } else if (draft.text === sent.text) drafts.delete(path);
   else
     drafts.set(path, {

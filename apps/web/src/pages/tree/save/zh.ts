@@ -18,6 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   unknown: '未收到保存结果，写入可能已经生效。你的修改仍然保留，请先核对当前值再重试。',
   culprit: ({ path }) => `对 ${path} 的修改被拒绝。请处理或取消勾选后重新保存。`,
   reason: ({ reason }) => `被拒绝：${reason}`,
+  unconfirmed: ({ reason }) => `结果未确认：${reason}`,
   'waiting.approval': '尚未写入。此次保存需要另一人在 30 分钟内批准。',
   'waiting.ensemble': '集群没有响应，恢复后将继续保存。',
   withdraw: '取消此次保存',
