@@ -13,6 +13,7 @@ import { createQueryClient } from './shared/api/query-client.ts';
 import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import { languageAtStart, speak } from './shared/i18n/language.ts';
 import { onLinkBack } from './shared/stores/link-back.ts';
+import { releaseClosedNodes } from './shared/stores/node-query.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';
 import { here, isHome, pageAddress } from './shared/wire/address.ts';
@@ -21,6 +22,7 @@ const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 watchVersion();
 const queries = createQueryClient();
+releaseClosedNodes(queries);
 onLinkBack(() => refetchUnreached(queries));
 const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.

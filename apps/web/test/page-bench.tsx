@@ -14,6 +14,7 @@ import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
 import { createQueryClient } from '../src/shared/api/query-client.ts';
 import { changes } from '../src/shared/stores/changes.ts';
 import { type Live, live } from '../src/shared/stores/live.ts';
+import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
 import { toast } from '../src/shared/ui/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 
@@ -65,6 +66,7 @@ export class PageBench {
     vi.stubGlobal('setInterval', () => 0);
     vi.stubGlobal('fetch', (url: string, { body }: RequestInit) => this.#answer(url, body));
     report({ link: { state: 'live' }, ensemble: ensemble(), guard: OPEN });
+    releaseClosedNodes(this.queries);
     onTestFinished(() => {
       cleanup();
       this.queries.clear();

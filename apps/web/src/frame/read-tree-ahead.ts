@@ -1,6 +1,6 @@
 import type { QueryClient } from '@tanstack/react-query';
-import { readNodeAhead } from '../shared/api/tree.ts';
 import { changes } from '../shared/stores/changes.ts';
+import { readNodeAhead } from '../shared/stores/node-query.ts';
 import type { TreeStore } from '../shared/stores/tree-store.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
 import { router } from './router.tsx';

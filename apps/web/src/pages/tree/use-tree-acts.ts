@@ -1,8 +1,8 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
-import { readNodeAhead } from '../../shared/api/tree.ts';
 import type { Row } from '../../shared/stores/known.ts';
+import { readNodeAhead } from '../../shared/stores/node-query.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';

@@ -6,13 +6,12 @@ import {
   QueryClient,
   type QueryKey,
 } from '@tanstack/react-query';
-import { releaseClosedNodes } from './tree.ts';
 
 /** Creates the cache of the page's queries. */
 export function createQueryClient(): QueryClient {
   // By default a timer passes results on, which can cost an answer its first frame.
   notifyManager.setScheduler(queueMicrotask);
-  const queries = new QueryClient({
+  return new QueryClient({
     defaultOptions: {
       queries: {
         // Queries never go stale by themselves; changes that arrive over the socket invalidate them.
@@ -23,8 +22,6 @@ export function createQueryClient(): QueryClient {
       },
     },
   });
-  releaseClosedNodes(queries);
-  return queries;
 }
 
 export interface KeyedQuery {

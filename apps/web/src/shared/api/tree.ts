@@ -1,24 +1,15 @@
-import {
-  keepPreviousData,
-  mutationOptions,
-  type QueryClient,
-  QueryObserver,
-  queryOptions,
-} from '@tanstack/react-query';
+import { keepPreviousData, mutationOptions, type QueryClient, queryOptions } from '@tanstack/react-query';
 import {
   type AclBody,
   CHILD_LISTS_MAX,
   type ChildrenPage,
   type MatchesBody,
-  type NodeView,
   type SetBody,
 } from '@vivarium/contract';
 import { parentOf } from '../path.ts';
-import { znodes } from '../stores/znodes.ts';
 import type { Query } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
-import { isNewerStat } from '../zxid.ts';
 
 const NODES = ['node'] as const;
 const NODE_ACCESS = ['node access'] as const;
@@ -61,30 +52,25 @@ export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<re
 export const fetchMatches = (body: MatchesBody, signal?: AbortSignal) =>
   post('/api/tree/matches', body, signal);
 
-/** Reads a znode of the live tree into the store. The query holds only the load state; `useNode` returns both. */
-export const nodeQuery = (path: string) =>
+const nodeKey = (path: string) => [...NODES, path] as const;
+
+/** The load state of a znode of the live tree. `read` stores the znode itself. */
+export const nodeReadQuery = (path: string, read: (signal: AbortSignal) => Promise<void>) =>
   queryOptions({
-    queryKey: [...NODES, path],
-    async queryFn({ signal }) {
-      const requestedAt = znodes.clock;
-      const node = await fetchNode(path, null, signal);
-      signal.throwIfAborted();
-      znodes.recordNode(path, node, requestedAt);
-      return true;
-    },
+    queryKey: nodeKey(path),
+    queryFn: ({ signal }) => read(signal).then(() => true),
     gcTime: 0,
   });
 
-/** The WebSocket reports a whole value only while it is shown, so the store keeps it no longer than its query. */
-export function releaseClosedNodes(queries: QueryClient): void {
-  queries.getQueryCache().subscribe(({ type, query: { queryKey } }) => {
-    if (type === 'removed' && queryKey[0] === NODES[0]) znodes.releaseNode(queryKey[1]);
-  });
+export function markNodeRead(queries: QueryClient, path: string): void {
+  queries.setQueryData(nodeKey(path), true);
 }
 
-/** Starts `nodeQuery` before its page is rendered, and keeps the result until the returned function is called. */
-export function readNodeAhead(queries: QueryClient, path: string): () => void {
-  return new QueryObserver(queries, nodeQuery(path)).subscribe(() => undefined);
+/** Calls `listener` when nothing uses the query of a znode anymore. */
+export function onNodeClosed(queries: QueryClient, listener: (path: string) => void): void {
+  queries.getQueryCache().subscribe(({ type, query: { queryKey } }) => {
+    if (type === 'removed' && queryKey[0] === NODES[0]) listener(queryKey[1]);
+  });
 }
 
 /** A znode of any ensemble, or null if it does not exist. It is read again for each comparison, `job`. */
@@ -126,18 +112,13 @@ export const largestNodesQuery = queryOptions({
   gcTime: 0,
 });
 
-export function cacheNode(queries: QueryClient, path: string, node: NodeView): void {
-  znodes.recordNode(path, node);
-  queries.setQueryData(nodeQuery(path).queryKey, true);
-}
-
 export const invalidateNode = (queries: QueryClient, path: string) =>
-  queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey });
+  queries.invalidateQueries({ queryKey: nodeKey(path) });
 
 /** Reads a znode again, also what is shown of it if its data may not be read. Rejects if that fails. */
 export function refetchNode(queries: QueryClient, path: string): Promise<void> {
   void queries.invalidateQueries({ queryKey: nodeAccessQuery(path).queryKey });
-  return queries.invalidateQueries({ queryKey: nodeQuery(path).queryKey }, { throwOnError: true });
+  return queries.invalidateQueries({ queryKey: nodeKey(path) }, { throwOnError: true });
 }
 
 /** Invalidates nothing: the WebSocket reports the new znode. */
@@ -146,21 +127,7 @@ export const createNodeMutation = postMutation('/api/tree/create');
 /** Invalidates nothing: the WebSocket reports the deletion. */
 export const deleteNodeMutation = postMutation('/api/tree/delete');
 
-export const setDataMutation = mutationOptions({
-  mutationFn: (body: SetBody) => post('/api/tree/set', body),
-  onSuccess: ({ stat }, { path, data, isNull }, _, { client }) => {
-    // The WebSocket may have reported a later write before this answer arrived.
-    const now = znodes.node(path);
-    if (now === undefined || isNewerStat(now.stat, stat)) znodes.record([[path, { stat }]]);
-    else cacheNode(client, path, { ...now, data, isNull: isNull === true && data === '', stat });
-  },
-  onError: (error, { path }, _, { client }) => {
-    const { current, code } = faultOf(error);
-    if (current && client.getQueryState(nodeQuery(path).queryKey)) cacheNode(client, path, current);
-    else if (current) znodes.record([[path, { stat: current.stat }]]);
-    else if (code === 'UNKNOWN_OUTCOME' || code === 'PROXY_TIMEOUT') void invalidateNode(client, path);
-  },
-});
+export const sendData = (body: SetBody) => post('/api/tree/set', body);
 
 /** Stays pending until the znode has been read again, so that the old ACL is never shown after the editor closes. */
 export const setAclMutation = mutationOptions({

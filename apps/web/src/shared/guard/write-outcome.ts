@@ -18,7 +18,7 @@ export function isOutcomeUnknown({ code }: Fault): boolean {
 /** Whether a save or an undo has certainly ended without a write. */
 export function wroteNothing(
   { counts, undo, isAtMost, state, fault }: JobView,
-  failedItems: ReadonlyMap<string, string>,
+  failedItems: ReadonlyMap<string, string> = new Map(),
 ): boolean {
   if ([...failedItems.values()].some((code) => UNCERTAIN_CODES.includes(code))) return false;
   if (undo !== null || isAtMost || state === 'interrupted' || (fault !== null && isOutcomeUnknown(fault)))

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NodeView } from '@vivarium/contract';
 import { useSyncExternalStore } from 'react';
-import { nodeQuery } from '../api/tree.ts';
+import { nodeQuery } from './node-query.ts';
 import { znodes } from './znodes.ts';
 
 export interface NodeResult {

@@ -108,7 +108,7 @@ export class ZnodeStore {
       const known = entry.state;
       if (isOutdated(report, entry, requestedAt)) continue;
       // A login or a mask may have changed what can be read since the request.
-      const isSuperseded = requestedAt < this.#invalidatedAt && report.text !== undefined;
+      const isSuperseded = requestedAt < this.#invalidatedAt && typeof report.text === 'string';
       this.#apply(path, isSuperseded ? { stat: report.stat } : report, known?.isLive ?? false);
       if (entry.state !== known) changed.push(path);
     }
@@ -120,7 +120,7 @@ export class ZnodeStore {
     const { stat, isMasked } = node;
     this.#keep(path);
     // The stream does not say whether a large value is masked.
-    this.record([[path, isMasked ? { stat, isMasked } : { stat }]], requestedAt);
+    this.record([[path, isMasked ? { stat, isMasked, text: null } : { stat }]], requestedAt);
     const state = this.get(path);
     this.#nodes.set(path, (state && advanceNode(node, state)) ?? node);
     this.#notify([path]);

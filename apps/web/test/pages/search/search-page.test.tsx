@@ -9,12 +9,14 @@ import { searchOfFilter } from '../../../src/shared/url/search-search.ts';
 import { button, fill, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';
 import { mockTableHeight } from '../../table-height.ts';
+import { nodeOf } from '../tree/node/nodes.ts';
 
 beforeEach(mockTableHeight);
 
 const PLAIN = { under: '/', query: 'old', in: ['name', 'data'], as: 'text', matchCase: false };
 const EVERY_NAME = { query: '*', in: ['name'], as: 'glob', orText: true };
 const HIT = { what: 'data', path: '/app/db', detail: 'host=old', bytes: 8, nodes: null };
+const MATCH = { ...HIT, stat: nodeOf(HIT.detail).stat };
 const { plan: _plan, ...someJob } = heldJob;
 
 function finished(id: string, more: Partial<JobView> = {}): JobView {
@@ -66,7 +68,7 @@ it('lists a znode once, and shows the value of one that was found by its name', 
   bench.answers['/bulk/search'] = () => ({ job: finished('both', { items: 3, itemsFound: 3 }) });
   bench.answers['/jobs/items'] = () => ({ from: 0, items, more: false });
   bench.answers['/tree/matches'] = () => ({
-    matches: [HIT, { ...named, path: '/app/old', text: 'port=1' }],
+    matches: [MATCH, { ...named, path: '/app/old', text: 'port=1', stat: nodeOf('port=1').stat }],
   });
   fill('Text to find', 'old');
   await press('Search');
@@ -144,7 +146,7 @@ describe('the form', () => {
 describe('the results', () => {
   async function search(): Promise<PageBench> {
     const bench = await open('');
-    bench.answers['/tree/matches'] = () => ({ matches: [HIT] });
+    bench.answers['/tree/matches'] = () => ({ matches: [MATCH] });
     fill('Text to find', 'old');
     await press('Search');
     await settle();
@@ -158,8 +160,8 @@ describe('the results', () => {
 
   it('follow a changed, a new and a deleted match without another search, whatever the clocks say', async () => {
     const bench = await search();
-    const added = { ...HIT, path: '/app/new', detail: 'also old' };
-    bench.answers['/tree/matches'] = () => ({ matches: [{ ...HIT, detail: 'still old' }, added] });
+    const added = { ...MATCH, path: '/app/new', detail: 'also old' };
+    bench.answers['/tree/matches'] = () => ({ matches: [{ ...MATCH, detail: 'still old' }, added] });
     await tell(
       { kind: 'event', event: change(HIT.path, 1) },
       { kind: 'event', event: change(added.path, 2) },

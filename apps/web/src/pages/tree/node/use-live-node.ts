@@ -1,6 +1,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { cachedQuery } from '../../../shared/api/query-client.ts';
-import { nodeQuery, refetchNode } from '../../../shared/api/tree.ts';
+import { refetchNode } from '../../../shared/api/tree.ts';
+import { nodeQuery } from '../../../shared/stores/node-query.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
 import { znodes } from '../../../shared/stores/znodes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';

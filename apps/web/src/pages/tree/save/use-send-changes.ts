@@ -1,7 +1,7 @@
 import { notifyManager, useQueryClient } from '@tanstack/react-query';
 import type { Fault, JobView, WriteGuard } from '@vivarium/contract';
 import { editMutation } from '../../../shared/api/jobs.ts';
-import { invalidateNode, setDataMutation } from '../../../shared/api/tree.ts';
+import { invalidateNode } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from '../../../shared/guard/write-outcome.ts';
@@ -10,6 +10,7 @@ import { isComplete } from '../../../shared/jobs/outcome.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
+import { setDataMutation } from '../../../shared/stores/node-query.ts';
 import { useNodeTexts } from '../en.ts';
 import { savesNull } from '../node/draft.ts';
 import { keepDraft } from './conflicts.ts';

@@ -49,21 +49,9 @@ function deriveMatches(checks: Checks): void {
   checks.matches = new Map([...checks.results].map(([path, result]) => [path, result && hitOf(result)]));
 }
 
-/** Keeps the results of a search current. The server tests a znode when it comes into view, and after each change. */
-export function useMatches({
-  search,
-  inView,
-  job,
-}: MatchesOptions): Readonly<Omit<Checks, 'key' | 'due' | 'results'>> {
-  const key = JSON.stringify([search, job?.id]);
-  const [checks, setChecks] = useState(() => checksOf(key));
-  if (checks.key !== key) setChecks(checksOf(key));
+/** Renders again when the store changes a matching znode, and when the returned function is called. */
+function useRedraw(checks: Checks, isLive: boolean): () => void {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const isLive = search !== null && search.at === undefined;
-  const isUnread = (path: string): boolean => {
-    const hit = checks.matches.get(path);
-    return hit !== null && hit?.stat === undefined;
-  };
   useEffect(() => {
     if (!isLive) return;
     let isScheduled = false;
@@ -77,6 +65,24 @@ export function useMatches({
       });
     });
   }, [checks, isLive]);
+  return redraw;
+}
+
+/** Keeps the results of a search current. The server tests a znode when it comes into view, and after each change. */
+export function useMatches({
+  search,
+  inView,
+  job,
+}: MatchesOptions): Readonly<Omit<Checks, 'key' | 'due' | 'results'>> {
+  const key = JSON.stringify([search, job?.id]);
+  const [checks, setChecks] = useState(() => checksOf(key));
+  if (checks.key !== key) setChecks(checksOf(key));
+  const isLive = search !== null && search.at === undefined;
+  const isUnread = (path: string): boolean => {
+    const hit = checks.matches.get(path);
+    return hit !== null && hit?.stat === undefined;
+  };
+  const redraw = useRedraw(checks, isLive);
   const read = async (signal: AbortSignal): Promise<void> => {
     const { due, results } = checks;
     for (const [path, when] of due) if (when === 'ifChanged' && isTested(results.get(path))) due.delete(path);
