@@ -47,13 +47,18 @@ interface Account {
  * Runs login plugins one at a time. Every kubectl starts the plugin, and counts its time as the network's. So a kubectl
  * that only logs in goes first, and the others find the token in the plugin's cache.
  */
-class KubeLogins {
+export class KubeLogins {
   /** Whether the local user can see prompts on a dashboard. */
   hasDashboard = false;
+  readonly #runKubectl: typeof runKubectl;
   readonly #accounts = new Map<string, Account>();
   readonly #queued = new Set<{ readonly request: LoginRequest }>();
   #queue: Promise<unknown> = Promise.resolve();
   #current: PluginRun | null = null;
+
+  constructor(run: typeof runKubectl) {
+    this.#runKubectl = run;
+  }
 
   /** The login that is waiting for a person. */
   get pending(): KubeLogin | null {
@@ -123,7 +128,7 @@ class KubeLogins {
     const args = [`--context=${request.context.name}`, 'get', '--raw=/version', '--request-timeout=1ns'];
     const silentMs = fastestMs === null ? PLUGIN_MAX_MS : fastestMs + PLUGIN_DELAY_MS;
     await this.#follow(request, account, silentMs, ({ signal, onErrors }) =>
-      runKubectl(args, { signal, onErrors }),
+      this.#runKubectl(args, { signal, onErrors }),
     );
   }
 
@@ -161,7 +166,7 @@ class KubeLogins {
   }
 }
 
-export const kubeLogins: KubeLogins = new KubeLogins();
+export const kubeLogins: KubeLogins = new KubeLogins(runKubectl);
 
 /** Runs a command whose plugin may prompt. While a person is logging in, `signal` stops it only after the login. */
 function runWithPlugin<T>(command: Command<T>, run: PluginRun, signal: AbortSignal): Promise<T> {

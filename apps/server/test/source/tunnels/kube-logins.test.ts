@@ -1,14 +1,11 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { type CommandOptions, kubeLogins } from '../../../src/source/tunnels/kube-logins.ts';
+import { type CommandOptions, KubeLogins } from '../../../src/source/tunnels/kube-logins.ts';
 
 // The first login takes a person ten seconds.
-vi.mock(import('../../../src/source/tunnels/run-kubectl.ts'), async (importOriginal) => ({
-  ...(await importOriginal()),
-  async runKubectl() {
-    await new Promise((resolve) => setTimeout(resolve, 10_000));
-    return { output: null, errors: '', isMissing: false };
-  },
-}));
+const kubeLogins = new KubeLogins(async () => {
+  await new Promise((resolve) => setTimeout(resolve, 10_000));
+  return { output: null, errors: '', isMissing: false };
+});
 
 beforeEach(() => {
   vi.useFakeTimers();
