@@ -31,7 +31,13 @@ function statusDeps(members: readonly object[], txnsPerSecond = 0): object {
   const current = { verdict: { kind: 'led', inStep: 2, needed: 2 } };
   const view = () => ({ ...statusOf(), members, standing: current });
   const viewModel = { current, view, txnBuckets: () => [{ txns: txnsPerSecond, spanMs: 1_000 }] };
-  return { source: { status: { viewModel, subscribe: () => () => undefined }, sessions: {} } };
+  return {
+    source: {
+      status: { viewModel, subscribe: () => () => undefined },
+      sessions: {},
+      writer: { clients: {} },
+    },
+  };
 }
 
 describe('a queue', () => {

@@ -20,6 +20,8 @@ const RIGHTS = right.anyOf.map((each) => each.const);
 const OTHERS = ['/api/leave', '/api/stream'];
 
 let page: TestDashboard;
+/** Shared, because the server allows only 30 sign-ins in a burst. */
+let viewer: Record<string, string>;
 let routes: { readonly url: string; readonly method: string; readonly operation: Operation }[];
 let document: { openapi: string; paths: Record<string, Record<string, Operation>> };
 
@@ -30,7 +32,8 @@ const headersOf = async (rights: readonly Right[]) => ({
 
 beforeAll(async () => {
   page = await startTestDashboard();
-  const sent = await send(`${page.base}/api/openapi.json`, { headers: await headersOf(['view']) });
+  viewer = await headersOf(['view']);
+  const sent = await send(`${page.base}/api/openapi.json`, { headers: viewer });
   document = sent.json();
   routes = Object.entries(document.paths).flatMap(([url, operations]) =>
     Object.entries(operations).map(([method, operation]) => ({
@@ -134,7 +137,7 @@ describe('declared routes', () => {
     expect([shown.length > 0, shown.filter((id) => id !== null)]).toEqual([true, []]);
     for (const { id } of (await asked(['view', 'operate'])).sessions) expect(id).toMatch(/^0x/);
     const cons = await send(`${page.base}/api/words?member=1&word=cons`, {
-      headers: await headersOf(['view']),
+      headers: viewer,
     });
     expect(cons.text).toMatch(/sid=s-[0-9a-f]{8}/);
     expect(cons.text).not.toMatch(/sid=0x/);
@@ -143,7 +146,7 @@ describe('declared routes', () => {
 
 describe('/metrics', () => {
   it('contains values of the dashboard and the ensemble, but no sessions', async () => {
-    const { text, headers } = await send(`${page.base}/metrics`, { headers: await headersOf(['view']) });
+    const { text, headers } = await send(`${page.base}/metrics`, { headers: viewer });
     expect(headers['content-type']).toContain('text/plain');
     expect(text).toMatch(/^vivarium_member_up\{member="1",name="zk-1"\} [01]$/m);
     expect(text).toMatch(

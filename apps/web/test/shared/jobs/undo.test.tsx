@@ -31,6 +31,7 @@ function benchOf(facts: object, answer: unknown = { job: null }): PageBench {
   bench.answers['/undo'] = (query) => (query.has('id') ? { writes: 1, steps: [STEP], ...facts } : answer);
   const data = { change: 'changed', before: btoa('old'), after: btoa('new'), withheld: null };
   bench.answers['/undo/values'] = () => ({ data, acl: null });
+  bench.answers['/jobs/items'] = () => ({ items: [] });
   return bench;
 }
 
