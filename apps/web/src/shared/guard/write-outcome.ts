@@ -20,6 +20,7 @@ export function wroteNothing(
   { counts, undo, isAtMost, state, fault }: JobView,
   failedItems: ReadonlyMap<string, string> = new Map(),
 ): boolean {
+  if (counts.some(([name, n]) => name === 'inDoubt' && n > 0)) return false;
   if ([...failedItems.values()].some((code) => UNCERTAIN_CODES.includes(code))) return false;
   if (undo !== null || isAtMost || state === 'interrupted' || (fault !== null && isOutcomeUnknown(fault)))
     return false;
