@@ -248,9 +248,23 @@ test('imports pasted spreadsheet columns, and plans again after the text is edit
   await expect(start).toBeEnabled();
   await keyboard.type('!');
   await expect(start).toHaveCount(0);
+  const field = page.getByLabel('Or paste text');
+  const reopen = async (): Promise<void> => {
+    await expect(page.getByRole('dialog')).toHaveCount(0);
+    await page.locator('#node-acts').click();
+    await chooseMore(page, 'Import…');
+  };
+  await keyboard.press('Escape');
+  await reopen();
+  await expect(field).toHaveValue('dir\tC:\\new\ncity\t杭州!');
+  await page.getByRole('button', { name: 'Preview' }).click();
+  await expect(field).toBeFocused();
+  await expect(start).toBeEnabled();
+  await field.fill('dir\tC:\\new\ncity\t杭州!\n');
   await keyboard.press('Control+Enter');
   await start.click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await reopen();
+  await expect(field).toHaveValue('');
   await other.sync('/');
   for (const [name, value] of [
     ['dir', 'C:\\new'],

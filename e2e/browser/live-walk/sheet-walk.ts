@@ -89,6 +89,19 @@ export class SheetWalk {
     if (key !== null) await user.key(key);
     if (key !== 'Escape') this.#folder.unsaved.set(name, (appends ? this.#textOf(name) : '') + word);
     if (key === 'Enter' && !appends) await this.#typeAtCursor();
+    else if (key === 'Enter' || key === 'Tab') await this.#discardAndRestore(name);
+  }
+
+  /** Ctrl+Z takes back the edit just made, and a later notification leaves the offer to restore it. */
+  async #discardAndRestore(name: string): Promise<void> {
+    await this.#user.key('Control+z');
+    await expect(this.#row(name), 'the cursor').toHaveAttribute('data-cursor', 'true');
+    await expect(this.#row(name).locator('[data-edited]')).toHaveCount(0);
+    await this.#user.key('Control+c');
+    const toast = this.#page.getByTestId('toast');
+    await expect(toast).toContainText(/copied|copy/);
+    await this.#user.pressAny(toast.getByRole('button', { name: 'Restore my changes' }));
+    await expect(this.#grid, 'the focus').toBeFocused();
   }
 
   /** Typing replaces the outlined value, or changes nothing if that value needs the editor. */

@@ -88,7 +88,8 @@ export const en = {
   'editor.send': 'Save',
   'editor.back': 'Back',
   'editor.stored': ({ version }) => `Version ${version} already has your changes`,
-  'editor.discarded': ({ n }) => `Discarded ${many(n, 'unsaved change', 'unsaved changes')}`,
+  'editor.discarded': ({ n, name }) =>
+    n === 1 ? `Discarded the change to ${name}` : `Discarded ${count(n)} unsaved changes`,
   'editor.restore': 'Restore my changes',
   'editor.discard': 'Discard my changes',
   'editor.changedMeanwhile': ({ mine, theirs }) =>

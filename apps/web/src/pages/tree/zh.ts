@@ -83,7 +83,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'editor.send': '保存',
   'editor.back': '返回',
   'editor.stored': ({ version }) => `版本 ${version} 已包含你的改动`,
-  'editor.discarded': ({ n }) => `已放弃 ${count(n)} 处未保存的修改`,
+  'editor.discarded': ({ n, name }) =>
+    n === 1 ? `已放弃对 ${name} 的修改` : `已放弃 ${count(n)} 处未保存的修改`,
   'editor.restore': '恢复我的改动',
   'editor.discard': '放弃我的改动',
   'editor.changedMeanwhile': ({ mine, theirs }) =>

@@ -70,7 +70,7 @@ export const en = {
     `Nothing was changed. The undo was rejected at ${path}. ${code}: ${meaning}`,
   undone: 'Undone',
   'undo.incomplete': 'Not everything was undone. Changes, under Activity, shows what was left, and why.',
-  undoing: 'Undo started. Changes, under Activity, shows its progress.',
+  undoing: 'Undoing…',
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',
   'signOut.note':

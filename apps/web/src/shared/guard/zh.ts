@@ -62,7 +62,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'undo.rejected': ({ path, code, meaning }) => `未更改任何数据。撤销 ${path} 时被拒绝。${code}：${meaning}`,
   undone: '已撤销',
   'undo.incomplete': '未能全部撤销，详情和原因见“活动”的“变更”页。',
-  undoing: '已开始撤销，可在“活动”的“变更”页查看进度。',
+  undoing: '正在撤销…',
   signOut: '退出登录',
   'signOut.title': '要在此浏览器中退出登录吗？',
   'signOut.note':

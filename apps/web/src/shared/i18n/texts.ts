@@ -16,12 +16,12 @@ export function createTexts<const C extends Catalogue>(
   en: C,
   loadZh: () => Promise<Record<keyof C, Message>>,
 ): () => TranslateArea<C> {
-  let zh: Record<keyof C, Message> | undefined;
   let loading: Promise<Record<keyof C, Message>> | undefined;
   const load = () => {
     loading ??= loadZh().then(
       (messages) => {
-        zh = messages;
+        // With these fields, `use` reads a preloaded catalog without suspending.
+        if (loading) Object.assign(loading, { status: 'fulfilled', value: messages });
         return messages;
       },
       (error: unknown) => {
@@ -34,7 +34,8 @@ export function createTexts<const C extends Catalogue>(
   };
   registerArea(load);
   return () => {
-    const messages: Record<keyof C, Message> = useLanguage() === 'zh' ? (zh ?? use(load())) : en;
+    // Call `use` even when loaded: React replays a suspended render, and expects the same calls.
+    const messages: Record<keyof C, Message> = useLanguage() === 'zh' ? use(load()) : en;
     const t = translate(messages);
     return sourceHas('files') ? (key, fill) => t(`${key}@files` in messages ? `${key}@files` : key, fill) : t;
   };

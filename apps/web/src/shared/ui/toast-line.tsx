@@ -1,30 +1,61 @@
-import { X } from 'lucide-react';
+import { CircleAlert, X } from 'lucide-react';
+import { type FocusEvent, useRef } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
 import { Button, IconButton } from './button.tsx';
-import { toast } from './toast.ts';
+import { dismissToast, keptToasts, type Toast, toast } from './toast.ts';
 import css from './toast-line.module.css';
 
-/** Shows the latest toast message, with a button for its action if it has one. */
+/** Shows the latest toast message, below the latest one whose action is still offered. */
 export function ToastLine() {
   const t = useTranslate();
-  const said = useStore(toast, (now) => now);
-  return (
-    <div role="status" className={said === null ? 'unseen' : css.toast} data-testid="toast">
-      {said === null ? null : <span>{said.text}</span>}
-      {said?.action ? (
+  const latest = useStore(toast, (now) => now);
+  const kept = useStore(keptToasts, (all) => all.at(-1));
+  const origin = useRef<HTMLElement | null>(null);
+  const onFocus = ({ currentTarget, relatedTarget }: FocusEvent): void => {
+    if (!currentTarget.contains(relatedTarget)) origin.current = relatedTarget as HTMLElement | null;
+  };
+  const close = (message: Toast): void => {
+    dismissToast(message);
+    returnFocus(origin.current);
+  };
+  const line = (message: Toast) => (
+    <div className={css.toast} data-variant={message.variant}>
+      {message.variant === 'error' && <CircleAlert size={16} aria-hidden />}
+      <span>{message.text}</span>
+      {message.action && (
         <Button
           onClick={() => {
-            toast.set(null);
-            said.action?.run();
+            close(message);
+            message.action?.run();
           }}
         >
-          {said.action.text}
+          {message.action.text}
         </Button>
-      ) : null}
-      {said === null ? null : (
-        <IconButton icon={X} label={t('action.close')} look="quiet" onClick={() => toast.set(null)} />
       )}
+      <IconButton icon={X} label={t('action.close')} look="quiet" onClick={() => close(message)} />
     </div>
   );
+  return (
+    <div
+      role="status"
+      className={latest || kept ? css.toasts : 'unseen'}
+      data-testid="toast"
+      onFocusCapture={onFocus}
+    >
+      {kept && line(kept)}
+      {latest && line(latest)}
+    </div>
+  );
+}
+
+/** A toast's buttons disappear with it, so the focus returns to its origin, or else to the page's main control. */
+function returnFocus(origin: HTMLElement | null): void {
+  const fallbacks = ['[data-sheet] table', '#tree', 'main'].map((each) =>
+    document.querySelector<HTMLElement>(each),
+  );
+  for (const target of [origin, ...fallbacks]) {
+    target?.focus({ preventScroll: true });
+    if (target === document.activeElement) return;
+  }
 }

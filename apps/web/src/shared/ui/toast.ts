@@ -4,22 +4,45 @@ import { createStore } from '../store.ts';
 export interface ToastAction {
   readonly text: string;
   readonly run: () => void;
+  /** Keeps the offer beside later messages, because it is the only way to recover the user's input. */
+  readonly isKept?: boolean;
 }
 
 export interface Toast {
   readonly text: string;
   readonly action: ToastAction | null;
+  readonly variant?: 'error';
+  /** The znode that caused the error. Tables mark its row. */
+  readonly path?: string | undefined;
 }
 
 const SAID_MS = 6_000;
 
 /** The message at the foot of the page. A new one replaces the old one. */
 export const toast = createStore<Toast | null>(null);
-let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** Replaced messages whose action is still offered, oldest first. */
+export const keptToasts = createStore<readonly Toast[]>([]);
+
+function showToast(next: Toast): void {
+  const previous = toast.get();
+  if (previous?.action?.isKept) keptToasts.set([...keptToasts.get(), previous]);
+  toast.set(next);
+}
+
+export function dismissToast(message: Toast | null): void {
+  if (toast.get() === message) toast.set(null);
+  else if (message?.action?.isKept) keptToasts.set(keptToasts.get().filter((each) => each !== message));
+}
 
 /** Shows a message for `forMs`. */
 export function say(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
-  toast.set({ text, action });
-  clearTimeout(timer);
-  timer = setTimeout(() => toast.set(null), forMs);
+  const message = { text, action };
+  showToast(message);
+  setTimeout(() => dismissToast(message), forMs);
+}
+
+/** Shows a failure until it is closed or replaced. */
+export function showErrorToast(text: string, path?: string): void {
+  showToast({ text, action: null, variant: 'error', path });
 }

@@ -13,7 +13,7 @@ import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.t
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changes } from '../../../src/shared/stores/changes.ts';
 import { drafts, edited } from '../../../src/shared/stores/drafts.ts';
-import { toast } from '../../../src/shared/ui/toast.ts';
+import { keptToasts, toast } from '../../../src/shared/ui/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import { heldJob } from '../../shared/jobs/held-job.ts';
@@ -313,6 +313,31 @@ it('Ctrl+C copies the cell under the cursor, Ctrl+Z discards an edit, and a read
   key('c', true);
   expect([copy.mock.calls.flat(), edited.get().size]).toEqual([['two\nlines', 'one', '/a/b'], 0]);
 });
+
+it.each([
+  [[], 'b', 'c'],
+  [['Control'], 'b', 'c'],
+  [['ArrowUp', 'ArrowDown'], 'c', 'b'],
+])(
+  'after an edit of b and the keys %j, Ctrl+Z discards %s, which stays restorable',
+  async (keys, name, other) => {
+    vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+    const key = (key: string, ctrlKey = false) =>
+      fireEvent.keyDown(screen.getByRole('grid'), { key, ctrlKey });
+    await showTable();
+    store('/a/c', 'short', 4);
+    edit('c', 'first');
+    edit('b', 'second');
+    for (const each of keys) key(each);
+    for (const letter of 'zzc') key(letter, true);
+    await settle();
+    expect([[...edited.get()], row(name)?.dataset.cursor]).toEqual([[`/a/${other}`], 'true']);
+    const offer = keptToasts.get().at(-1);
+    expect(offer?.text).toBe(`Discarded the change to ${name}`);
+    act(() => offer?.action?.run());
+    expect([drafts.get('/a/c')?.text, drafts.get('/a/b')?.text]).toEqual(['first', 'second']);
+  },
+);
 
 it('a letter begins the edit of a row, but a question mark still lists the shortcuts', async () => {
   await showTable();

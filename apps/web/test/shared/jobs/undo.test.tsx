@@ -162,7 +162,7 @@ describe('Undo in the message after a write', () => {
     benchOf({}, { job: job.id });
     report({ jobs: [RUNNING] });
     await undo();
-    expect(said()).toMatch(/^Undo started/);
+    expect(said()).toMatch(/^Undoing/);
     report({ jobs: [job] });
     await settle();
     expect(said()).toContain(text);

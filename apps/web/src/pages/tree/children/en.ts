@@ -69,9 +69,11 @@ export const en = {
   'edit.count': ({ n }) => many(n, 'unsaved change', 'unsaved changes'),
   'edit.conflicts': ({ n }) => many(n, 'conflict', 'conflicts'),
   'edit.elsewhere': ({ n, folders, name }) =>
-    `${many(n, 'is', 'are')} in ${folders === 1 ? name : `${count(folders)} folders`}`,
+    `${many(n, 'is', 'are')} in ${folders === 1 ? name : 'other folders'}`,
   'edit.inEditor': ({ n }) =>
     `${n === 0 ? '' : `and ${many(n, 'more line', 'more lines')}, `}changed in the editor`,
+  'edit.none': 'This value has no unsaved change.',
+  'edit.blocksUndo': 'undo failed',
   'edit.unsaved': 'unsaved',
   'edit.conflict': 'conflict',
   'edit.rejected': 'rejected',

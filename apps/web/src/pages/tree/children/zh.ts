@@ -62,9 +62,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'cell.copied': '已复制值',
   'edit.count': ({ n }) => `${count(n)} 处修改未保存`,
   'edit.conflicts': ({ n }) => `${count(n)} 处冲突`,
-  'edit.elsewhere': ({ n, folders, name }) =>
-    `${count(n)} 处位于 ${folders === 1 ? name : `${count(folders)} 个目录`}`,
+  'edit.elsewhere': ({ n, folders, name }) => `${count(n)} 处位于${folders === 1 ? ` ${name}` : '其他目录'}`,
   'edit.inEditor': ({ n }) => `${n === 0 ? '' : `另有 ${count(n)} 行，`}已在编辑器中修改`,
+  'edit.none': '这个值没有未保存的修改。',
+  'edit.blocksUndo': '撤销失败',
   'edit.unsaved': '未保存',
   'edit.conflict': '有冲突',
   'edit.rejected': '被拒绝',

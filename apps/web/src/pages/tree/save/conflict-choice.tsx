@@ -29,17 +29,15 @@ export function ConflictChoice({ path, draft, conflict }: ConflictChoiceProps) {
   const { go } = usePlace();
   const discard = useDiscard();
   const rebased = rebasedLine(draft, conflict);
+  const reason =
+    conflict === 'deleted' ? t('edit.deleted') : t('edit.changed', ifShort(rebased ? draft.baseText : ''));
   const compare = (): void => {
     saveRequest.set(null);
     void focusAfter(go({ path, tab: 'data', pane: 'node' }));
   };
   return (
     <span className={css.conflict} data-testid="conflict">
-      <span>
-        {conflict === 'deleted'
-          ? t('edit.deleted')
-          : t('edit.changed', ifShort(rebased ? draft.baseText : ''))}
-      </span>
+      <span title={reason}>{reason}</span>
       <button type="button" onClick={() => discard(path)}>
         {conflict === 'deleted' ? t('edit.revert') : t('edit.keep', ifShort(rebased?.baseText ?? ''))}
       </button>

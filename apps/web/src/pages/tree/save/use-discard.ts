@@ -1,4 +1,5 @@
 import { UNDO_OFFER_MS } from '@vivarium/contract';
+import { nameOf, readable } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
@@ -13,8 +14,8 @@ export function useDiscard(): (...paths: readonly string[]) => void {
       for (const [path, draft] of discarded) if (drafts.get(path) === undefined) drafts.set(path, draft);
     };
     say(
-      nt('editor.discarded', { n: paths.length }),
-      { text: nt('editor.restore'), run: restore },
+      nt('editor.discarded', { n: paths.length, name: readable(nameOf(paths[0] ?? '/')) || '/' }),
+      { text: nt('editor.restore'), run: restore, isKept: true },
       UNDO_OFFER_MS,
     );
   };

@@ -32,17 +32,18 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
   // The URL follows with a delay, which would move the caret and end the composition of an input method.
   const [typed, setTyped] = useState<string | null>(null);
   if (typed === q) setTyped(null);
+  // A search gets one history entry, so that Back returns to the znode that was open.
+  const isSearching = typed !== null || (q !== '' && search.pane !== 'node');
   const submit = async (field: HTMLInputElement): Promise<void> => {
     const text = field.value;
     // A mistyped path opens too, because its page offers the nearest ancestor.
     const plain = text.trim().startsWith('/') && !hasWildcard(text) ? pastedPath(text) : null;
     const path = await (plain ? resolvePath(plain, (each) => nodeExists(each, null)) : znodeIn(text));
     if (!field.isConnected || field.value !== text) return;
-    if (path === null) return go({ q: text, values: '1', pane: 'tree' }, true);
+    if (path === null) return go({ q: text, values: '1', pane: 'tree' }, isSearching);
     setTyped(null);
     // Back returns to the znode before, not to the typed path.
-    await go({ ...NO_SEARCH, pane: undefined }, true);
-    await go({ path, ...(isPhone && { pane: 'node' }) });
+    await go({ ...NO_SEARCH, path, pane: isPhone ? 'node' : undefined }, isSearching);
     if (document.activeElement === field) document.getElementById('tree')?.focus();
   };
   const onKeyDown = ({ key, nativeEvent, currentTarget }: KeyboardEvent<HTMLInputElement>): void => {
@@ -69,7 +70,10 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
         onText={(text) => {
           setTyped(text);
           // Searching values reads the whole tree, so it waits for Enter again.
-          void go(text === '' ? NO_SEARCH : { q: text, values: undefined, pane: 'tree' }, true);
+          void go(
+            text === '' ? NO_SEARCH : { q: text, values: undefined, pane: 'tree' },
+            isSearching || text === '',
+          );
         }}
         {...{ onFocus, onKeyDown }}
       />

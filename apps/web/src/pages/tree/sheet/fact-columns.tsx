@@ -6,6 +6,7 @@ import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { SessionName } from '../../../shared/ui/links.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import { Unknown } from '../../../shared/ui/table/table-line.tsx';
+import { toast } from '../../../shared/ui/toast.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { useConflict } from '../save/conflicts.ts';
 import { rejectedDrafts } from '../save/save-state.ts';
@@ -36,6 +37,8 @@ function Changed({ row: { path, facts } }: { readonly row: SheetRow }) {
   const draft = useDraftOf(path);
   const conflict = useConflict(path, draft);
   const isRejected = useStore(rejectedDrafts, (all) => draft !== undefined && all.has(draft));
+  const blocksUndo = useStore(toast, (now) => now?.path === path);
+  if (draft === undefined && blocksUndo) return <span className={css.error}>{t('edit.blocksUndo')}</span>;
   if (draft === undefined) return <Age ms={facts?.modifiedMs} />;
   if (conflict === null && !isRejected) return <span className={css.unsaved}>{t('edit.unsaved')}</span>;
   return <span className={css.error}>{t(conflict === null ? 'edit.rejected' : 'edit.conflict')}</span>;

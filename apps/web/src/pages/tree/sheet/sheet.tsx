@@ -12,6 +12,7 @@ import { selected } from '../selection/selected.ts';
 import { isInCharge } from '../selection/selection.ts';
 import { CellInput } from './cell-input.tsx';
 import { useFactColumns } from './fact-columns.tsx';
+import { useReportListedEdits } from './listed-edits.ts';
 import css from './sheet.module.css';
 import type { SheetRow } from './sheet-row.ts';
 import { useCells } from './use-cells.ts';
@@ -45,6 +46,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
   const selection = usePicking(picking, table.isBusy === true, indexOf);
   const cells = useCells(rows, cursor);
   const { cell, setCell, column } = cells;
+  useReportListedEdits(rows);
   const [pointed, setPointed] = useState(-1);
   const inUse = Math.max(pointed, indexOf(cell?.path), indexOf(useStore(rowMenu, (now) => now?.path)));
   useEffect(() => onUse(inUse), [onUse, inUse]);
@@ -93,9 +95,11 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
         if (document.hasFocus() && !currentTarget.contains(relatedTarget)) setCell(null);
       }}
       onKeyDownCapture={({ target, key, ctrlKey, metaKey }) => {
+        if (/^(Arrow|Page|Home|End)/.test(key)) cells.onMove();
         const isTyping = (key.length === 1 || key === 'Shift') && !ctrlKey && !metaKey;
         if (target instanceof HTMLTableElement && !isTyping) setCell(null);
       }}
+      onPointerDownCapture={cells.onMove}
       onPointerMove={point}
       onPointerOver={pointed < 0 ? undefined : point}
       onPointerLeave={() => setPointed(-1)}

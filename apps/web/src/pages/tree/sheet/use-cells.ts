@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type RefObject, useState } from 'react';
+import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import { sourceHas } from '../../../shared/source.ts';
 import { drafts, edited } from '../../../shared/stores/drafts.ts';
 import { live } from '../../../shared/stores/live.ts';
@@ -6,7 +6,7 @@ import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { dismissToast, say, type Toast, toast } from '../../../shared/ui/toast.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { useActionKeys } from '../actions/use-action-keys.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -31,6 +31,8 @@ interface Cells {
   readonly open: (row: SheetRow) => boolean;
   /** Closes the cell, and moves the cursor by this many rows. */
   readonly step: (by: number) => void;
+  /** Reports that the user has moved the cursor, so that Ctrl+Z applies to its row. */
+  readonly onMove: () => void;
   readonly onKey: (event: KeyboardEvent, row: SheetRow) => void;
 }
 
@@ -46,6 +48,17 @@ export function useCells(
   // Start on the name, so that stray typing after a navigation changes no value.
   const [column, setColumn] = useState<CursorColumn>('name');
   const [cell, setCell] = useState<OpenCell | null>(null);
+  /** The edit that the cursor has just left by closing its cell. */
+  const justEdited = useRef<string | null>(null);
+  const hint = useRef<Toast | null>(null);
+  useEffect(() => () => dismissToast(hint.current), []);
+  const showHint = (text: string): void => {
+    say(text);
+    hint.current = toast.get();
+  };
+  const onMove = (): void => {
+    justEdited.current = null;
+  };
   const isWritable = usePastMoment() === null && sourceHas('writes');
   const disabledReason = useWriteBlock();
   const outsideRoleReason = useWriteBlock('edit', '/');
@@ -69,6 +82,8 @@ export function useCells(
     const kept = current.isTyped ? current.text : '';
     const next = typed === undefined ? current : { ...current, isTyped: true, text: kept + typed };
     if (typed !== undefined) keepTyped(row, next);
+    dismissToast(hint.current);
+    onMove();
     leaveSelection();
     setCell(next);
     cursor.current?.moveTo(indexOf(row.path));
@@ -78,16 +93,18 @@ export function useCells(
     const reason = cellDraftOf(row);
     if (!isWritable) say(t('cell.readOnly'));
     else if (!canWrite(row)) say(disabledReason ?? outsideRoleReason ?? t('cell.readOnly'));
-    else if (column === 'name') say(t('cell.name'));
-    else if (typeof reason === 'string') say(t(`cell.${reason}`));
+    else if (column === 'name') showHint(t('cell.name'));
+    else if (typeof reason === 'string') showHint(t(`cell.${reason}`));
     else open(row, typed);
   };
-  /** Enter has usually moved the cursor past the edit, so a row without one stands for the table's latest edit. */
+  /** Returns false if the table has no edits, so that Ctrl+Z can undo the last save. */
   const discardEdit = (row: SheetRow): boolean => {
     const paths = [...edited.get()].filter((path) => indexOf(path) >= 0);
-    const path = paths.includes(row.path) ? row.path : paths.at(-1);
-    if (path === undefined) return false;
-    if (!savingDrafts.get().has(path)) discard(path);
+    if (paths.length === 0) return false;
+    const path =
+      justEdited.current !== null && indexOf(justEdited.current) >= 0 ? justEdited.current : row.path;
+    if (!paths.includes(path)) showHint(t('edit.none'));
+    else if (!savingDrafts.get().has(path)) discard(path);
     cursor.current?.moveTo(indexOf(path));
     return true;
   };
@@ -112,10 +129,11 @@ export function useCells(
     event.stopPropagation();
   };
   const step = (by: number): void => {
+    justEdited.current = cell?.isTyped ? cell.path : null;
     const to = indexOf(cell?.path) + by;
     cursor.current?.grid.current?.focus({ preventScroll: true });
     setCell(null);
     if (by !== 0 && to >= 0 && to < (rows?.count ?? 0)) cursor.current?.moveTo(to);
   };
-  return { column, setColumn, cell, setCell, canWrite, open, step, onKey };
+  return { column, setColumn, cell, setCell, canWrite, open, step, onMove, onKey };
 }

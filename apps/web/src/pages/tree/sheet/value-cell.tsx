@@ -4,9 +4,11 @@ import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { nameOf, visible } from '../../../shared/path.ts';
 import { addressInValue, registrationInName } from '../../../shared/registration.ts';
+import { useStore } from '../../../shared/store.ts';
 import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
 import { EdgeSpaces } from '../../../shared/ui/edge-spaces.tsx';
+import { toast } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { ConflictChoice, rebasedLine } from '../save/conflict-choice.tsx';
@@ -55,9 +57,10 @@ export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellPr
   const discard = useDiscard();
   const { path } = row;
   const draft = useDraftOf(path);
+  const blocksUndo = useStore(toast, (now) => now?.path === path);
   const conflict = useConflict(path, draft);
   return (
-    <div className={css.cell} data-edited={draft && path} data-conflict={conflict !== null}>
+    <div className={css.cell} data-edited={draft && path} data-conflict={conflict !== null || blocksUndo}>
       {children || (
         <>
           <button

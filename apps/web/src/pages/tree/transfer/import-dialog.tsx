@@ -1,5 +1,5 @@
-import { IMPORT_NOTES, isFolderFormat, type UploadResult } from '@vivarium/contract';
-import { useState } from 'react';
+import { IMPORT_NOTES, type ImportFormat, isFolderFormat, type UploadResult } from '@vivarium/contract';
+import { useRef, useState } from 'react';
 import { importMutation, planImport } from '../../../shared/api/transfer.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-words.ts';
@@ -9,6 +9,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
 import { visible } from '../../../shared/path.ts';
+import { createStore } from '../../../shared/store.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -24,6 +25,10 @@ import css from './transfer.module.css';
 import { useUpload } from './use-upload.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
+const ACL_FORMATS: readonly ImportFormat[] = ['vivarium', 'zoonavigator', 'zk-shell', 'zoocreeper'];
+
+/** Outlasts the dialog until it is imported. It stays out of browser storage, because it may hold secrets. */
+const pendingText = createStore('');
 
 export interface ImportDialogProps {
   /** The znode in whose menu the user chose Import. */
@@ -38,10 +43,12 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const jt = useJobTexts();
   const { picked, choice, share, result, fault = null, send, clear } = useUpload();
   /** Null once a file or folder is chosen instead. */
-  const [text, setText] = useState<string | null>('');
+  const [text, setText] = useState<string | null>(pendingText.get);
+  const field = useRef<HTMLTextAreaElement>(null);
   const isText = text !== null;
   const onText = (next: string, isPasted: boolean): void => {
     setText(next);
+    pendingText.set(next);
     // Typed text waits for Preview: the server keeps only its latest uploads, which other imports may still need.
     if (isPasted && next.trim() !== '') void send(fileOfText(next), {});
     else clear();
@@ -59,13 +66,17 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   // Files are uploaded in order to update their znodes, as with Solr's `zk upconfig`.
   const [overwrite = isFiles, setOverwrite] = useState<boolean>();
   const [replacesAcls, setReplacesAcls] = useState(false);
-  const keepAcls = !overwrite || !replacesAcls;
+  const hasAcls = ACL_FORMATS.includes(sent?.format ?? 'vivarium');
+  const keepAcls = !hasAcls || !overwrite || !replacesAcls;
   const request = sent === undefined || target === null ? null : { upload: sent.upload, target, keepAcls };
   const preview = usePreview(planImport, request, typed === null ? 0 : TYPING_MS);
   const importing = usePlanJob(preview, importMutation, {
     paths: [target ?? path],
     doneText: (job) => t('import.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
-    onDone: () => onDone(target ?? path),
+    onDone() {
+      if (isText) pendingText.set('');
+      onDone(target ?? path);
+    },
   });
   const { plan } = importing.preview;
   const changes = overwrite ? countOf(plan, 'change') : 0;
@@ -90,7 +101,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
           onText={setTyped}
         />
       </div>
-      {isText ? <PasteField text={text} onText={onText} /> : null}
+      {isText ? <PasteField field={field} text={text} onText={onText} /> : null}
       {picked === null ? (
         <p className="soft">{t('import.note')}</p>
       ) : (
@@ -113,9 +124,8 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
           <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
             {t(isText ? 'import.overwriteText' : 'import.overwrite')}
           </Checkbox>
-          {isFiles ? (
-            <span className="soft">{t('import.stay')}</span>
-          ) : (
+          {isFiles && <span className="soft">{t('import.stay')}</span>}
+          {hasAcls && (
             <Checkbox
               className={`check ${css.check}`}
               checked={!keepAcls}
@@ -143,7 +153,14 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       action={plan === undefined ? null : action}
       acts={
         picked === null && text?.trim() ? (
-          <Button look="primary" onClick={() => void send(fileOfText(text), {})}>
+          <Button
+            look="primary"
+            onClick={() => {
+              // The plan replaces this button.
+              field.current?.focus();
+              void send(fileOfText(text), {});
+            }}
+          >
             {t('import.preview')}
           </Button>
         ) : null

@@ -1,29 +1,23 @@
-import { type ChangeEvent, type KeyboardEvent, useEffect, useRef } from 'react';
+import { type ChangeEvent, type RefObject, useEffect } from 'react';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 
 interface PasteFieldProps {
+  readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly text: string;
   readonly onText: (text: string, isPasted: boolean) => void;
 }
 
 /** The text to import instead of a file. It also receives what is pasted outside the dialog's other fields. */
-export function PasteField({ text, onText }: PasteFieldProps) {
+export function PasteField({ field, text, onText }: PasteFieldProps) {
   const t = useTransferTexts();
-  const field = useRef<HTMLTextAreaElement>(null);
-  const lastKey = useRef('');
   useEffect(() => {
-    const onKey = ({ key, ctrlKey, metaKey, target }: globalThis.KeyboardEvent): void => {
+    const onKey = ({ key, ctrlKey, metaKey, target }: KeyboardEvent): void => {
       const isInField = target instanceof Element && target.matches('input:read-write, textarea');
       if (key.toLowerCase() === 'v' && (ctrlKey || metaKey) && !isInField) field.current?.focus();
     };
     addEventListener('keydown', onKey);
     return () => removeEventListener('keydown', onKey);
-  }, []);
-  const onKeyDown = (event: KeyboardEvent): void => {
-    // Only a second Esc closes the dialog and discards the text.
-    if (event.key === 'Escape' && text !== '' && lastKey.current !== 'Escape') event.preventDefault();
-    lastKey.current = event.key;
-  };
+  }, [field]);
   const onChange = ({ target, nativeEvent }: ChangeEvent<HTMLTextAreaElement>): void =>
     onText(target.value, nativeEvent instanceof InputEvent && nativeEvent.inputType === 'insertFromPaste');
   return (
@@ -37,7 +31,6 @@ export function PasteField({ text, onText }: PasteFieldProps) {
         placeholder={'db.host=db1\ndb.port=5432'}
         spellCheck={false}
         autoCapitalize="off"
-        onKeyDown={onKeyDown}
         onChange={onChange}
       />
     </label>
