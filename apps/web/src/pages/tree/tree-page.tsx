@@ -62,10 +62,9 @@ function LiveTreePage() {
   useEffect(() => {
     if (finished > 0) document.getElementById('tree')?.focus();
   }, [finished]);
-  // Phones show one pane at a time. A link to a znode without children, or to the table of children, opens
-  // the znode.
+  // Phones show one pane at a time. A link to a znode, or to the root's table, opens the znode.
   const [linked] = useState(path);
-  const isNodeLinked = path === linked && (node?.stat.numChildren === 0 || search.tab === 'children');
+  const isNodeLinked = path === linked && (path !== '/' || search.tab === 'children');
   const pane: Pane = search.pane ?? (isNodeLinked ? 'node' : 'tree');
   useEffect(() => {
     void tree.reveal(path);

@@ -3,7 +3,7 @@ import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { readUndo, sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { readable } from '../path.ts';
-import { say } from '../ui/toast.ts';
+import { say, showErrorToast } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';
@@ -17,16 +17,19 @@ const CONFLICT_CODES: readonly string[] = ['BADVERSION', 'RECREATED', 'NONODE'];
 export function useOfferUndo() {
   const t = useGuardTexts();
   const faultText = useFaultText();
-  const rejectionText = (path: string, fault: Fault, code: string = fault.code): string =>
-    CONFLICT_CODES.includes(code)
-      ? t('undo.conflict', { path: readable(path) })
-      : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning });
-  const outcomeText = async (job: JobView): Promise<string> => {
-    if (job.state === 'done' && job.fault === null) return t('undone');
+  const showRejection = (path: string, fault: Fault, code: string = fault.code): void =>
+    showErrorToast(
+      CONFLICT_CODES.includes(code)
+        ? t('undo.conflict', { path: readable(path) })
+        : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning }),
+      path,
+    );
+  const showOutcome = async (job: JobView): Promise<void> => {
+    if (job.state === 'done' && job.fault === null) return say(t('undone'));
     const failedItems = await failedItemsOf(job);
-    if (job.fault === null || !wroteNothing(job, failedItems)) return t('undo.incomplete');
+    if (job.fault === null || !wroteNothing(job, failedItems)) return showErrorToast(t('undo.incomplete'));
     const [culprit] = failedItems;
-    return rejectionText(culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
+    showRejection(culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
   };
   return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {
     if (!offer) {
@@ -49,12 +52,11 @@ export function useOfferUndo() {
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
         say(t(job === null ? 'undone' : 'undoing'));
         if (job === null) return;
-        say(await outcomeText(await endOf(job)), null, UNDO_OFFER_MS);
+        await showOutcome(await endOf(job));
       } catch (error) {
         const fault = faultOf(error);
-        if (path !== undefined && !isOutcomeUnknown(fault))
-          say(rejectionText(path, fault), null, UNDO_OFFER_MS);
-        else say(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
+        if (path !== undefined && !isOutcomeUnknown(fault)) showRejection(path, fault);
+        else showErrorToast(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
       }
     };
     say(text, { text: t('undo'), run: () => void undo(false) }, UNDO_OFFER_MS);

@@ -29,8 +29,10 @@ export function ConflictChoice({ path, draft, conflict }: ConflictChoiceProps) {
   const { go } = usePlace();
   const discard = useDiscard();
   const rebased = rebasedLine(draft, conflict);
+  // The two values to choose from need the room more than the original one does.
+  const hasRoom = rebased !== null && (draft.baseText + rebased.baseText + draft.text).length <= 18;
   const reason =
-    conflict === 'deleted' ? t('edit.deleted') : t('edit.changed', ifShort(rebased ? draft.baseText : ''));
+    conflict === 'deleted' ? t('edit.deleted') : t('edit.changed', ifShort(hasRoom ? draft.baseText : ''));
   const compare = (): void => {
     saveRequest.set(null);
     void focusAfter(go({ path, tab: 'data', pane: 'node' }));

@@ -15,7 +15,9 @@ import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
 import { fitsCell } from '../node/draft.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
+import { listedEdits } from '../sheet/listed-edits.ts';
 import { focusAfter } from '../workbench/navigation-focus.ts';
+import { resultsSlot } from '../workbench/workbench.tsx';
 import { resolveTrivialConflict, useConflictCount } from './conflicts.ts';
 import css from './save.module.css';
 import { saveRequest, savingDrafts } from './save-state.ts';
@@ -114,11 +116,15 @@ function Bar({ all }: { readonly all: DraftMap }) {
   );
 }
 
-/** Points to the changes that belong neither to the open znode nor to its children. */
+/** Points to the changes outside the search results, or else outside the open znode and its children. */
 function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
   const t = useChildrenTexts();
   const { path: open, go } = usePlace();
-  const others = paths.filter((path) => path !== open && parentOf(path) !== open);
+  const showsResults = useStore(resultsSlot, (slot) => slot !== null);
+  const listed = useStore(listedEdits, (now) => now);
+  const others = paths.filter((path) =>
+    showsResults ? !listed.includes(path) : path !== open && parentOf(path) !== open,
+  );
   const folders = new Set(others.map(parentOf));
   const [folder] = folders;
   if (folder === undefined) return null;
