@@ -20,8 +20,6 @@ const RIGHTS = right.anyOf.map((each) => each.const);
 const OTHERS = ['/api/leave', '/api/stream'];
 
 let page: TestDashboard;
-/** Shared, because the server allows only 30 sign-ins in a burst. */
-let viewer: Record<string, string>;
 let routes: { readonly url: string; readonly method: string; readonly operation: Operation }[];
 let document: { openapi: string; paths: Record<string, Record<string, Operation>> };
 
@@ -32,8 +30,7 @@ const headersOf = async (rights: readonly Right[]) => ({
 
 beforeAll(async () => {
   page = await startTestDashboard();
-  viewer = await headersOf(['view']);
-  const sent = await send(`${page.base}/api/openapi.json`, { headers: viewer });
+  const sent = await send(`${page.base}/api/openapi.json`, { headers: await headersOf(['view']) });
   document = sent.json();
   routes = Object.entries(document.paths).flatMap(([url, operations]) =>
     Object.entries(operations).map(([method, operation]) => ({
@@ -44,6 +41,12 @@ beforeAll(async () => {
   );
 });
 afterAll(() => page.close());
+
+/** A server allows only 30 sign-ins in a burst, and the tests of each right use most of them. */
+async function restart(): Promise<void> {
+  await page.close();
+  page = await startTestDashboard();
+}
 
 describe('declared routes', () => {
   it('are described as OpenAPI with their rights and unique names', () => {
@@ -137,7 +140,7 @@ describe('declared routes', () => {
     expect([shown.length > 0, shown.filter((id) => id !== null)]).toEqual([true, []]);
     for (const { id } of (await asked(['view', 'operate'])).sessions) expect(id).toMatch(/^0x/);
     const cons = await send(`${page.base}/api/words?member=1&word=cons`, {
-      headers: viewer,
+      headers: await headersOf(['view']),
     });
     expect(cons.text).toMatch(/sid=s-[0-9a-f]{8}/);
     expect(cons.text).not.toMatch(/sid=0x/);
@@ -146,7 +149,7 @@ describe('declared routes', () => {
 
 describe('/metrics', () => {
   it('contains values of the dashboard and the ensemble, but no sessions', async () => {
-    const { text, headers } = await send(`${page.base}/metrics`, { headers: viewer });
+    const { text, headers } = await send(`${page.base}/metrics`, { headers: await headersOf(['view']) });
     expect(headers['content-type']).toContain('text/plain');
     expect(text).toMatch(/^vivarium_member_up\{member="1",name="zk-1"\} [01]$/m);
     expect(text).toMatch(
@@ -161,6 +164,8 @@ describe('/metrics', () => {
 });
 
 describe('signing out', () => {
+  beforeAll(restart);
+
   it('ends the session immediately', async () => {
     const headers = await headersOf(['view']);
     expect((await send(`${page.base}/api/leave`, { method: 'POST', headers, body: {} })).status).toBe(200);
