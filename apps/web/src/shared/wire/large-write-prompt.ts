@@ -10,8 +10,15 @@ export interface LargeWritePrompt {
 /** The write that is waiting for the user's confirmation, if any. */
 export const largeWritePrompt = createStore<LargeWritePrompt | null>(null);
 
-/** Resolves to whether the user confirms. */
-export async function confirmLargeWrite(fault: Fault): Promise<boolean> {
+let lastAnswer: Promise<boolean> = Promise.resolve(false);
+
+/** Resolves to whether the user confirms. Concurrent writes are confirmed one at a time. */
+export function confirmLargeWrite(fault: Fault): Promise<boolean> {
+  lastAnswer = lastAnswer.then(() => showPrompt(fault));
+  return lastAnswer;
+}
+
+async function showPrompt(fault: Fault): Promise<boolean> {
   const isConfirmed = await new Promise<boolean>((answer) => largeWritePrompt.set({ fault, answer }));
   largeWritePrompt.set(null);
   return isConfirmed;
