@@ -86,6 +86,15 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await expect(page.locator('.cm-line')).toHaveText(['# pool', 'min=1', 'max=20']);
   await other.setData('/app/level', 'WARN');
   await expect(page.getByTestId('edits')).toContainText('1 conflict');
+  await press(page, 'Save all');
+  const review = page.getByTestId('review');
+  await expect(review.getByTestId('conflict')).toBeVisible();
+  await expect(review.getByRole('button', { name: /^Save/ })).toBeDisabled();
+  await page.getByLabel('What will change').press('Control+Enter');
+  await press(review, 'Cancel');
+  await other.sync('/');
+  expect((await other.exists('/app/level'))?.version).toBe(1);
+  expect((await other.exists('/app/pool'))?.version).toBe(0);
   await press(page, '1 is in app');
   await expect(cellOf(page, 'level')).toHaveText('WARN → DEBUG');
   await inBothStyles(page, async (style) => {
