@@ -202,7 +202,9 @@ export class Walk {
     if (await page.getByTestId('review').isVisible()) await page.keyboard.press('Escape');
     if (!isUndone || !(await this.#click('button', '^Undo$'))) return;
     // An undo that arrived during the next edit would be a conflict.
-    await page.getByText(/^(Undone|Not undone|Nothing was changed)/).waitFor();
+    await page
+      .getByText(/^(Undone|Not undone|Nothing was changed|The result of the undo is unknown)/)
+      .waitFor();
     this.#count('undos', 1);
   }
 

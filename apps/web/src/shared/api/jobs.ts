@@ -19,6 +19,8 @@ import { fetchTicket } from './sign-in.ts';
 // Jobs are not in the query cache, so these mutations invalidate nothing. Run those that return a job with
 // `useJobSubmit`, which adds it to the live store. The functions named `plan…` are for `usePreview`.
 
+export const fetchJob = (id: string) => get('/api/jobs/one', { id });
+
 export const fetchJobItems = (id: string, from: number) => get('/api/jobs/items', { id, from: String(from) });
 
 /** The rows of a job's plan, page by page. */

@@ -70,6 +70,7 @@ export const en = {
     `Nothing was changed. The undo was rejected at ${path}. ${code}: ${meaning}`,
   undone: 'Undone',
   'undo.incomplete': 'Not everything was undone. Changes, under Activity, shows what was left, and why.',
+  'undo.unknown': 'The result of the undo is unknown. Check the znodes before you try again.',
   undoing: 'Undoing…',
   signOut: 'Sign out',
   'signOut.title': 'Sign out of this browser?',

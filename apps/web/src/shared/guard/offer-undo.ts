@@ -24,9 +24,11 @@ export function useOfferUndo() {
         : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning }),
       path,
     );
-  const showOutcome = async (job: JobView): Promise<void> => {
+  const showOutcome = async (job: JobView | null): Promise<void> => {
+    if (job === null) return showErrorToast(t('undo.unknown'));
     if (job.state === 'done' && job.fault === null) return say(t('undone'));
     const failedItems = await failedItemsOf(job);
+    if (failedItems === null) return showErrorToast(t('undo.unknown'));
     if (job.fault === null || !wroteNothing(job, failedItems)) return showErrorToast(t('undo.incomplete'));
     const [culprit] = failedItems;
     showRejection(culprit?.[0] ?? job.path, job.fault, culprit?.[1]);
@@ -55,7 +57,8 @@ export function useOfferUndo() {
         await showOutcome(await endOf(job));
       } catch (error) {
         const fault = faultOf(error);
-        if (path !== undefined && !isOutcomeUnknown(fault)) showRejection(path, fault);
+        if (isOutcomeUnknown(fault)) showErrorToast(t('undo.unknown'));
+        else if (path !== undefined) showRejection(path, fault);
         else showErrorToast(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
       }
     };

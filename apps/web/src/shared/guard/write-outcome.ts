@@ -1,6 +1,6 @@
 import type { Fault, JobView } from '@vivarium/contract';
-import { fetchJobItems } from '../api/jobs.ts';
-import { live } from '../stores/live.ts';
+import { fetchJob, fetchJobItems } from '../api/jobs.ts';
+import { live, noteJob } from '../stores/live.ts';
 
 const UNCERTAIN_CODES: readonly string[] = [
   'UNKNOWN_OUTCOME',
@@ -18,8 +18,9 @@ export function isOutcomeUnknown({ code }: Fault): boolean {
 /** Whether a save or an undo has certainly ended without a write. */
 export function wroteNothing(
   { counts, undo, isAtMost, state, fault }: JobView,
-  failedItems: ReadonlyMap<string, string> = new Map(),
+  failedItems: ReadonlyMap<string, string> | null = new Map(),
 ): boolean {
+  if (failedItems === null) return false;
   if (counts.some(([name, n]) => name === 'inDoubt' && n > 0)) return false;
   if ([...failedItems.values()].some((code) => UNCERTAIN_CODES.includes(code))) return false;
   if (undo !== null || isAtMost || state === 'interrupted' || (fault !== null && isOutcomeUnknown(fault)))
@@ -27,22 +28,35 @@ export function wroteNothing(
   return !counts.some(([name, n]) => n > 0 && ['changed', 'undone', 'counterSteps'].includes(name));
 }
 
-/** Returns the error codes of the znodes that a job could not write, by path. */
-export async function failedItemsOf({ id }: JobView): Promise<ReadonlyMap<string, string>> {
-  // If this read fails, callers still report the job's own fault.
-  const { items = [] } = (await fetchJobItems(id, 0).catch(() => null)) ?? {};
+/** Returns the error codes of the znodes that a job could not write, by path; null if they cannot be read. */
+export async function failedItemsOf({ id }: JobView): Promise<ReadonlyMap<string, string> | null> {
+  const page = await fetchJobItems(id, 0).catch(() => null);
+  if (page === null) return null;
   return new Map(
-    items.flatMap(({ what, path, detail }) => (what === 'failed' ? [[path, detail ?? ''] as const] : [])),
+    page.items.flatMap(({ what, path, detail }) =>
+      what === 'failed' ? [[path, detail ?? ''] as const] : [],
+    ),
   );
 }
 
-export function endOf(id: string): Promise<JobView> {
+/** Waits for a job to end. Returns null if it is neither in the job list nor available from the server. */
+export async function endOf(id: string): Promise<JobView | null> {
+  do {
+    const ended = await untilEndedOrUnlisted(id);
+    if (ended !== undefined) return ended;
+    const result = await fetchJob(id).catch(() => null);
+    if (result !== null) noteJob(result.job);
+  } while (live.get().jobs.some((job) => job.id === id));
+  return null;
+}
+
+function untilEndedOrUnlisted(id: string): Promise<JobView | undefined> {
   return new Promise((resolve) => {
     const check = (): void => {
-      const ended = live.get().jobs.find((job) => job.id === id && job.endedAtMs !== null);
-      if (ended === undefined) return;
+      const job = live.get().jobs.find((each) => each.id === id);
+      if (job?.endedAtMs === null) return;
       unsubscribe();
-      resolve(ended);
+      resolve(job);
     };
     const unsubscribe = live.subscribe(check);
     check();

@@ -62,6 +62,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'undo.rejected': ({ path, code, meaning }) => `未更改任何数据。撤销 ${path} 时被拒绝。${code}：${meaning}`,
   undone: '已撤销',
   'undo.incomplete': '未能全部撤销，详情和原因见“活动”的“变更”页。',
+  'undo.unknown': '无法确定撤销是否生效，请先检查相关节点再重试。',
   undoing: '正在撤销…',
   signOut: '退出登录',
   'signOut.title': '要在此浏览器中退出登录吗？',

@@ -78,12 +78,16 @@ export function useSendChanges(): ChangeSender {
       {
         async onSuccess(started) {
           const job = await endOf(started.job.id);
+          if (job === null) {
+            failure = { outcome: 'unknown', fault: null, codes: new Map() };
+            return;
+          }
           if (!isComplete(job)) {
             const codes = await failedItemsOf(job);
             failure = {
               outcome: wroteNothing(job, codes) ? 'rejected' : 'unknown',
-              fault: codes.size > 0 ? null : job.fault,
-              codes,
+              fault: codes?.size ? null : job.fault,
+              codes: codes ?? new Map(),
             };
             return;
           }
