@@ -1,5 +1,7 @@
-import { type MouseEvent, type ReactNode, useState } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react';
 import css from './timeline-bar.module.css';
+
+const CONTROLS = '[role=slider], input';
 
 interface TimelineStripProps {
   readonly label: string;
@@ -11,17 +13,21 @@ export function TimelineStrip({ label, children }: TimelineStripProps) {
   const [isExpanded, setExpanded] = useState(false);
   const onClick = ({ target }: MouseEvent): void => {
     if (!(target instanceof Element) || target.closest('a') !== null) setExpanded(false);
-    else setExpanded(!isExpanded || target.matches('[role=slider], input'));
+    else setExpanded(!isExpanded || target.matches(CONTROLS));
+  };
+  const onKeyDown = ({ key, target }: KeyboardEvent): void => {
+    if (key === 'Escape') setExpanded(false);
+    else if (key !== 'Tab' && target instanceof Element && target.matches(CONTROLS)) setExpanded(true);
   };
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the style sheet expands the strip while its slider is used by keyboard.
+    // biome-ignore lint/a11y/useKeyWithClickEvents: keys are handled in the capture phase.
     <section
       aria-label={label}
       className={css.bar}
       tabIndex={-1}
       data-expanded={isExpanded}
       onClick={onClick}
-      onKeyDownCapture={({ key }) => key === 'Escape' && setExpanded(false)}
+      onKeyDownCapture={onKeyDown}
       onBlur={({ currentTarget, relatedTarget }) =>
         currentTarget.contains(relatedTarget) || setExpanded(false)
       }
