@@ -5,7 +5,7 @@ import type { ZooKeeper } from '@vivarium/client';
 const ROWS = 24;
 const LONG = `jdbc:mysql://orders-db.internal.example.com:3306/orders?${'useUnicode=true&'.repeat(7)}id=`;
 /** Every typed word begins with `v`, so typing over that value passes through the stored text. */
-const VALUES = ['300', LONG, 'v', 'first line\nsecond line\nthird line', LONG, 'INFO'];
+const VALUES = ['300', LONG, 'v', 'first line\nsecond line\nthird line', LONG, 'INFO\n'];
 
 /** What one folder must contain, and which changes the user has not saved. Also writes there as another client. */
 export class FolderModel {

@@ -87,7 +87,11 @@ export class SheetWalk {
     await user.type(word, `Value of ${name}`);
     const key = user.pick([null, null, null, 'Enter', 'Enter', 'Tab', 'Escape']);
     if (key !== null) await user.key(key);
-    if (key !== 'Escape') this.#folder.unsaved.set(name, (appends ? this.#textOf(name) : '') + word);
+    if (key !== 'Escape')
+      this.#folder.unsaved.set(
+        name,
+        (appends ? this.#textOf(name).trimEnd() : '') + word + this.#lineEndOf(name),
+      );
     if (key === 'Enter' && !appends) await this.#typeAtCursor();
     else if (key === 'Enter' || key === 'Tab') await this.#discardAndRestore(name);
   }
@@ -111,9 +115,9 @@ export class SheetWalk {
     const word = this.#folder.nextWord();
     this.#user.log.push(`type at ${name}`);
     await this.#page.keyboard.type(word);
-    if (this.#textOf(name).includes('\n')) return;
+    if (this.#textOf(name).trimEnd().includes('\n')) return;
     await expect(this.#page.getByLabel(`Value of ${name}`, { exact: true })).toHaveValue(word);
-    this.#folder.unsaved.set(name, word);
+    this.#folder.unsaved.set(name, word + this.#lineEndOf(name));
   }
 
   async #editConcurrently(): Promise<void> {
@@ -121,6 +125,7 @@ export class SheetWalk {
     const folder = this.#folder;
     const name = await this.#openCell();
     const word = folder.nextWord();
+    const mine = word + this.#lineEndOf(name);
     await user.type(word.slice(0, 1), `Value of ${name}`);
     await Promise.all([folder.create(), folder.overwrite(name)]);
     await user.type(word.slice(1), `Value of ${name}`);
@@ -132,7 +137,7 @@ export class SheetWalk {
     const row = await this.#reveal(name);
     await user.press(row.getByRole('button', { name: keepsTheirs ? `Keep ${theirs}` : `Use ${word}` }));
     if (keepsTheirs) folder.unsaved.delete(name);
-    else folder.unsaved.set(name, word);
+    else folder.unsaved.set(name, mine);
   }
 
   async #editDocument(): Promise<void> {
@@ -382,6 +387,10 @@ export class SheetWalk {
 
   #row(name: string): Locator {
     return this.#grid.locator(`[data-child="${name}"], [data-result$="/${name}"]`);
+  }
+
+  #lineEndOf(name: string): string {
+    return this.#textOf(name).endsWith('\n') ? '\n' : '';
   }
 
   #textOf(name: string): string {

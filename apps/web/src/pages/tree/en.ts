@@ -288,6 +288,9 @@ export const en = {
     'To copy to another ensemble, ask an admin to add it to vivarium.yaml and to give you a role there.',
   'copy.compare': 'To update the existing znodes instead, compare them with the source.',
   'move.quota': 'A quota does not move with its znode. Set it again at the new path.',
+  'move.unsaved': ({ path, n }) =>
+    `${path} ${n === 0 ? 'has' : `and ${n} more have`} unsaved changes. Save or discard them first.`,
+  'move.review': 'Review changes',
   'move.blocked': 'The subtree cannot be moved, because some of its znodes cannot be copied.',
   'copy.done': ({ path, target }) => `Copied ${path} to ${target}`,
   'rename.done': ({ name }) => `Renamed to ${name}`,

@@ -309,7 +309,7 @@ export const en = {
   'why.NONODE': 'the znode or its parent does not exist',
   'why.NODEEXISTS': 'the znode exists already',
   'why.NOTEMPTY': 'the znode still has children',
-  'why.BADVERSION': 'somebody else changed the znode',
+  'why.BADVERSION': 'somebody else changed the znode or its ACL',
   'why.RECREATED': 'the znode was deleted and created again',
   'why.PARENT_CHANGED': 'its parent has changed',
   'why.SUBTREE_CHANGED': 'the preview did not show this change',

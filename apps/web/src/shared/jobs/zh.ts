@@ -286,7 +286,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.NONODE': '该节点或其父节点不存在',
   'why.NODEEXISTS': '节点已存在',
   'why.NOTEMPTY': '仍有子节点',
-  'why.BADVERSION': '节点已被他人修改',
+  'why.BADVERSION': '节点或其 ACL 已被他人修改',
   'why.RECREATED': '节点被删除后又重新创建',
   'why.PARENT_CHANGED': '父节点已发生变化',
   'why.SUBTREE_CHANGED': '预览中没有这项更改',

@@ -7,3 +7,10 @@ export function isTyping(target: EventTarget | null): boolean {
     target.closest('[role=tree]:not([data-drawing]), dialog') !== null
   );
 }
+
+/** Whether a key types a character with AltGr, or with Option on a Mac, as `@` does on many layouts. */
+export function isAltCharacter({ key, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  if (!altKey || metaKey || !/^[^a-z\d\s]$/i.test(key)) return false;
+  // Windows can report AltGr as Ctrl+Alt.
+  return navigator.platform.startsWith('Mac') ? !ctrlKey : ctrlKey;
+}

@@ -1,3 +1,4 @@
+import { lineEndOf, withoutLineEnd } from '../line-end.ts';
 import { visible } from '../path.ts';
 import { EdgeSpaces } from './edge-spaces.tsx';
 import css from './line-change.module.css';
@@ -39,7 +40,9 @@ interface LineChangeProps {
 
 /** Shows the change of one line as `old → new`. */
 export function LineChange({ before, after, isExcerpt = false }: LineChangeProps) {
-  const { lead, removed, added, tail } = changedPart(before, after, isExcerpt ? 0 : WHOLE_MAX);
+  const shown = (text: string): string =>
+    lineEndOf(before) === lineEndOf(after) ? withoutLineEnd(text) : text;
+  const { lead, removed, added, tail } = changedPart(shown(before), shown(after), isExcerpt ? 0 : WHOLE_MAX);
   const head = [...lead].slice(-AROUND).join('');
   const end = [...tail].slice(0, AROUND).join('');
   return (

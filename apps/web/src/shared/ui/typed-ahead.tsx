@@ -1,13 +1,16 @@
 import { useEffectEvent, useLayoutEffect } from 'react';
+import { isAltCharacter } from './is-typing.ts';
 import { typeInto } from './type-into.ts';
+
+const EDITING_KEYS: readonly string[] = ['Backspace', 'Delete', 'Home', 'End', 'ArrowLeft', 'ArrowRight'];
 
 /** Records keys while the code of a dialog loads, and types them into its first text field. */
 export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | undefined }) {
   const cancel = useEffectEvent(() => onCancel?.());
   useLayoutEffect(() => {
-    let text = '';
+    let keys: string[] = [];
     const abandon = (): void => {
-      text = '';
+      keys = [];
       cancel();
     };
     // The second press of a double click belongs to the button that opened the dialog.
@@ -15,13 +18,17 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
       if (detail < 2) abandon();
     };
     const onKey = (event: KeyboardEvent) => {
-      if (event.key === 'Escape' || (event.key === 'k' && (event.ctrlKey || event.metaKey))) abandon();
-      if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
-      if (event.key.length === 1) text += event.key;
-      else if (event.key === 'Backspace') text = text.slice(0, -1);
-      else return;
-      event.preventDefault();
+      const { key } = event;
+      const ctrl = event.ctrlKey || event.metaKey;
+      if (key === 'Escape' || (key === 'k' && ctrl)) return abandon();
+      // No key is meant for the page behind the dialog.
       event.stopPropagation();
+      if (event.isComposing) return;
+      const isPlain = !(ctrl || event.altKey) || isAltCharacter(event);
+      if (ctrl && key.toLowerCase() === 'a') keys.push('SelectAll');
+      else if (isPlain && (key.length === 1 || EDITING_KEYS.includes(key))) keys.push(key);
+      else if (!(ctrl && key === 's')) return;
+      event.preventDefault();
     };
     addEventListener('keydown', onKey, true);
     addEventListener('mousedown', onPress, true);
@@ -29,14 +36,35 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
       removeEventListener('mousedown', onPress, true);
       removeEventListener('keydown', onKey, true);
       // Use a microtask, which runs after the dialog has set the focus but before the next key event.
-      if (text !== '') queueMicrotask(() => addToFocused(text));
+      if (keys.length > 0) queueMicrotask(() => replay(keys));
     };
   }, []);
   return null;
 }
 
-function addToFocused(text: string): void {
+function replay(keys: readonly string[]): void {
   const field = document.activeElement;
-  if (field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text'))
-    typeInto(field, field.value + text);
+  if (!(field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text')))
+    return;
+  if (field.selectionStart === field.selectionEnd) applyKey(field, 'End');
+  for (const key of keys) applyKey(field, key);
+}
+
+function applyKey(field: HTMLInputElement | HTMLTextAreaElement, key: string): void {
+  const { value } = field;
+  const start = field.selectionStart ?? 0;
+  const end = field.selectionEnd ?? 0;
+  const left = start === end ? Math.max(0, start - 1) : start;
+  const right = start === end ? end + 1 : end;
+  const replace = (from: number, to: number, text: string): void => {
+    const tail = value.slice(to);
+    typeInto(field, value.slice(0, from) + text + tail);
+    field.setSelectionRange(field.value.length - tail.length, field.value.length - tail.length);
+  };
+  const caret = { Home: 0, End: value.length, ArrowLeft: left, ArrowRight: right }[key];
+  if (caret !== undefined) field.setSelectionRange(caret, caret);
+  else if (key === 'SelectAll') field.select();
+  else if (key === 'Backspace') replace(left, end, '');
+  else if (key === 'Delete') replace(start, right, '');
+  else replace(start, end, key);
 }

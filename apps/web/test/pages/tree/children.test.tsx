@@ -339,14 +339,14 @@ it.each([
   },
 );
 
-it('a letter begins the edit of a row, but a question mark still lists the shortcuts', async () => {
+it('a letter begins the edit of a row, but a question mark on a name still lists the shortcuts', async () => {
   await showTable();
   const reachesPage = (key: string): boolean => fireEvent.keyDown(screen.getByRole('grid'), { key });
   reachesPage('Home');
   reachesPage('g');
   expect([edited.get().size, toast.get()?.text]).toEqual([0, expect.stringContaining('move to the value')]);
-  reachesPage('ArrowRight');
   expect(reachesPage('?')).toBe(true);
+  reachesPage('ArrowRight');
   expect([reachesPage('g'), drafts.get('/a/b')?.text]).toEqual([false, 'g']);
 });
 
@@ -430,4 +430,27 @@ it('the delete of a selection plans only the selected znodes, and spares an appl
     ['/bulk/cleanup-plan', scope],
     ['/bulk/cleanup-plan', { ...scope, applicationsToo: true }],
   ]);
+});
+
+it('every visible character starts an edit of the value at the cursor', async () => {
+  await showTable();
+  fireEvent.click(screen.getByText('one'));
+  const presses = [...'?/*+-[gG1é'].map((key) => ({ key }));
+  for (const init of [...presses, { key: '@', ctrlKey: true, altKey: true }]) {
+    fireEvent.keyDown(screen.getByLabelText('Value of b'), { key: 'Escape' });
+    fireEvent.keyDown(document.activeElement as Element, init);
+    expect(drafts.get('/a/b')?.text).toBe(init.key);
+  }
+});
+
+it.each(['\n', '\r\n'])('a cell keeps the line end %j', async (end) => {
+  await showTable();
+  store('/a/b', `echoed${end}`, 4);
+  edit('b', 'mine');
+  expect(row('b')?.textContent).toContain('echoed → mine');
+  fireEvent.click(screen.getByText('mine'));
+  fireEvent.keyDown(screen.getByLabelText('Value of b'), { key: 'Escape' });
+  expect(drafts.get('/a/b')?.text).toBe(`mine${end}`);
+  edit('b', 'echoed');
+  expect(drafts.get('/a/b')).toBeUndefined();
 });

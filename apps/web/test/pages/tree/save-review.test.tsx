@@ -1,8 +1,10 @@
 // @vitest-environment happy-dom
+
 import { act, fireEvent, screen } from '@testing-library/react';
 import { FAULT_TEXTS, JAVA_VALUE_BYTES_MAX } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { SaveBar } from '../../../src/pages/tree/save/save-bar.tsx';
+import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import '../../../src/pages/tree/save/save-review.tsx';
 import { drafts } from '../../../src/shared/stores/drafts.ts';
 import { callFault } from '../../../src/shared/wire/fault.ts';
@@ -84,4 +86,20 @@ it('does not call a transaction rejected if it was written to a replaced znode',
   await press('Save 2 changes');
   expect(textOf('save-failure')).toContain('may have been applied');
   expect(textOf('review')).not.toMatch(/rejected/i);
+});
+
+it('keeps the focus after a rejection, and retries with a new plan', async () => {
+  bench.answers['/bulk/edit-plan'] = () => finishedJob('editPlan', { change: 2 });
+  bench.answers['/bulk/edit'] = () => refusal('BADVERSION');
+  await review(['/a', '/b']);
+  await press('Save 2 changes');
+  await settle();
+  expect(document.activeElement).toBe(screen.getByLabelText('What will change'));
+  bench.answers['/bulk/edit-plan'] = () => finishedJob('editPlan', { change: 2 }, { id: 'repaired' });
+  await press('Save 2 changes');
+  await settle();
+  expect(bench.posts.filter(([route]) => route === '/bulk/edit').map(([, body]) => body)).toMatchObject([
+    { plan: 'editPlan' },
+    { plan: 'repaired' },
+  ]);
 });

@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
+
 import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { asked } from '../../../src/pages/tree/actions/asked.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { AclPart } from '../../../src/pages/tree/node/acl-part.tsx';
 import { CopyDialog, type CopyDialogProps } from '../../../src/pages/tree/node/copy-dialog.tsx';
+import { drafts } from '../../../src/shared/stores/drafts.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import { toast } from '../../../src/shared/ui/toast.ts';
@@ -112,6 +114,23 @@ describe('a move or a rename', () => {
       '/bulk/copy',
       { kind: 'move', path: '/a/b', target: '/y/b', plan: '/y/', guard: { ...guard, confirm: '/a' } },
     ]);
+  });
+
+  it.each([
+    ['/a/b', true],
+    ['/a/b/key', true],
+    ['/a/bc', false],
+    ['/a', false],
+  ])('waits for an unsaved change of %s: %s', async (path, waits) => {
+    drafts.set(path, { view: 'text', text: 'new', baseText: 'old', baseVersion: 3, baseCzxid: '0x5' });
+    await show('rename');
+    await plan('New name', 'c');
+    expect([button('Rename').disabled, screen.queryByText('Review changes') !== null]).toEqual([
+      waits,
+      waits,
+    ]);
+    act(() => drafts.delete(path));
+    expect(button('Rename').disabled).toBe(false);
   });
 
   it('is not planned by the dialog that copies', async () => {

@@ -15,6 +15,7 @@ import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
 import { CompareInstead, EnsembleChoice, useCrossing } from './copy-ensembles.tsx';
 import { firstEdit, nameBelow, resolvedPath, targetOf, typedNameOf, withSlash } from './typed-paths.ts';
+import { UnsavedNote, useUnsavedWithin } from './unsaved-note.tsx';
 import { useScopeMeaning } from './use-scope-meaning.ts';
 
 const RENAMED_CHARS = 60;
@@ -66,7 +67,8 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const { plan } = copying.preview;
   // A move that cannot copy everything would delete nothing, and leave a partial copy.
   const isBlocked = kind === 'move' && countOf(plan, 'failed') > 0;
-  const isConfirmed = !isBlocked && meaning.isReady;
+  const unsaved = useUnsavedWithin(kind === 'move' ? scope : null);
+  const isConfirmed = unsaved.length === 0 && !isBlocked && meaning.isReady;
   const send = (): void => {
     if (isElsewhere && isValid) open();
     else if (isConfirmed && hasWrites(plan)) copying.start(request);
@@ -102,6 +104,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
         <p className="soft">{jt('copy.keepsFolders', places)}</p>
       ) : null}
       {isPath || typed === '' ? null : <p role="status">{nt('copy.badName')}</p>}
+      <UnsavedNote paths={unsaved} onClose={onClose} />
       <MeaningNote check={meaning} />
     </>
   );

@@ -1,5 +1,6 @@
 import type { NodeView } from '@vivarium/contract';
 import { type Bytes, editsAlike, encodeText, openValue, replacement, stepsOf } from '@vivarium/values';
+import { isMultiline } from '../../../shared/line-end.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import type { View } from '../../../shared/url/tree-search.ts';
@@ -33,7 +34,7 @@ export function isPlainText({ view }: Draft): boolean {
 
 /** Whether a cell can show and edit all of a draft. */
 export function fitsCell(draft: Draft): boolean {
-  const fits = (text: string): boolean => text.length <= CELL_CHARS_MAX && !/[\r\n]/.test(text);
+  const fits = (text: string): boolean => text.length <= CELL_CHARS_MAX && !isMultiline(text);
   return isPlainText(draft) && fits(draft.text) && fits(draft.baseText);
 }
 

@@ -1,5 +1,5 @@
 import type { JobView } from '@vivarium/contract';
-import type { KeyboardEvent } from 'react';
+import { type KeyboardEvent, useRef } from 'react';
 import { cancelJobMutation } from '../../../shared/api/jobs.ts';
 import { GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { Approve } from '../../../shared/jobs/approve.tsx';
@@ -33,6 +33,7 @@ export function SaveReview() {
   const ensemble = useLabel() ?? here;
   const flow = useSave();
   const { changes, included, check, meaning, isSending } = flow;
+  const list = useRef<HTMLUListElement>(null);
   if (!flow.showsReview) return null;
   // The list gets the focus instead of Save, which a space that was meant for the value would press.
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -43,12 +44,23 @@ export function SaveReview() {
     if (flow.canSave && (event.ctrlKey || event.metaKey)) flow.save();
     else flow.saveIfClean();
   };
+  const save = (): void => {
+    // The button is about to be disabled, which would drop the focus.
+    list.current?.focus({ preventScroll: true });
+    flow.save();
+  };
   const action = changes.length > 1 ? t('save', { n: included.length }) : nt('editor.send');
   return (
     <Dialog title={t('title', { ensemble })} onClose={close}>
       <div className={css.review} data-testid="review" data-plan="narrow" data-grows="true">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-        <ul className={css.changes} tabIndex={0} aria-label={nt('review.label')} onKeyDown={onKeyDown}>
+        <ul
+          ref={list}
+          className={css.changes}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
+          tabIndex={0}
+          aria-label={nt('review.label')}
+          onKeyDown={onKeyDown}
+        >
           {changes.map((change) => (
             <ReviewRow
               key={change.path}
@@ -82,7 +94,7 @@ export function SaveReview() {
             look="primary"
             title={nt('review.keys')}
             disabled={!flow.canSave}
-            onClick={({ detail }) => detail < 2 && flow.save()}
+            onClick={({ detail }) => detail < 2 && save()}
           >
             {isSending ? nt('editor.saving') : action}
           </Button>

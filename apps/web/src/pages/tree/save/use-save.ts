@@ -87,25 +87,21 @@ export function useSave(): SaveFlow {
     if (canSave && !hasWarnings && !needsReview) void save();
     else saveRequest.set('review');
   });
+  // A plan is bound to ACL versions, and ZooKeeper does not announce that an ACL was repaired.
+  const needsNewPlan = failure !== null && check.plan !== undefined;
+  const retry = useRetry(check, isChecking, save);
   return {
-    ...{
-      showsReview,
-      changes,
-      included,
-      check,
-      guard,
-      meaning,
-      canSave,
-      isSending,
-      job,
-      failure,
-    },
+    ...{ showsReview, changes, included, check, guard, meaning, canSave, isSending, job, failure },
     include(some, isIncluded) {
       setQueued(false);
+      retry.cancel();
       setExcluded(isIncluded ? excluded.filter((path) => !some.includes(path)) : [...excluded, ...some]);
     },
-    save: () => void save(),
-    saveIfClean: () => setQueued(true),
+    save: needsNewPlan ? retry.start : () => void save(),
+    saveIfClean() {
+      if (needsNewPlan) check.retry();
+      setQueued(true);
+    },
   };
 }
 
@@ -126,4 +122,28 @@ function usePreparedChanges(isFrozen: boolean): { changes: readonly PreparedChan
     };
   }, [listed]);
   return { changes: prepared?.changes ?? [], isPreparing: prepared?.of !== listed };
+}
+
+/** Plans again and then saves, unless the new plan has a warning that the user has not seen. */
+function useRetry(
+  check: SaveCheck,
+  isChecking: boolean,
+  save: () => Promise<void>,
+): { start: () => void; cancel: () => void } {
+  const [accepted, setAccepted] = useState<readonly string[] | null>(null);
+  const warnings = [...check.notes].flatMap(([path, notes]) =>
+    notes.warnings.map((each) => `${each} ${path}`),
+  );
+  useEffect(() => {
+    if (accepted === null || isChecking) return;
+    setAccepted(null);
+    if (warnings.every((each) => accepted.includes(each))) void save();
+  });
+  return {
+    start() {
+      check.retry();
+      setAccepted(warnings);
+    },
+    cancel: () => setAccepted(null),
+  };
 }

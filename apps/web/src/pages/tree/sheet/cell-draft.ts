@@ -1,3 +1,4 @@
+import { isMultiline, withoutLineEnd } from '../../../shared/line-end.ts';
 import { visible } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
@@ -23,16 +24,16 @@ export function cellDraftOf(row: SheetRow): Draft | ReadOnlyReason {
   if (draft !== undefined) {
     if (fitsCell(draft)) return draft;
     if (!isPlainText(draft)) return 'encoded';
-    return /[\r\n]/.test(draft.baseText + draft.text) ? 'multiline' : 'long';
+    return [draft.baseText, draft.text].some(isMultiline) ? 'multiline' : 'long';
   }
   if (row.isDeleted) return 'deleted';
   if (row.isUnread) return 'unread';
   if (row.facts === null) return 'denied';
   if (row.facts.bytes === 0 && row.facts.children > 0) return 'folder';
-  if (/[\r\n]/.test(row.text ?? '')) return 'multiline';
+  if (isMultiline(row.text ?? '')) return 'multiline';
   if (row.facts.bytes > PREVIEW_BYTES) return 'long';
   const stored = storedOf(row);
-  if (stored?.text == null || visible(stored.text) !== stored.text || chosenView(row.path) !== undefined)
-    return 'encoded';
+  const line = withoutLineEnd(stored?.text ?? '');
+  if (stored?.text == null || visible(line) !== line || chosenView(row.path) !== undefined) return 'encoded';
   return draftOver(stored, stored.text, stored.text);
 }

@@ -1,4 +1,5 @@
 import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from 'react';
+import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
@@ -16,11 +17,13 @@ export interface OpenCell {
   readonly hadDraft: boolean;
   /** Whether typing has begun. The text cannot tell, because the first key may equal the old value. */
   readonly isTyped: boolean;
+  /** Excludes the final line break of the value, which the edit keeps. */
   readonly text: string;
 }
 
 /** Stores the text of a cell as the draft of its znode, so that it outlasts the cell. */
-export function keepTyped(row: SheetRow, { opened, text }: OpenCell): void {
+export function keepTyped(row: SheetRow, { opened, text: line }: OpenCell): void {
+  const text = line + lineEndOf(opened.text);
   const stored = storedOf(row);
   // The edit with which the cell was opened may have been saved since.
   const base = stored?.text === opened.text ? draftOver(stored, opened.text, text) : opened;
@@ -70,18 +73,20 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
     const by = { Enter: down, Tab: down, ArrowDown: 1, ArrowUp: -1, Escape: 0 }[event.key];
     if (by === undefined) return;
     event.preventDefault();
-    if (by === 0 && cell.hadDraft) type(cell.opened.text);
+    if (by === 0 && cell.hadDraft) type(withoutLineEnd(cell.opened.text));
     else if (by === 0) drafts.delete(row.path);
     onStep(by);
   };
   // A cell holds one line. A last line break only comes from copying a whole line.
   const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
     const pasted = event.clipboardData.getData('text');
-    if (!/[\r\n]/.test(pasted.replace(/\r?\n$/, ''))) return;
+    if (!isMultiline(pasted)) return;
     event.preventDefault();
     const { value, selectionStart, selectionEnd } = event.currentTarget;
     const typed = value.slice(0, selectionStart) + pasted.replaceAll('\r\n', '\n');
-    const draft = { ...(drafts.get(row.path) ?? cell.opened), text: typed + value.slice(selectionEnd) };
+    const lines = typed + value.slice(selectionEnd);
+    const text = lines.endsWith('\n') ? lines : lines + lineEndOf(cell.opened.text);
+    const draft = { ...(drafts.get(row.path) ?? cell.opened), text };
     drafts.set(row.path, draft);
     continuedDrafts.set(draft, { anchor: typed.length, head: typed.length });
     void focusAfter(go({ path: row.path, tab: 'data', show: undefined }));

@@ -1,8 +1,10 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
+import { withoutLineEnd } from '../../../shared/line-end.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { drafts, edited } from '../../../shared/stores/drafts.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
+import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
@@ -77,7 +79,7 @@ export function useCells(
             opened,
             hadDraft: opened === drafts.get(row.path),
             isTyped: false,
-            text: opened.text,
+            text: withoutLineEnd(opened.text),
           };
     const kept = current.isTyped ? current.text : '';
     const next = typed === undefined ? current : { ...current, isTyped: true, text: kept + typed };
@@ -114,9 +116,10 @@ export function useCells(
   };
   const onKey = (event: KeyboardEvent, row: SheetRow): void => {
     const { key, shiftKey: shift } = event;
-    const ctrl = event.ctrlKey || event.metaKey;
+    const ctrl = (event.ctrlKey || event.metaKey) && !isAltCharacter(event.nativeEvent);
     const action = actionOfKey({ key, ctrl, shift });
-    const isCharacter = !ctrl && key.length === 1 && !(key === '?' && takesLetters(event.target));
+    const isHelp = column === 'name' && key === '?' && takesLetters(event.target);
+    const isCharacter = !ctrl && [...key].length === 1 && !isHelp;
     // The browser then pastes into the cell, or composes there.
     if ((ctrl && key === 'v') || key === 'Process' || key === 'Dead') openOrExplain(row);
     if (action !== undefined) runAction(action, row);

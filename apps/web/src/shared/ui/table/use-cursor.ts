@@ -1,5 +1,6 @@
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { isAltCharacter } from '../is-typing.ts';
 import type { PopupPlace } from '../popup.tsx';
 import type { CommonProps, Lines } from './types.ts';
 
@@ -99,7 +100,8 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, revea
       if (hasArrived && target.matches(':focus-visible')) show(cursor);
     },
     onKeyDown(event: KeyboardEvent): void {
-      if (event.target !== event.currentTarget || event.altKey) return;
+      if (event.target !== event.currentTarget || (event.altKey && !isAltCharacter(event.nativeEvent)))
+        return;
       const row = lines.at(cursor)?.row;
       if (act(event)) {
         event.preventDefault();

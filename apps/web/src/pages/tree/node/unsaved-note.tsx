@@ -1,0 +1,50 @@
+import type { Scope } from '../../../shared/jobs/scope.ts';
+import { isWithin, joinPath, lineageOf, readable } from '../../../shared/path.ts';
+import { useDrafts } from '../../../shared/stores/drafts.ts';
+import { Button } from '../../../shared/ui/button.tsx';
+import { usePlace } from '../../../shared/url/use-place.ts';
+import { useNodeTexts } from '../en.ts';
+import { saveRequest } from '../save/save-state.ts';
+
+/** Returns the paths with unsaved changes that an action on `scope` may affect. */
+export function useUnsavedWithin(scope: Scope | null): readonly string[] {
+  const all = useDrafts();
+  return scope === null ? [] : [...all.keys()].filter((path) => mayInclude(scope, path));
+}
+
+function mayInclude({ path: top, paths = [top], selection, marks = [] }: Scope, path: string): boolean {
+  if (selection && (path === top || selection.except?.some((name) => isWithin(path, joinPath(top, name)))))
+    return false;
+  const nearest = lineageOf(path)
+    .flatMap((each) => marks.filter((mark) => mark.path === each))
+    .at(-1);
+  return nearest?.isTicked !== false && paths.some((each) => isWithin(path, each));
+}
+
+interface UnsavedNoteProps {
+  readonly paths: readonly string[];
+  readonly onClose: () => void;
+}
+
+/** Explains that a move would leave unsaved changes behind, and leads to their review. */
+export function UnsavedNote({ paths, onClose }: UnsavedNoteProps) {
+  const nt = useNodeTexts();
+  const { go } = usePlace();
+  if (paths[0] === undefined) return null;
+  const review = async (): Promise<void> => {
+    onClose();
+    // A phone hides the pane of the review while it shows the tree.
+    if (document.getElementById('save-all')?.offsetParent === null) await go({ pane: 'node' });
+    saveRequest.set('review');
+  };
+  return (
+    <>
+      <p role="alert" className="caution">
+        {nt('move.unsaved', { path: readable(paths[0]), n: paths.length - 1 })}
+      </p>
+      <div>
+        <Button onClick={() => void review()}>{nt('move.review')}</Button>
+      </div>
+    </>
+  );
+}
