@@ -8,6 +8,7 @@ import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
 import { ROUTE_OPTIONS, type RouteFlags, routeFlagsOf } from './route-flags.ts';
 import { checkPort, PAGE_OPTIONS, pageOptionsOf } from './serve-page.ts';
 import { UsageError } from './usage-error.ts';
+import { parseWatchFlags, WATCH_OPTIONS } from './watch-flags.ts';
 
 const MEMBERS_MAX = 9;
 
@@ -30,13 +31,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const isElsewhere = (connect ?? connectConfig ?? options.kube) !== undefined;
   if (isElsewhere && (members !== undefined || observers !== undefined))
     throw new UsageError('--connect cannot be combined with --members or --observers');
-  const { probe = false, tap = false } = options;
-  if (!isElsewhere && (probe || tap))
-    throw new UsageError(
-      '--probe and --tap need --connect; the embedded ensemble is always observed, and a saved connection has switches in Settings',
-    );
-  const adminPort = options['admin-port'];
-  if (adminPort !== undefined) checkPort('--admin-port', adminPort, 0);
+  const watch = parseWatchFlags(options, isElsewhere);
   const clientPort = options['client-port'];
   if (clientPort !== undefined) checkPort('--client-port', clientPort, 1);
   if (isElsewhere && clientPort !== undefined)
@@ -47,20 +42,6 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
   if (quorumPort !== undefined) checkPort('--quorum-port', quorumPort, 1);
   if (isElsewhere && quorumPort !== undefined)
     throw new UsageError('--quorum-port cannot be combined with --connect, which starts no members');
-  if (!isElsewhere && adminPort !== undefined)
-    throw new UsageError(
-      '--admin-port needs --connect; the embedded ensemble allows all four-letter commands',
-    );
-  const zookeeperAudit = options['zookeeper-audit'];
-  if (!isElsewhere && zookeeperAudit !== undefined)
-    throw new UsageError('--zookeeper-audit needs --connect; the embedded ensemble knows its clients');
-  const serverLog = options['server-log'];
-  if (!isElsewhere && serverLog !== undefined)
-    throw new UsageError('--server-log needs --connect; the embedded members report their own faults');
-  if (!isElsewhere && options['no-background-reads'])
-    throw new UsageError('--no-background-reads needs --connect; the embedded tree is read from memory');
-  if (!isElsewhere && options['trust-found-members'])
-    throw new UsageError('--trust-found-members needs --connect; the embedded members are all known');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
   return {
@@ -73,15 +54,9 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     ...demoOf(options, isElsewhere),
     ...(options.name === undefined ? {} : { name: options.name }),
     ...routeOf(options, isElsewhere),
-    ...(probe ? { probe } : {}),
-    ...(tap ? { tap } : {}),
-    ...(options['no-background-reads'] ? { backgroundReads: false } : {}),
-    ...(options['trust-found-members'] ? { trustFoundMembers: true } : {}),
-    ...(adminPort === undefined ? {} : { adminPort: Number(adminPort) }),
+    ...watch,
     ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
     ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
-    ...(zookeeperAudit === undefined ? {} : { zookeeperAudit }),
-    ...(serverLog === undefined ? {} : { serverLog }),
     ...backupsOf(options, 'backup-'),
     ...sizeOf(members, observers),
     ...snapshotsOf(options, isElsewhere),
@@ -261,13 +236,7 @@ export const OPTIONS = {
   members: { type: 'string' },
   observers: { type: 'string' },
   'keep-snapshots': { type: 'string' },
-  probe: { type: 'boolean' },
-  tap: { type: 'boolean' },
-  'trust-found-members': { type: 'boolean' },
-  'no-background-reads': { type: 'boolean' },
-  'admin-port': { type: 'string' },
-  'zookeeper-audit': { type: 'string', multiple: true },
-  'server-log': { type: 'string', multiple: true },
+  ...WATCH_OPTIONS,
   'safe-mode': { type: 'string' },
   protect: { type: 'string', multiple: true },
   alerts: { type: 'string' },

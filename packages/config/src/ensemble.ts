@@ -2,23 +2,13 @@ import { applications } from './applications.ts';
 import { backups } from './backups.ts';
 import { hostAndPort } from './client-files/written-setting.ts';
 import { Field, list, mapping, type ValueOf } from './field.ts';
-import {
-  absolute,
-  choice,
-  count,
-  duration,
-  filePath,
-  flag,
-  flagAt,
-  password,
-  text,
-  texts,
-} from './field-types.ts';
+import { choice, filePath, flag, flagAt, password, text } from './field-types.ts';
 import { guardedPaths } from './guard-paths.ts';
 import { kerberos } from './kerberos.ts';
 import { tagWarning } from './prod-tag.ts';
 import { proxy } from './proxy.ts';
 import { kubeConnectString, tunnelOf } from './tunnel.ts';
+import { watch } from './watch.ts';
 import type { ParsedAddress, YamlValue } from './yaml-value.ts';
 
 /** A validated entry of `ensembles:`. Missing values are null or empty. Secrets are not read yet. */
@@ -96,46 +86,7 @@ export const ensemble = mapping('An ensemble that runs elsewhere.', {
   ssh: text('Jump host to which ssh opens a tunnel: HOST, USER@HOST or USER@HOST:PORT.'),
   kube: text('NAMESPACE/NAME of a Service or StatefulSet, which kubectl reaches; in place of connect.'),
   kubeContext: text('Context of kubectl. Default: the current one when Vivarium starts.'),
-  watch: mapping('How Vivarium observes the ensemble.', {
-    poll: duration('Interval of four-letter commands. Default: 6s.').as('pollMs'),
-    probe: flag('Turns on the probe, which asks for votes at the election ports.'),
-    tap: flag('Turns on the tap, which receives every transaction from the leader.'),
-    backgroundReads: flag(
-      'Reads the tree also while no page is open, which alerts about applications need. Default: true.',
-    ),
-    trustFoundMembers: flag(
-      'Sends the login also to members that Vivarium found, so that the tree works while the given servers are down. Default: false.',
-    ),
-    maxReadsPerSecond: count(
-      'Most reads per second that pages, jobs and shells send together. Default: no limit.',
-    ),
-    zookeeperAudit: texts('Audit logs of the servers.', 'Path of a file.').map(
-      (files, at): readonly string[] => files.map((file) => absolute(file, at)),
-    ),
-    serverLog: texts('Logs of the servers, for the health rules.', 'FILE, or HOST:PORT=FILE.').map(
-      (files, at): readonly string[] =>
-        files.map((text) =>
-          text.replace(/^([^\s/=]+:\d+=)?(.*)$/, (_, member = '', file) => member + absolute(file, at)),
-        ),
-    ),
-    adminPort: text(
-      'Port of the AdminServer, which is asked if a four-letter command is blocked; 0 for none. Default: 8080.',
-    )
-      .withSchema({ type: 'integer', minimum: 0, maximum: 65_535 })
-      .check((port) =>
-        /^\d+$/.test(port) && Number(port) <= 65_535 ? null : `${port} is not a port from 0 to 65535`,
-      )
-      .map(Number),
-  }).map(
-    ({ adminPort, serverLog, backgroundReads, trustFoundMembers, ...keys }) =>
-      ({
-        ...keys,
-        ...(serverLog.length === 0 ? {} : { serverLog }),
-        ...(adminPort === null ? {} : { adminPort }),
-        ...(backgroundReads === null ? {} : { backgroundReads }),
-        ...(trustFoundMembers === null ? {} : { trustFoundMembers }),
-      }) as const,
-  ),
+  watch,
   writes: mapping('Safeguards for writes.', {
     mode: choice(
       'The least strict mode that the page may select. Default: locked with the tag PROD, otherwise any.',

@@ -19,7 +19,7 @@ type Missing = (key: {
 /** The type that a field reads. */
 export type ValueOf<F extends Key> = NonNullable<ReturnType<F['read']>>;
 
-interface Key<T = unknown> {
+export interface Key<T = unknown> {
   readonly schema: Schema;
   /** @throws ConfigError with line, column and fix */
   readonly read: (at: YamlValue) => T;

@@ -58,4 +58,12 @@ export {
   tunnelOf,
   withRoute,
 } from './tunnel.ts';
+export {
+  DEFAULT_WATCH,
+  overrideWatch,
+  WATCH_FLAGS,
+  type WatchFlag,
+  type WatchOptions,
+  type WatchOverrides,
+} from './watch.ts';
 export { yamlMistakeOf } from './yaml-mistake.ts';

@@ -1,3 +1,4 @@
+import { WATCH_FLAGS } from '@vivarium/config';
 import { expect, it } from 'vitest';
 import { sources, text } from '../../../../packages/tooling/test/sources.ts';
 import { COMMANDS } from '../../src/commands.ts';
@@ -5,7 +6,7 @@ import { FURTHER_OPTIONS, flagsIn, flagsOf } from './flags.ts';
 
 /** The files in apps/cli/src that declare the flags of each command. */
 const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
-  up: ['up-flags', 'route-flags', 'serve-page', 'kerberos-flags', 'backup-flags'],
+  up: ['up-flags', 'watch-flags', 'route-flags', 'serve-page', 'kerberos-flags', 'backup-flags'],
   doctor: ['doctor'],
   open: ['open', 'serve-page', 'check-files', 'source-flags'],
   backup: ['backup'],
@@ -58,6 +59,7 @@ const table = (head: readonly string[], rows: readonly (readonly string[])[]): s
   `\n${[head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`;
 
 function declaredFlags(file: string): string[] {
+  if (file.endsWith('/watch-flags.ts')) return WATCH_FLAGS.map(({ name }) => `--${name}`);
   const pattern = /([a-z\d-]+)'?: \{ type: '(?:string|boolean)'|word [=!]== '(-[a-z-]+)'/g;
   return [...text(file).matchAll(pattern)].map(([, name, word]) => word ?? `--${name}`);
 }

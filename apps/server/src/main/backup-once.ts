@@ -16,7 +16,11 @@ import { viewsOf } from '../backups/backup-view.ts';
 import { backUpAndPrune } from '../backups/cycle.ts';
 import { takeBackup } from '../backups/make/take-backup.ts';
 import { FaultError } from '../base/faults.ts';
-import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import {
+  type ConnectedEnsemble,
+  connectedEnsemble,
+  withWatch,
+} from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { openLiveSource } from '../source/live-source.ts';
 import { Hub } from '../stream/hub.ts';
@@ -90,27 +94,27 @@ async function make(
   external: ConnectedEnsemble,
   { source, encryptTo, isKeyMissing }: DeclaredBackups,
   { place }: ManagedStore,
-  { adminPort = external.adminPort, print, signal = new AbortController().signal }: BackupOnceOptions,
+  { print, signal = new AbortController().signal }: BackupOnceOptions,
 ) {
-  const { clients } = external;
+  const { clients, watch } = external;
   const wallMs = Date.now;
   const stack = new CloseStack();
   try {
-    let watched = connectedWatch({ ...external, probe: false, tap: false }, adminPort, '');
+    let watched = connectedWatch(withWatch(external, { probe: false, tap: false }), '');
     let live = null;
-    if (clients.chroot === '' && (source === null ? external.tap : source === 'tap')) {
+    if (clients.chroot === '' && (source === null ? watch.tap : source === 'tap')) {
       // The tap keeps its copy of the tree on disk.
       await sweepScratch(tmpdir());
       const { dir, release } = await openScratch(tmpdir());
       stack.defer(release);
-      watched = connectedWatch({ ...external, probe: false, tap: true }, adminPort, dir);
+      watched = connectedWatch(withWatch(external, { probe: false, tap: true }), dir);
       const hub = stack.use(new Hub(wallMs));
       live = stack.use(await openLiveSource(watched, { hub, wallMs, port: () => 0, hides: HIDES_NOTHING }));
     }
     const all = sourcesOf(watched, clients, live, () => []);
     const sources = all.filter(({ name }) => source === null || name === source);
     // A source that is switched off is not worth a line in each mail of cron.
-    const isTried = { tap: external.tap, admin: adminPort !== 0, walk: true };
+    const isTried = { tap: watch.tap, admin: watch.adminPort !== 0, walk: true };
     const skipped: string[] = [];
     const made = await takeBackup(
       { place, ensemble: ensembleOf(external), clients, encryptTo, isKeyMissing, wallMs },

@@ -1,8 +1,7 @@
-import type { DeclaredBackups, DeclaredKerberos } from '@vivarium/config';
-import type { SafeMode } from '@vivarium/contract';
+import type { DeclaredBackups } from '@vivarium/config';
 import type { EnsembleSize } from '@vivarium/host';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
-import type { ConnectConfig } from '../source/connection/connection-description.ts';
+import type { ConnectionFlags } from '../source/connection/connection-description.ts';
 
 /** Flags about backups. They have priority over `backups:` in the file of the connection. */
 export type BackupFlags = {
@@ -13,7 +12,7 @@ export type BackupFlags = {
 };
 
 /** Options of `vivarium up`. */
-export interface DashboardOptions {
+export interface DashboardOptions extends ConnectionFlags {
   /**
    * HTTP port of the dashboard. Default: 8080 or the next free port. With 0, the dashboard and the embedded members all
    * use arbitrary free ports.
@@ -44,66 +43,12 @@ export interface DashboardOptions {
   readonly keepSnapshots?: number | 'all';
   /** zoo.cfg settings for all embedded members. `checkChosenSettings` validates them. */
   readonly settings?: Readonly<Record<string, string>>;
-  /**
-   * Connect string of an external ensemble: `host:port,host:port/chroot`. If neither this nor `connectConfig` is given,
-   * an embedded ensemble is started.
-   */
-  readonly connect?: string;
   /** Whether to open only the connections that were made on the page, and start no embedded ensemble. */
   readonly isSavedOnly?: boolean;
-  /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
-  readonly connectConfig?: ConnectConfig;
-  /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
-  readonly kerberos?: DeclaredKerberos;
-  /**
-   * Whether to run the election probe, which asks external servers for their votes on their election ports. Embedded
-   * members are always probed.
-   */
-  readonly probe?: boolean;
-  /**
-   * Whether to run the observer tap, which receives the transactions of external servers from the leader's quorum port.
-   * Embedded members are always tapped.
-   */
-  readonly tap?: boolean;
-  /** Whether to read the tree of external servers while nobody waits for the result. Default: true. */
-  readonly backgroundReads?: boolean;
-  /** Whether the login may go to members that are not in the connect string. Default: false. */
-  readonly trustFoundMembers?: boolean;
-  /** Paths of external servers' audit logs (`audit.enable=true`), which contain the addresses of their clients. */
-  readonly zookeeperAudit?: readonly string[];
-  /** Logs of external servers for the health rules, each as `FILE` or `HOST:PORT=FILE`. */
-  readonly serverLog?: readonly string[];
-  /**
-   * HTTP port to query when an external server refuses a four-letter command; only the hosts in `connect` are queried.
-   * 0 disables this fallback. Default: 8080 for ZooKeeper and 9182 for ClickHouse Keeper.
-   */
-  readonly adminPort?: number;
-  /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
-  readonly proxy?: string;
-  /** Jump host to which `ssh` opens a tunnel for all connections: `[USER@]HOST[:PORT]`. */
-  readonly ssh?: string;
-  /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `[NAMESPACE/]NAME[:PORT][/CHROOT]`. */
-  readonly kube?: string;
-  /** Default: kubectl's current context at the start. */
-  readonly kubeContext?: string;
   /** Interrupts the wait for a tunnel. */
   readonly signal?: AbortSignal;
-  /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
-  readonly clientFiles?: readonly string[];
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
-  /**
-   * Name under which the dashboard stores its state for the ensemble given in `connect`. If this is not set, the
-   * dashboard finds the stored state by matching the ensemble's hosts and znode tree.
-   */
-  readonly name?: string;
-  /**
-   * Least strict safe mode (write protection) that users may choose, in every ensemble. Without it, the
-   * default is `open` for an embedded ensemble and `review` for an external one.
-   */
-  readonly safeMode?: SafeMode;
-  /** Paths at and below which writes must be confirmed. `/zookeeper` is always protected in this way. */
-  readonly protectedPrefixes?: readonly string[];
   /**
    * YAML file whose `alerts:` section says which problems trigger an alert and where alerts are sent. By default,
    * problems are only shown on the page.

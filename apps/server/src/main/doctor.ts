@@ -6,7 +6,7 @@ import { loadAlerts } from '@vivarium/config';
 import { type CheckUpOptions, checkUp } from '../health/report/check-up.ts';
 import { type Report, reportOf } from '../health/report/report.ts';
 import { KNOWN_RULES } from '../health/rule-settings.ts';
-import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { connectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
 import { NO_BACKUPS } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { openConnected } from './open-connected.ts';
@@ -44,7 +44,7 @@ export async function runDoctor(options: DoctorOptions): Promise<Report> {
       print: log,
       log,
     };
-    const { deps } = await openConnected(server, { ...external, pollMs: POLL_MS }, page);
+    const { deps } = await openConnected(server, withWatch(external, { pollMs: POLL_MS }), page);
     return reportOf(await checkUp(deps.health, options), external.label, 'en');
   } finally {
     await stack.close();

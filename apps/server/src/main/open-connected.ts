@@ -53,7 +53,7 @@ export async function openConnected(
     log,
   }: PageOptions,
 ): Promise<ServedEnsemble> {
-  const { clients, adminPort, safeMode, protectedPrefixes, title } = external;
+  const { clients, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   if (clients.tunnel !== null && !title.includes(clients.tunnel.name))
     print(`${title} is reached through ${clients.tunnel.name}`);
@@ -69,7 +69,7 @@ export async function openConnected(
     dataDir,
     state,
     describe: (each) => known.describe(each),
-    watched: { ...connectedWatch(labelled, adminPort, join(state.dir, 'history')), check },
+    watched: { ...connectedWatch(labelled, join(state.dir, 'history')), check },
     // A team's entries have their own rights, so one must not lock another.
     ...(server.shared.team === null && {
       async shareLock() {

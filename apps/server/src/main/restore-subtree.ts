@@ -14,7 +14,7 @@ import type { Author } from '../base/author.ts';
 import { FaultError } from '../base/faults.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { oldTreeWarnings } from '../features/applications/old-tree-warnings.ts';
-import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
+import { connectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
 import { auditedChange } from '../writes/guard/audited-change.ts';
 import type { JobBodies } from '../writes/jobs/job-spec.ts';
 import { storedPlanOf } from '../writes/plans/plan-of-job.ts';
@@ -77,7 +77,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     // The saved connections are never opened here, but their tags hold.
     const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
     const page = { dataDir, declaredBackups: { ...NO_BACKUPS, to: dir }, print, log, warn: log };
-    const { deps } = await openConnected(server, { ...external, probe: false, tap: false }, page);
+    const { deps } = await openConnected(server, withWatch(external, { probe: false, tap: false }), page);
     await untilConnected(deps, signal);
     const outcome = await previewAndWrite(deps, at, { ...options, print });
     if (outcome.canUndo)

@@ -1,3 +1,4 @@
+import type { WatchOverrides } from '@vivarium/config';
 import { recordsNameOf, type StoredConnection } from './stored-connection.ts';
 
 const HEADING = ` Start with: vivarium up --connect-config vivarium.yaml
@@ -28,7 +29,7 @@ export async function connectionYaml(stored: StoredConnection): Promise<string> 
     kerberos: kerberos && (unlessEmpty(kerberos) ?? true),
     tls: files === null ? undefined : (unlessEmpty(files) ?? true),
     proxy: proxy?.includes('@') ? { url: proxy, password: { env: 'VIVARIUM_PROXY_PASSWORD' } } : proxy,
-    watch: unlessEmpty(watch),
+    watch: unlessEmpty(watch satisfies Pick<WatchOverrides, keyof typeof watch>),
   };
   // Imported on demand, because nothing at startup needs it.
   const { Document } = await import('yaml');

@@ -2,6 +2,7 @@ import {
   connectionOf,
   type DeclaredApplication,
   type DeclaredBackups,
+  type WatchOptions,
   withOptions,
   withoutPasswords,
 } from '@vivarium/config';
@@ -28,16 +29,7 @@ export interface ConnectedEnsemble {
    * ensemble's server addresses and tree with those of known ensembles.
    */
   readonly name?: string;
-  /** Interval between polls of the members, ms; null for the default. */
-  readonly pollMs: number | null;
-  readonly probe: boolean;
-  readonly tap: boolean;
-  /** Port of the members' AdminServer; 0 for none. Default: the usual ports. */
-  readonly adminPort?: number;
-  /** Paths of the ZooKeeper servers' audit logs, which contain the addresses of their clients. */
-  readonly auditLogs: readonly string[];
-  readonly serverLogs?: readonly string[];
-  readonly readsInBackground?: boolean;
+  readonly watch: WatchOptions;
   readonly safeMode?: SafeMode;
   readonly protectedPrefixes: readonly string[];
   readonly backups?: DeclaredBackups;
@@ -111,19 +103,17 @@ export async function declaredEnsemble(
     title,
     tag,
     ...(name === null ? {} : { name }),
-    pollMs: watch.pollMs,
-    ...(watch.adminPort === undefined ? {} : { adminPort: watch.adminPort }),
-    probe: watch.probe ?? false,
-    tap: watch.tap ?? false,
-    auditLogs: watch.zookeeperAudit,
-    serverLogs: watch.serverLog ?? [],
-    ...(watch.backgroundReads === false ? { readsInBackground: false } : {}),
+    watch,
     ...(writes.mode === null ? {} : { safeMode: writes.mode }),
     protectedPrefixes: writes.protect,
     ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),
     ...(ensemble.applications === undefined ? {} : { applications: ensemble.applications }),
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
   };
+}
+
+export function withWatch(ensemble: ConnectedEnsemble, changes: Partial<WatchOptions>): ConnectedEnsemble {
+  return { ...ensemble, watch: { ...ensemble.watch, ...changes } };
 }
 
 function titleOf({ tunnel, connectString, chroot }: EnsembleClients): string {

@@ -1,13 +1,16 @@
 import { formatConnectString, parseConnectString } from '@vivarium/client';
 import {
   ConfigError,
+  DEFAULT_WATCH,
   type DeclaredEnsemble,
   type DeclaredKerberos,
   type DeclaredTunnel,
   isClientFile,
   kubeConnectString,
   loadEnsemble,
+  overrideWatch,
   proxyOfFlag,
+  type WatchOverrides,
   withRoute,
 } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
@@ -29,34 +32,46 @@ export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name' | '
 }
 
 /** A file and the name of an ensemble in it. `ensemble` is null if the file describes only one. */
-export interface ConnectConfig {
+interface ConnectConfig {
   readonly file: string;
   readonly ensemble: string | null;
 }
 
-/** Settings that a flag or a field of the page replaces. `DashboardOptions` explains them. */
-interface Overrides {
+/** Settings that a flag or a field of the page replaces. */
+interface Overrides extends WatchOverrides {
+  /**
+   * Name under which the dashboard stores its state for the ensemble given in `connect`. If this is not set, the
+   * dashboard finds the stored state by matching the ensemble's hosts and znode tree.
+   */
   readonly name?: string;
-  readonly probe?: boolean;
-  readonly tap?: boolean;
-  readonly backgroundReads?: boolean;
-  readonly trustFoundMembers?: boolean;
-  readonly adminPort?: number;
-  readonly zookeeperAudit?: readonly string[];
-  readonly serverLog?: readonly string[];
+  /**
+   * Least strict safe mode (write protection) that users may choose, in every ensemble. Without it, the
+   * default is `open` for an embedded ensemble and `review` for an external one.
+   */
   readonly safeMode?: SafeMode;
+  /** Paths at and below which writes must be confirmed. `/zookeeper` is always protected in this way. */
   readonly protectedPrefixes?: readonly string[];
 }
 
 export interface ConnectionFlags extends Overrides {
+  /**
+   * Connect string of an external ensemble: `host:port,host:port/chroot`. If neither this nor `connectConfig` is given,
+   * an embedded ensemble is started.
+   */
   readonly connect?: string;
+  /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
   readonly connectConfig?: ConnectConfig;
+  /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
   readonly kerberos?: DeclaredKerberos;
-  /** `socks5://HOST:PORT`. */
+  /** SOCKS5 proxy for all connections to external servers: `socks5://HOST:PORT`. Default: none. */
   readonly proxy?: string;
+  /** Jump host to which `ssh` opens a tunnel for all connections: `[USER@]HOST[:PORT]`. */
   readonly ssh?: string;
+  /** A Service or StatefulSet that `kubectl` reaches, in place of `connect`: `[NAMESPACE/]NAME[:PORT][/CHROOT]`. */
   readonly kube?: string;
+  /** Default: kubectl's current context at the start. */
   readonly kubeContext?: string;
+  /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
   readonly clientFiles?: readonly string[];
 }
 
@@ -69,7 +84,7 @@ export function plainConnection(connect: string): ConnectionDescription {
     connect,
     auth: [],
     tls: null,
-    watch: { pollMs: null, probe: null, tap: null, maxReadsPerSecond: null, zookeeperAudit: [] },
+    watch: DEFAULT_WATCH,
     writes: { mode: null, protect: [], isReasonRequired: false, approval: 'none' },
     mask: [],
   };
@@ -80,21 +95,12 @@ export function withOverrides(
   overrides: Overrides,
 ): ConnectionDescription {
   const { name, title, watch, writes } = description;
-  const { adminPort, serverLog, backgroundReads, trustFoundMembers, protectedPrefixes = [] } = overrides;
+  const { protectedPrefixes = [] } = overrides;
   return {
     ...description,
     name: overrides.name ?? name?.toLowerCase() ?? null,
     title: title ?? name,
-    watch: {
-      ...watch,
-      probe: overrides.probe ?? watch.probe,
-      tap: overrides.tap ?? watch.tap,
-      zookeeperAudit: overrides.zookeeperAudit ?? watch.zookeeperAudit,
-      ...(serverLog === undefined ? {} : { serverLog }),
-      ...(adminPort === undefined ? {} : { adminPort }),
-      ...(backgroundReads === undefined ? {} : { backgroundReads }),
-      ...(trustFoundMembers === undefined ? {} : { trustFoundMembers }),
-    },
+    watch: overrideWatch(watch, overrides),
     writes: {
       ...writes,
       // The flag replaces only a written mode, so that it cannot lift the lock of the tag PROD.

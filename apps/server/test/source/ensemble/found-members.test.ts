@@ -58,11 +58,11 @@ async function heal(): Promise<void> {
 /** Watches our ensemble from the address of member 1, and waits until `serving` members show a mode. */
 async function watch(serving: number, { hasLogin = false, trustFoundMembers = false } = {}) {
   const external = await declaredEnsemble({
-    ...withOverrides(plainConnection(addressOf(1)), { trustFoundMembers }),
+    ...withOverrides(plainConnection(addressOf(1)), { trustFoundMembers, adminPort: 0 }),
     clientOptions: hasLogin ? { auth: [{ scheme: 'digest', auth: LOGIN }] } : {},
   });
   const { state, check } = await openConnectedState({ dataDir, log: () => undefined }, external.clients);
-  const watched = { ...connectedWatch(external, 0, join(state.dir, 'history')), check };
+  const watched = { ...connectedWatch(external, join(state.dir, 'history')), check };
   const running = await watchEnsemble(watched, new Hub(Date.now), Date.now);
   onTestFinished(running.close);
   const { viewModel } = running.status;

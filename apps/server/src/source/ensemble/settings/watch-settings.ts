@@ -52,17 +52,7 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
  * outages) is off, so nothing is written unless a user asks.
  */
 export function connectedWatch(
-  {
-    clients,
-    label,
-    pollMs,
-    probe,
-    tap,
-    auditLogs,
-    serverLogs = [],
-    readsInBackground = true,
-  }: ConnectedEnsemble,
-  adminPort: number | undefined,
+  { clients, label, watch }: ConnectedEnsemble,
   history: string,
 ): WatchedEnsemble {
   const { tls } = clients.login;
@@ -72,22 +62,26 @@ export function connectedWatch(
     ...server,
     ...(tls === undefined ? {} : { tls }),
   }));
-  const adminPorts = adminPortsOf(adminPort);
+  const adminPorts = adminPortsOf(watch.adminPort);
   return {
     members,
     clients,
     label,
-    pollIntervalMs: pollMs ?? CONNECTED_POLL_MS,
+    pollIntervalMs: watch.pollMs ?? CONNECTED_POLL_MS,
     busyPollMs: CONNECTED_BUSY_POLL_MS,
     txnBucketMs: CONNECTED_BUCKET_MS,
     canary: false,
-    auditLogs,
-    serverLogs,
-    readsInBackground,
+    auditLogs: watch.zookeeperAudit,
+    serverLogs: watch.serverLog ?? [],
+    readsInBackground: watch.backgroundReads ?? true,
     embedded: false,
     // The observer tap receives every transaction from the leader, including those outside a chroot. So turn the tap
     // off if the connection has a chroot.
-    quorumObserver: { probe, tap: tap && clients.chroot === '', directory: history },
+    quorumObserver: {
+      probe: watch.probe === true,
+      tap: watch.tap === true && clients.chroot === '',
+      directory: history,
+    },
     follows: true,
     ...(adminPorts === null ? {} : { adminPorts }),
   };

@@ -64,11 +64,14 @@ export function startMaskedTeam(stored: NoticeFacts): Promise<MaskedTeam> {
     await mkdir(state.dir, { recursive: true });
     await writeFile(join(state.dir, 'events.json'), JSON.stringify({ version: 1, events: [event] }));
     const add = async (): Promise<void> => {
-      const tapped = await declaredEnsemble({ ...ensemble, watch: { ...ensemble.watch, tap: true } });
+      const tapped = await declaredEnsemble({
+        ...ensemble,
+        watch: { ...ensemble.watch, tap: true, adminPort: 0 },
+      });
       await server.add({
         dataDir,
         state,
-        watched: connectedWatch(tapped, 0, join(state.dir, 'history')),
+        watched: connectedWatch(tapped, join(state.dir, 'history')),
         log,
       });
     };

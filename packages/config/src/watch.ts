@@ -1,0 +1,134 @@
+import { type Field, mapping, type ValueOf } from './field.ts';
+import { absolute, count, duration, flag, text, texts } from './field-types.ts';
+
+type FlagKind<Value> = Value extends boolean ? 'enable' | 'disable' : Value extends number ? 'port' : 'list';
+
+/** The command-line flag that overrides an option. */
+export interface WatchFlag<Value = boolean | number | readonly string[]> {
+  readonly name: string;
+  readonly kind: FlagKind<Value>;
+  /** The error if the flag is used with the embedded ensemble. */
+  readonly embeddedError: string;
+}
+
+const ALWAYS_OBSERVED =
+  '--probe and --tap need --connect; the embedded ensemble is always observed, and a saved connection has switches in Settings';
+
+/** Each entry declares an option's YAML key, type and flag. Code reads the options from `ConnectedEnsemble.watch`. */
+const OPTIONS = {
+  poll: duration('Interval of four-letter commands. Default: 6s.').as('pollMs'),
+  probe: withFlag(flag('Turns on the probe, which asks for votes at the election ports.'), {
+    name: 'probe',
+    kind: 'enable',
+    embeddedError: ALWAYS_OBSERVED,
+  }),
+  tap: withFlag(flag('Turns on the tap, which receives every transaction from the leader.'), {
+    name: 'tap',
+    kind: 'enable',
+    embeddedError: ALWAYS_OBSERVED,
+  }),
+  backgroundReads: withFlag(
+    flag('Reads the tree also while no page is open, which alerts about applications need. Default: true.'),
+    {
+      name: 'no-background-reads',
+      kind: 'disable',
+      embeddedError: '--no-background-reads needs --connect; the embedded tree is read from memory',
+    },
+  ),
+  trustFoundMembers: withFlag(
+    flag(
+      'Sends the login also to members that Vivarium found, so that the tree works while the given servers are down. Default: false.',
+    ),
+    {
+      name: 'trust-found-members',
+      kind: 'enable',
+      embeddedError: '--trust-found-members needs --connect; the embedded members are all known',
+    },
+  ),
+  maxReadsPerSecond: count(
+    'Most reads per second that pages, jobs and shells send together. Default: no limit.',
+  ),
+  zookeeperAudit: withFlag(
+    texts('Audit logs of the servers.', 'Path of a file.').map((files, at): readonly string[] =>
+      files.map((file) => absolute(file, at)),
+    ),
+    {
+      name: 'zookeeper-audit',
+      kind: 'list',
+      embeddedError: '--zookeeper-audit needs --connect; the embedded ensemble knows its clients',
+    },
+  ),
+  serverLog: withFlag(
+    texts('Logs of the servers, for the health rules.', 'FILE, or HOST:PORT=FILE.').map(
+      (files, at): readonly string[] =>
+        files.map((text) =>
+          text.replace(/^([^\s/=]+:\d+=)?(.*)$/, (_, member = '', file) => member + absolute(file, at)),
+        ),
+    ),
+    {
+      name: 'server-log',
+      kind: 'list',
+      embeddedError: '--server-log needs --connect; the embedded members report their own faults',
+    },
+  ),
+  adminPort: withFlag(
+    text(
+      'Port of the AdminServer, which is asked if a four-letter command is blocked; 0 for none. Default: 8080.',
+    )
+      .withSchema({ type: 'integer', minimum: 0, maximum: 65_535 })
+      .check((port) =>
+        /^\d+$/.test(port) && Number(port) <= 65_535 ? null : `${port} is not a port from 0 to 65535`,
+      )
+      .map(Number),
+    {
+      name: 'admin-port',
+      kind: 'port',
+      embeddedError: '--admin-port needs --connect; the embedded ensemble allows all four-letter commands',
+    },
+  ),
+};
+
+/** Released code returns these keys even if they are not set. All others are then left out. */
+const UNSET = { pollMs: null, probe: null, tap: null, maxReadsPerSecond: null, zookeeperAudit: [] } as const;
+
+const allOptions = mapping('How Vivarium observes the ensemble.', OPTIONS);
+
+type Values = ValueOf<typeof allOptions>;
+type SetValues<Key extends keyof Values> = { readonly [K in Key]?: NonNullable<Values[K]> };
+type FlagKey = {
+  [K in keyof typeof OPTIONS]: (typeof OPTIONS)[K] extends { cliFlag: object } ? K : never;
+}[keyof typeof OPTIONS];
+
+/** How Vivarium observes an ensemble. */
+export type WatchOptions = Pick<Values, keyof typeof UNSET> &
+  SetValues<Exclude<keyof Values, keyof typeof UNSET>>;
+/** The options that a flag or the connection form can override. */
+export type WatchOverrides = SetValues<FlagKey>;
+
+export const DEFAULT_WATCH: WatchOptions = UNSET;
+
+export const WATCH_FLAGS: readonly (WatchFlag & { readonly key: FlagKey })[] = Object.entries(
+  OPTIONS,
+).flatMap(([key, option]) => ('cliFlag' in option ? [{ ...option.cliFlag, key: key as FlagKey }] : []));
+
+export const watch: Field<WatchOptions> = allOptions.map((values) => ({
+  ...DEFAULT_WATCH,
+  ...Object.fromEntries(Object.entries(values).filter(([, value]) => isSet(value))),
+}));
+
+/** Applies the overrides that are defined, and ignores any other property of `overrides`. */
+export function overrideWatch(options: WatchOptions, overrides: WatchOverrides): WatchOptions {
+  const defined = WATCH_FLAGS.filter(({ key }) => overrides[key] !== undefined);
+  return { ...options, ...Object.fromEntries(defined.map(({ key }) => [key, overrides[key]])) };
+}
+
+function withFlag<T>(
+  field: Field<T>,
+  cliFlag: WatchFlag<NonNullable<NoInfer<T>>>,
+): Field<T> & { readonly cliFlag: WatchFlag<NonNullable<T>> } {
+  return Object.assign(field, { cliFlag });
+}
+
+function isSet(value: unknown): boolean {
+  return Array.isArray(value) ? value.length > 0 : value !== null;
+}
