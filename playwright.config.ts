@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { browserTimeoutMs } from './e2e/harness/browser-timeout.ts';
 import { chromiumOptions } from './e2e/harness/chromium.ts';
 import { TRACE_CONTENT } from './e2e/harness/traces.ts';
 import { system } from './packages/tooling/scripts/steps/run.mjs';
@@ -18,14 +19,14 @@ export default defineConfig({
   ...(system() === 'win32' ? { grepInvert: /@needs-posix/ } : {}),
   forbidOnly: true,
   timeout: 300_000,
-  expect: { timeout: 60_000 },
+  expect: { timeout: browserTimeoutMs(60_000) },
   reporter: [['list']],
   use: {
     browserName: 'chromium',
     headless: true,
     trace: { mode: 'retain-on-failure', ...TRACE_CONTENT },
     screenshot: 'only-on-failure',
-    actionTimeout: 60_000,
+    actionTimeout: browserTimeoutMs(60_000),
     locale: 'en-US',
     colorScheme: 'dark',
     viewport: { width: 1440, height: 900 },

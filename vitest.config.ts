@@ -12,7 +12,7 @@ const hasInterop = process.argv.slice(2).some((argument) => argument.includes('i
 const cores = availableParallelism();
 
 /** Member threads and commands run from the build, also in tests that import the source. */
-const NEEDS_BUILD = { globalSetup: ['packages/tooling/scripts/steps/first-build.mjs'] };
+const NEEDS_BUILD = { globalSetup: ['packages/tooling/scripts/steps/current-build.mjs'] };
 const [slow, fuzz, mocking] = unitTests(
   /^\/\/ @module-tag (?:ci|release)$/m,
   /^\/\/ @module-tag fuzz$/m,
@@ -78,7 +78,7 @@ export default defineConfig({
       }),
       // Tests with a DOM are kept apart, because a worker loses its modules whenever the environment changes.
       project('page', ['apps/web/test/**/*.test.tsx'], QUICK),
-      project('isolated', isolated, { isolate: true }),
+      project('isolated', isolated, { ...NEEDS_BUILD, isolate: true }),
       project('fuzz', fuzz, { ...NEEDS_BUILD, isolate: true }),
       project('servers', servers, NEEDS_BUILD),
       project('sim', sim, {}),

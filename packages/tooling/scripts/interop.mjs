@@ -19,6 +19,8 @@ await ensureBuilt();
 const env = {
   VIVARIUM_RELEASE: values.release ? '1' : '',
   VIVARIUM_SUBJECT: values.subject,
+  // These stages of CI and the release check wait for real elections and session timeouts.
+  TEST_LONG_TIMEOUTS: '1',
   VIVARIUM_TEST_SCALE: process.env.VIVARIUM_TEST_SCALE ?? '1',
 };
 /** @param {string} name */

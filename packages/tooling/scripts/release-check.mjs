@@ -113,6 +113,7 @@ async function runUnit(unit, lane) {
     // As in `npm test`, unit tests import the build, which is several times faster than the source.
     VIVARIUM_BUILT: '1',
     VIVARIUM_TEST_SCALE: '1',
+    TEST_LONG_TIMEOUTS: '1',
     TEST_PORT_PART: stage.runsAlone ? '1/1' : `${lane}/${lanes}`,
     ...stage.environment?.(seed),
   };

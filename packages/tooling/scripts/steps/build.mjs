@@ -132,3 +132,8 @@ export function ensureBuilt() {
   // These steps run together: the bundle must be newer than the modules, and building it removes its types.
   return runChains([MODULES, PROGRAM, TYPES], [PAGE]);
 }
+
+/** Like `ensureBuilt`, but keeps an outdated page, because no unit test runs it. */
+export function ensureServerBuilt() {
+  return runChains([MODULES, PROGRAM, TYPES], existsSync(PAGE.output) ? [] : [PAGE]);
+}
