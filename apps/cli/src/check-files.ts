@@ -24,7 +24,7 @@ export function fileOptionsOf(
     throw new UsageError(`--jute-maxbuffer ${buffer}: must be at most ${INT_MAX} bytes`);
   return {
     paths,
-    ...(unpacked === undefined ? {} : { unpackedBytesMax: sizeOf('max-unpacked', unpacked) }),
+    unpackedBytesMax: unpacked === undefined ? undefined : sizeOf('max-unpacked', unpacked),
     ...(maxBuffer === undefined ? {} : { maxBuffer }),
   };
 }

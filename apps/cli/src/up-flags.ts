@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { checkChosenSettings } from '@vivarium/host';
+import { omitUnset } from '@vivarium/platform';
 import type { DashboardOptions } from '@vivarium/server';
 import { BACKUP_OPTIONS, backupsOf } from './backup-flags.ts';
 import { KERBEROS_OPTIONS, kerberosOf } from './kerberos-flags.ts';
@@ -16,12 +17,12 @@ const MEMBERS_MAX = 9;
 export function parseUpArguments(args: readonly string[]): DashboardOptions {
   const options = upFlagValues(args);
   const { data, connect, members, observers } = options;
-  const page = {
+  const page = omitUnset<DashboardOptions>({
     ...pageOptionsOf(options),
-    ...(data === undefined ? {} : { dataDir: data }),
+    dataDir: data,
     ...guardOf(options),
-    ...(options.alerts === undefined ? {} : { alertsFile: options.alerts }),
-  };
+    alertsFile: options.alerts,
+  });
   if (options.saved === true) {
     checkSaved(options);
     return { ...page, isSavedOnly: true };
@@ -44,24 +45,23 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
     throw new UsageError('--quorum-port cannot be combined with --connect, which starts no members');
   if (!isElsewhere && options.name !== undefined)
     throw new UsageError('--name needs --connect; the embedded ensemble is always called "local"');
-  return {
+  return omitUnset<DashboardOptions>({
     ...page,
-    ...(connect === undefined ? {} : { connect }),
-    ...(connectConfig === undefined
-      ? {}
-      : { connectConfig: { file: connectConfig, ensemble: options.ensemble ?? null } }),
+    connect,
+    connectConfig:
+      connectConfig === undefined ? null : { file: connectConfig, ensemble: options.ensemble ?? null },
     ...loginOf(options, isElsewhere),
     ...demoOf(options, isElsewhere),
-    ...(options.name === undefined ? {} : { name: options.name }),
+    name: options.name,
     ...routeOf(options, isElsewhere),
     ...watch,
-    ...(clientPort === undefined ? {} : { clientPort: Number(clientPort) }),
-    ...(quorumPort === undefined ? {} : { quorumPort: Number(quorumPort) }),
+    clientPort: clientPort === undefined ? null : Number(clientPort),
+    quorumPort: quorumPort === undefined ? null : Number(quorumPort),
     ...backupsOf(options, 'backup-'),
     ...sizeOf(members, observers),
     ...snapshotsOf(options, isElsewhere),
     ...settingsOf(options, isElsewhere),
-  };
+  });
 }
 
 /** @throws UsageError for a flag that describes one ensemble */
@@ -96,10 +96,10 @@ function routeOf(options: Parsed, isElsewhere: boolean): RouteFlags & Pick<Dashb
   const stray = ['proxy', 'ssh', 'client-config'].find((flag) => flag in options);
   if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} needs --connect`);
   const { connect, 'connect-config': file, 'client-config': clientFiles } = options;
-  return {
+  return omitUnset<DashboardOptions>({
     ...routeFlagsOf(options, (connect ?? file) !== undefined),
-    ...(clientFiles === undefined ? {} : { clientFiles }),
-  };
+    clientFiles,
+  });
 }
 
 /** @throws UsageError */
@@ -204,10 +204,10 @@ function guardOf(options: Parsed): Pick<DashboardOptions, 'safeMode' | 'protecte
     throw new UsageError(
       `--protect ${protect}: must be paths that begin with / and do not end with it, separated by commas`,
     );
-  return {
-    ...(safeMode === undefined ? {} : { safeMode }),
-    ...(protect === undefined ? {} : { protectedPrefixes: prefixes }),
-  };
+  return omitUnset<DashboardOptions>({
+    safeMode,
+    protectedPrefixes: protect === undefined ? null : prefixes,
+  });
 }
 
 function count(name: string, text: string, least: number): number {

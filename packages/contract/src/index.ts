@@ -199,4 +199,5 @@ export {
   dataSourceView as meansView,
 } from './data-sources.ts';
 export { type TxnBucket as Stratum, txnBucket as stratum } from './ensemble.ts';
+export * from './job-counts.ts';
 export { TXN_BUCKETS_KEPT as STRATA_KEPT } from './limits.ts';

@@ -1,3 +1,4 @@
+import { omitUnset } from '@vivarium/platform';
 import type { LaneFigures, MonitorFigures, TimedCount } from '@vivarium/timeline';
 import { readNumber } from './parse-key-values.ts';
 
@@ -11,7 +12,8 @@ const COLLECTIONS = 'zk_jvm_gc_collection_seconds_';
  * Apache's MonitorCommand, DefaultMetricsProvider and PrometheusMetricsProvider.
  */
 export function monitorFigures(values: Values, atMs: number): MonitorFigures {
-  const found = {
+  return omitUnset<MonitorFigures>({
+    atMs,
     dataBytes: amount(values, 'approximate_data_size'),
     watches: amount(values, 'watch_count'),
     ephemerals: amount(values, 'ephemerals_count'),
@@ -25,9 +27,7 @@ export function monitorFigures(values: Values, atMs: number): MonitorFigures {
     elections: timed(values, 'election_time'),
     unavailable: timed(values, 'unavailable_time'),
     syncs: timed(values, 'follower_sync_time'),
-  };
-  const known = Object.entries(found).filter(([, value]) => value !== null);
-  return { atMs, ...Object.fromEntries(known) };
+  });
 }
 
 /** Returns the durations of the one election between two readings of one process; null if there was none, or several. */
@@ -38,13 +38,12 @@ export function electionBetween(before: MonitorFigures, after: MonitorFigures): 
       ? now.sumMs - old.sumMs
       : null;
   };
-  const found = {
+  const figures = omitUnset<LaneFigures>({
     electionMs: addedMs('elections'),
     unavailableMs: addedMs('unavailable'),
     syncMs: addedMs('syncs'),
-  };
-  const known = Object.entries(found).filter(([, value]) => value !== null);
-  return known.length === 0 ? null : Object.fromEntries(known);
+  });
+  return Object.keys(figures).length === 0 ? null : figures;
 }
 
 /** Returns the value of the metric `zk_<name>`; null if it is missing or negative (-1 means unknown). */

@@ -16,7 +16,7 @@ export interface PollPaceOptions {
   /** Normal poll interval, ms. */
   readonly intervalMs: number;
   /** Poll interval during an election, ms. Default: `intervalMs`. */
-  readonly busyIntervalMs?: number;
+  readonly busyIntervalMs?: number | undefined;
   readonly clock: Clock;
   /** Whether fast polling must go on, although nobody has called `hurry` lately. */
   readonly isUnsettled: () => boolean;

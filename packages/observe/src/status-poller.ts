@@ -83,7 +83,7 @@ export class StatusPoller {
     this.pace = new PollPace({
       clock,
       intervalMs,
-      ...(busyIntervalMs === undefined ? {} : { busyIntervalMs }),
+      busyIntervalMs,
       isUnsettled: () =>
         options.isFailingOver?.() === true || this.watched.some((each) => this.isUnsettled(each)),
       turn: (isBusy, isLate) => {

@@ -14,6 +14,7 @@ export { KnownAddresses } from './known-addresses.ts';
 export { lockDirectory, type Unlock } from './lock.ts';
 export { isWithinNetworks } from './networks.ts';
 export { writeNewFolder } from './new-folder.ts';
+export { omitUnset } from './omit-unset.ts';
 export { outgoingFetch, PROXY_FAILED, proxyFor } from './outgoing-fetch.ts';
 export { reservePrivateSocket } from './private-socket.ts';
 export {

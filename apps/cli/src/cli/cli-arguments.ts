@@ -17,9 +17,9 @@ export interface CliArguments extends RouteFlags {
   /** Properties file with the keys of Apache's ZKClientConfig. */
   readonly clientConfiguration: string | null;
   /** Login from the Kerberos flags; absent if there are none. */
-  readonly kerberos?: DeclaredKerberos;
+  readonly kerberos?: DeclaredKerberos | undefined;
   /** Files of other programs, from `--client-config`; absent if there are none. */
-  readonly clientFiles?: readonly string[];
+  readonly clientFiles?: readonly string[] | undefined;
   /** Whether to print one JSON object per command instead of zkCli.sh's text. */
   readonly isJson: boolean;
   /** File with the value for `set` or `create`; `-` for standard input. */
@@ -126,7 +126,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     server ??= 'localhost:2181';
   const kerberos = kerberosOf(flags);
   return {
-    ...(kerberos === null ? {} : { kerberos }),
+    kerberos: kerberos ?? undefined,
     server,
     connectConfig,
     ensemble,
@@ -137,7 +137,7 @@ export function parseCliArguments(args: readonly string[]): CliArguments {
     command,
     ...files,
     ...routeFlags,
-    ...(clientFiles.length === 0 ? {} : { clientFiles }),
+    clientFiles: clientFiles.length === 0 ? undefined : clientFiles,
   };
 }
 

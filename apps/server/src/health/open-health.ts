@@ -13,11 +13,11 @@ export interface HealthOptions {
   /** The name by which alert rules and links refer to the ensemble. Default: that of its state. */
   readonly name?: string;
   /** Alert settings from a configuration file. If missing, the default limits apply and no notifications are sent. */
-  readonly alerts?: DeclaredAlerts;
+  readonly alerts?: DeclaredAlerts | undefined;
   /** Label such as PROD or STAGING, from the ensemble's configuration file. */
-  readonly tag?: string;
+  readonly tag?: string | undefined;
   /** Set by `vivarium doctor`: how long it watches, ms. */
-  readonly checkUpMs?: number;
+  readonly checkUpMs?: number | undefined;
 }
 
 export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {

@@ -30,7 +30,7 @@ export const NO_BACKUPS: DeclaredBackups = {
 export interface BackupOptions {
   readonly watched: WatchedEnsemble;
   /** Default: no schedule, and a folder in the data folder. */
-  readonly backups?: DeclaredBackups;
+  readonly backups?: DeclaredBackups | undefined;
   /** The ensemble's name in its backups, as `vivarium backup --name` writes it. Default: its servers identify it. */
   readonly backupName?: string | undefined;
 }

@@ -43,7 +43,7 @@ export interface WriteOptions {
   /** Describes an ensemble in a message. Default: its name alone. */
   readonly describe?: (name: string) => string;
   /** The least strict safe mode that users may choose. */
-  readonly safeMode?: GuardView['mode'];
+  readonly safeMode?: GuardView['mode'] | undefined;
   /** The safe mode if nothing else sets one. Default: `open` for the embedded ensemble, otherwise `review`. */
   readonly defaultMode?: GuardView['mode'] | undefined;
   /** See `SafeModeOptions.shareLock`. */

@@ -16,7 +16,7 @@ const MEMBERS_MAX = 64;
 
 export interface LocateOptions {
   /** Limit on the unpacked size of each archive. Default: 8 GiB. */
-  readonly unpackedBytesMax?: number;
+  readonly unpackedBytesMax?: number | undefined;
   /** Also returns an encrypted backup, whose list of snapshots is empty. */
   readonly allowsEncrypted?: boolean;
   /** Reads only `version-2` in a folder that has one, as a server does. `DATA,LOGS` is always read in this way. */

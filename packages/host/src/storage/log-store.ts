@@ -42,11 +42,11 @@ export interface LogStoreOptions extends LogFileOptions {
   /** Start a new file when the current one is larger than this; 0 = never. */
   readonly logSizeLimitBytes: number;
   /** Stores the configuration of the ensemble. Must not reject. */
-  readonly storeConfiguration?: (order: StoreConfiguration) => Promise<void>;
+  readonly storeConfiguration?: ((order: StoreConfiguration) => Promise<void>) | undefined;
   /** Receives the results of disk operations. Never called synchronously from `execute`. */
   readonly report: (report: DiskReport) => void;
   /** Called after each group commit with its duration in ms and its size. */
-  readonly synced?: (elapsedMs: number, bytes: number) => void;
+  readonly synced?: ((elapsedMs: number, bytes: number) => void) | undefined;
 }
 
 type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;

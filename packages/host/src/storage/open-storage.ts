@@ -58,7 +58,7 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
       recoverDirectory(directory, {
         trustEmptySnapshot,
         hashSeed,
-        ...(until === undefined ? {} : { until }),
+        until,
       });
     await setReplacedAside(directory);
     const recovered = await read();
@@ -82,8 +82,8 @@ export async function openStorage(options: StorageOptions): Promise<Storage> {
       recover,
       rebuild: read,
       report: options.report,
-      ...(options.storeConfiguration === undefined ? {} : { storeConfiguration: options.storeConfiguration }),
-      ...(options.synced === undefined ? {} : { synced: options.synced }),
+      storeConfiguration: options.storeConfiguration,
+      synced: options.synced,
     });
     const close = async (): Promise<void> => {
       await store.close();

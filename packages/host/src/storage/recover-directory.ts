@@ -27,7 +27,7 @@ export interface RecoverOptions {
   /** Seed of the tree's name hashes; see DataTree. */
   readonly hashSeed?: number;
   /** Stop replaying after this zxid, to preview a truncation. If this is set, do not use `logs` in the result. */
-  readonly until?: Zxid;
+  readonly until?: Zxid | undefined;
   /** Called with the size of each piece of a log that was read. It may throw to end the recovery. */
   readonly onRead?: (bytes: number) => void;
 }

@@ -1,6 +1,12 @@
 import { count, many } from '@vivarium/base';
-import { isTooLargeToUndo, type JobItem, type JobView, type PlanRow } from '@vivarium/contract';
-import { type CountName, countOf } from '../../writes/jobs/job-counts.ts';
+import {
+  type CountName,
+  isTooLargeToUndo,
+  type JobItem,
+  type JobView,
+  type PlanRow,
+} from '@vivarium/contract';
+import { countOf } from '../../writes/jobs/job-counts.ts';
 import { sizeWarnings, TOO_LARGE_DATA } from '../../writes/znodes/write-limits.ts';
 
 const ROWS_SHOWN = 50;

@@ -53,7 +53,7 @@ export class TeamEnsembles {
         log,
         print,
         warn,
-        ...(alerts === null ? {} : { alerts }),
+        alerts: alerts ?? undefined,
       });
       this.#started.set(name, startOf(ensemble, team));
       logEvent('ensemble-started', { ensemble: name });

@@ -28,12 +28,12 @@ export interface ConnectedEnsemble {
    * Name under which the dashboard stores its data about this ensemble. If absent, that data is found by comparing the
    * ensemble's server addresses and tree with those of known ensembles.
    */
-  readonly name?: string;
+  readonly name?: string | undefined;
   readonly watch: WatchOptions;
-  readonly safeMode?: SafeMode;
+  readonly safeMode?: SafeMode | undefined;
   readonly protectedPrefixes: readonly string[];
-  readonly backups?: DeclaredBackups;
-  readonly applications?: readonly DeclaredApplication[];
+  readonly backups?: DeclaredBackups | undefined;
+  readonly applications?: readonly DeclaredApplication[] | undefined;
   /** Keys in the configuration file that are ignored in single-user mode. */
   readonly unused: readonly string[];
 }
@@ -102,12 +102,12 @@ export async function declaredEnsemble(
     label: labelOf(title, tag),
     title,
     tag,
-    ...(name === null ? {} : { name }),
+    name: name ?? undefined,
     watch,
-    ...(writes.mode === null ? {} : { safeMode: writes.mode }),
+    safeMode: writes.mode ?? undefined,
     protectedPrefixes: writes.protect,
-    ...(ensemble.backups === undefined ? {} : { backups: ensemble.backups }),
-    ...(ensemble.applications === undefined ? {} : { applications: ensemble.applications }),
+    backups: ensemble.backups,
+    applications: ensemble.applications,
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
   };
 }

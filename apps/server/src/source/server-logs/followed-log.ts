@@ -41,7 +41,7 @@ export class FollowedLog {
       path,
       tailBytes: TAIL_BYTES,
       endsIdleLine: true,
-      ...(lookMs === undefined ? {} : { lookMs }),
+      lookMs,
       // The first poll reads old lines, and the second may deliver the last of them.
       onText: (lines) => {
         this.#readAtMs = Date.now();

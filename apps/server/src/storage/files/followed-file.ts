@@ -19,7 +19,7 @@ export interface FollowedFileOptions {
   /** If true, a last line without a line end is delivered once the file is idle. */
   readonly endsIdleLine?: boolean;
   /** Interval of polling the file for new lines, ms. Default: 1 s. */
-  readonly lookMs?: number;
+  readonly lookMs?: number | undefined;
 }
 
 /** Passes the complete lines of a text to `onText`, and returns the unterminated rest. */

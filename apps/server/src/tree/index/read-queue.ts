@@ -34,7 +34,7 @@ export interface QueueClock {
 export interface ReadQueueDeps {
   readonly tree: TreeReader;
   /** Reads over another connection. Gets the replies that would block the first one for too long. */
-  readonly aside?: TreeReader;
+  readonly aside?: TreeReader | undefined;
   /** Whether `tree` reads from memory at present. */
   readonly readsFromMemory?: () => boolean;
   readonly clock?: QueueClock;

@@ -1,6 +1,6 @@
-import { type JobPlan, UNDO_WARNINGS } from '@vivarium/contract';
+import { type JobPlan, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
 import { withoutSecrets } from '../acl/acl-rules.ts';
-import { countsOf, type PlanCount } from '../jobs/job-counts.ts';
+import { countsOf } from '../jobs/job-counts.ts';
 import { previewOf } from '../jobs/job-spec.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';

@@ -2,6 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { BulkOptions, HoldBack } from '@vivarium/client';
 import {
+  type CountName,
   type Fault,
   JOB_ITEMS_MAX,
   type JobItem,
@@ -14,7 +15,6 @@ import {
 import type { Author } from '../../base/author.ts';
 import { asFaultError, faultOf, isPassing } from '../../base/faults.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
-import type { CountName } from './job-counts.ts';
 import { isResumable, isSubset, type JobSpec } from './job-spec.ts';
 import { WriteRate } from './write-rate.ts';
 

@@ -1,7 +1,7 @@
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Owner, Owners } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
-import { type CleanupRule, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
+import { type CleanupRule, type CountName, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
 import { asFaultError, refuse } from '../../base/faults.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
@@ -11,7 +11,6 @@ import { UnusedJudge, whyOwned } from '../../tree/unused.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
-import type { CountName } from '../jobs/job-counts.ts';
 import { catchUp, readSubtree, STATS_ONLY, upToDate, type Walked } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import type { Tools } from '../jobs/tools.ts';

@@ -1,7 +1,7 @@
 import { sequenceCounterOf } from '@vivarium/base';
-import { COUNTER_STEPS_MAX } from '@vivarium/contract';
+import { COUNTER_STEPS_MAX, type PlanCount } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
-import { countsOf, type PlanCount } from '../jobs/job-counts.ts';
+import { countsOf } from '../jobs/job-counts.ts';
 import { releasedCleanupSteps } from '../plans/cleanup-file.ts';
 import type { Planning } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';

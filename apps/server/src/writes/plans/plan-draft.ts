@@ -1,6 +1,5 @@
-import { type JobKind, UNDO_WARNINGS } from '@vivarium/contract';
+import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
-import type { PlanCount } from '../jobs/job-counts.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { limitHeapGrowth } from './heap-growth.ts';
 import type { Expected, LeftOut, Step } from './step.ts';

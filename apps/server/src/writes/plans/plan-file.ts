@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { PlanCount } from '@vivarium/contract';
 import { MISSING, makeFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { refuse } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
-import type { PlanCount } from '../jobs/job-counts.ts';
 import type { Step } from './step.ts';
 
 const STEPS_FILE = 'steps.jsonl';

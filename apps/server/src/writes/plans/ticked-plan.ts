@@ -1,6 +1,7 @@
 import {
   isTooLargeToUndo,
   type JobView,
+  type PlanCount,
   type PlanTicks,
   type TickableRow,
   tickedBy,
@@ -10,7 +11,7 @@ import {
 import { isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { nullIfSystemError } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
-import { countsOf, type PlanCount } from '../jobs/job-counts.ts';
+import { countsOf } from '../jobs/job-counts.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';

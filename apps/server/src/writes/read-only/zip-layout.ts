@@ -1,8 +1,7 @@
 import { pathPartsOf } from '@vivarium/backups';
-import { isOpenEntry } from '@vivarium/contract';
+import { type CountName, isOpenEntry } from '@vivarium/contract';
 import { nameOf, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
-import type { CountName } from '../jobs/job-counts.ts';
 import type { Walked } from '../jobs/read-subtree.ts';
 import type { ReadingTools } from '../jobs/tools.ts';
 import { DATA_FILE, isHiddenName } from '../transfer/folder-layout.ts';

@@ -145,7 +145,7 @@ function ProcessesPane({ details: { processes, units }, search, go, rows, column
           rowData={({ state }) => ({ 'data-state': state })}
           empty={at(search.pq === undefined ? 'processes.none' : 'noMatch')}
           isStacked
-          {...(units !== null && { onOpen: choose })}
+          onOpen={units !== null ? choose : undefined}
         />
       </Lines>
     </Pane>

@@ -94,17 +94,14 @@ function optionsOf(fields: ConnectionFields): ConnectionOptions {
   const { probe, tap, adminPort, isKerberos, principal, keytab, ticketCache, servicePrincipal } = fields;
   const serverLog = linesOf(fields.serverLog);
   const zookeeperAudit = linesOf(fields.zookeeperAudit);
-  return {
-    probe,
-    tap,
-    ...(fields.backgroundReads ? {} : { backgroundReads: false }),
-    ...(fields.trustFoundMembers ? { trustFoundMembers: true } : {}),
-    ...routeOf(fields),
-    ...(adminPort === '' ? {} : { adminPort: Number(adminPort) }),
-    ...(isKerberos ? { kerberos: filledIn({ principal, keytab, ticketCache, servicePrincipal }) } : {}),
-    ...(serverLog.length === 0 ? {} : { serverLog }),
-    ...(zookeeperAudit.length === 0 ? {} : { zookeeperAudit }),
-  };
+  const options: ConnectionOptions = { probe, tap };
+  if (!fields.backgroundReads) options.backgroundReads = false;
+  if (fields.trustFoundMembers) options.trustFoundMembers = true;
+  if (adminPort !== '') options.adminPort = Number(adminPort);
+  if (isKerberos) options.kerberos = filledIn({ principal, keytab, ticketCache, servicePrincipal });
+  if (serverLog.length > 0) options.serverLog = serverLog;
+  if (zookeeperAudit.length > 0) options.zookeeperAudit = zookeeperAudit;
+  return { ...options, ...routeOf(fields) };
 }
 
 function routeOf({

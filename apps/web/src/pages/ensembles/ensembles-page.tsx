@@ -97,7 +97,7 @@ export function EnsemblesPage() {
             isStacked
             rowData={({ name, state }) => ({ 'data-testid': `ensemble-${name}`, 'data-state': state })}
             onOpen={open}
-            {...(connections.length > 0 && { menu })}
+            menu={connections.length > 0 ? menu : undefined}
             manual="ensembles"
             empty={
               cards.length > 0 ? (

@@ -56,7 +56,7 @@ export function Ranking<Row>(props: RankingProps<Row>) {
         empty={none}
         className={css.table}
         testId={`load-${name}`}
-        {...(onOpen && { onOpen })}
+        onOpen={onOpen}
       />
       <footer className={css.foot}>
         <p>

@@ -24,8 +24,8 @@ export function WriteButton({ icon, path, onWrite, look, children, ...rest }: Wr
   return (
     <Button
       {...rest}
-      {...(hold === null && look !== undefined ? { look } : {})}
-      {...(hold === null ? {} : { className: css.held })}
+      look={hold === null ? look : undefined}
+      className={hold === null ? rest.className : css.held}
       block={hold === null ? block : null}
       title={block ?? undefined}
       onClick={() => (hold === null ? onWrite() : hold(onWrite))}

@@ -1,4 +1,4 @@
-import type { Fault, JobView } from '@vivarium/contract';
+import type { CountName, Fault, JobView } from '@vivarium/contract';
 import { fetchJob, fetchJobItems } from '../api/jobs.ts';
 import { live, noteJob } from '../stores/live.ts';
 
@@ -21,11 +21,12 @@ export function wroteNothing(
   failedItems: ReadonlyMap<string, string> | null = new Map(),
 ): boolean {
   if (failedItems === null) return false;
-  if (counts.some(([name, n]) => name === 'inDoubt' && n > 0)) return false;
+  if (counts.some(([name, n]) => name === ('inDoubt' satisfies CountName) && n > 0)) return false;
   if ([...failedItems.values()].some((code) => UNCERTAIN_CODES.includes(code))) return false;
   if (undo !== null || isAtMost || state === 'interrupted' || (fault !== null && isOutcomeUnknown(fault)))
     return false;
-  return !counts.some(([name, n]) => n > 0 && ['changed', 'undone', 'counterSteps'].includes(name));
+  const writes: readonly string[] = ['changed', 'undone', 'counterSteps'] satisfies CountName[];
+  return !counts.some(([name, n]) => n > 0 && writes.includes(name));
 }
 
 /** Returns the error codes of the znodes that a job could not write, by path; null if they cannot be read. */

@@ -1,4 +1,4 @@
-import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type CountName, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
 import { nameOf, visible } from '../path.ts';
 import { Checkbox, Field } from '../ui/field.tsx';
@@ -6,10 +6,18 @@ import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
 import { countOf } from './job-words.ts';
 import css from './plan.module.css';
-import { deletesOf } from './plan-counts.ts';
+import { deletesOf, isCount } from './plan-counts.ts';
 
 /** The counts that describe the deleted znodes. */
-const TOLD: readonly string[] = ['ephemeral', 'container', 'ttl', 'watches', 'withData', 'bytes', 'unticked'];
+const TOLD: readonly CountName[] = [
+  'ephemeral',
+  'container',
+  'ttl',
+  'watches',
+  'withData',
+  'bytes',
+  'unticked',
+];
 
 /** Says how many znodes a delete removes. */
 export function DeleteSummary({
@@ -23,7 +31,7 @@ export function DeleteSummary({
   return (
     <div className={css.summary}>
       <strong data-testid="will-delete">{t('delete.will', { n })}</strong>
-      <JobCounts counts={counts.filter(([name]) => TOLD.includes(name))} />
+      <JobCounts counts={counts.filter(([name]) => isCount(name, ...TOLD))} />
     </div>
   );
 }

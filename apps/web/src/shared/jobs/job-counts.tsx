@@ -1,10 +1,11 @@
+import type { CountName } from '@vivarium/contract';
 import { formatCount } from '../i18n/format.ts';
 import { useJobTexts } from './en.ts';
 import { countName, toldCounts } from './job-words.ts';
 import css from './jobs.module.css';
-import type { Counts } from './plan-counts.ts';
+import { type Counts, isCount } from './plan-counts.ts';
 
-const WRITES: readonly string[] = ['created', 'changed', 'copied', 'deleted', 'set', 'undone'];
+const WRITES: readonly CountName[] = ['created', 'changed', 'copied', 'deleted', 'set', 'undone'];
 
 interface JobCountsProps {
   readonly counts: Counts;
@@ -21,7 +22,7 @@ export function JobCounts({ counts, isAtMost = false }: JobCountsProps) {
     <ul className={css.counts} data-testid="job-counts">
       {told.map(([name, n]) => (
         <li key={name} data-count={name}>
-          {isAtMost && WRITES.includes(name) ? `${t('upTo')} ` : null}
+          {isAtMost && isCount(name, ...WRITES) ? `${t('upTo')} ` : null}
           <span className="mono">{formatCount(n)}</span> {countName(name, t, n)}
         </li>
       ))}

@@ -2,6 +2,7 @@ import {
   backupOfMoment,
   COMPARISON_QUERY,
   type CounterPlan,
+  type CountName,
   isFolderFormat,
   type JobItem,
   type JobView,
@@ -12,7 +13,7 @@ import { nameOf, parentOf, visible } from '../path.ts';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 import { isPartial } from './outcome.ts';
-import { type Counts, isPreview, PLAN_WARNINGS } from './plan-counts.ts';
+import { type Counts, isCount, isPreview, PLAN_WARNINGS } from './plan-counts.ts';
 
 export function jobTitle(job: JobView, t: TranslateJob): string {
   const own = ownTitle(job, t);
@@ -83,7 +84,7 @@ export function whatName(what: string, t: TranslateJob): string {
   return Object.hasOwn(en, key) ? t(key as WhatKey) : countName(what, t);
 }
 
-export function countOf(job: Pick<JobView, 'counts'> | undefined, name: string): number {
+export function countOf(job: Pick<JobView, 'counts'> | undefined, name: CountName): number {
   return job?.counts.find(([known]) => known === name)?.[1] ?? 0;
 }
 
@@ -124,7 +125,7 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
 }
 
 /** Counts that the page states in sentences. */
-const IN_SENTENCES: readonly string[] = [
+const IN_SENTENCES: readonly CountName[] = [
   'undoable',
   'undoTooLarge',
   'changesTooLarge',
@@ -138,7 +139,7 @@ const IN_SENTENCES: readonly string[] = [
 
 /** Returns the counts that are above zero and have no sentence of their own. */
 export function toldCounts(counts: Counts): Counts {
-  return counts.filter(([name, n]) => n > 0 && !IN_SENTENCES.includes(name));
+  return counts.filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES));
 }
 
 /** Whether a job is waiting for a second person's approval. */

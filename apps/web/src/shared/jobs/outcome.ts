@@ -1,6 +1,6 @@
 import type { Fault, JobItem, JobView } from '@vivarium/contract';
 import { wroteNothing } from '../guard/write-outcome.ts';
-import { type Counts, sumOf } from './plan-counts.ts';
+import { type Counts, isCount, sumOf } from './plan-counts.ts';
 
 /** Codes with which a job lists a znode that has changed since its plan. */
 const CHANGED: readonly (string | null)[] = [
@@ -20,8 +20,8 @@ const CHANGED: readonly (string | null)[] = [
 export function resultCounts({ kind, counts }: JobView): Counts {
   const twice = kind === 'cleanup' ? 0 : sumOf(counts, 'changedSince');
   return counts.map(([name, n]) => {
-    if (name === 'failed') return [name, Math.max(0, n - twice)];
-    return [name === 'changedSince' && kind === 'undo' ? 'changedLater' : name, n];
+    if (isCount(name, 'failed')) return [name, Math.max(0, n - twice)];
+    return [isCount(name, 'changedSince') && kind === 'undo' ? 'changedLater' : name, n];
   });
 }
 

@@ -1,4 +1,4 @@
-import type { JobKind, JobView, PlanWarning } from '@vivarium/contract';
+import type { CountName, JobKind, JobView, PlanWarning } from '@vivarium/contract';
 import { isReadOnlyJob } from '@vivarium/contract';
 
 /** Whether each warning says that access widens, in the order in which the page shows them. */
@@ -33,22 +33,30 @@ export const hasPlan = (kind: JobKind): boolean => isPreview(kind) || !isReadOnl
 
 export type Counts = JobView['counts'];
 
+/** The server's names, and those that the page gives to some counts for display. */
+type PageCountName = CountName | 'differing' | 'refused' | 'changedLater';
+
+/** Whether `name` is one of `names`. A job's own names are plain strings, because other releases store jobs too. */
+export function isCount(name: string, ...names: readonly PageCountName[]): boolean {
+  return names.some((each) => each === name);
+}
+
 /** Returns the counts of a job's plan. A job that has begun to write counts only its results, so it has none. */
 export function planCounts(job: JobView, overwrite = true): Counts {
   const counts = job.plan?.counts ?? (isPreview(job.kind) ? job.counts : []);
-  return overwrite ? counts : counts.map(([name, n]) => [name === 'change' ? 'differing' : name, n]);
+  return overwrite ? counts : counts.map(([name, n]) => [isCount(name, 'change') ? 'differing' : name, n]);
 }
 
 /** Returns the counts that a plan shows. Nothing has failed yet, and the size of a copy follows from its writes. */
 export function shownCounts(counts: Counts): Counts {
   const hasCreates = sumOf(counts, 'create') > 0;
   return counts
-    .filter(([name]) => name !== 'nodes' || !hasCreates)
-    .map(([name, n]) => [name === 'failed' ? 'refused' : name, n]);
+    .filter(([name]) => !isCount(name, 'nodes') || !hasCreates)
+    .map(([name, n]) => [isCount(name, 'failed') ? 'refused' : name, n]);
 }
 
-export function sumOf(counts: Counts, ...names: readonly string[]): number {
-  return counts.reduce((sum, [name, n]) => sum + (names.includes(name) ? n : 0), 0);
+export function sumOf(counts: Counts, ...names: readonly PageCountName[]): number {
+  return counts.reduce((sum, [name, n]) => sum + (isCount(name, ...names) ? n : 0), 0);
 }
 
 /** Whether a preview is ready and has something to write. */
@@ -64,7 +72,7 @@ export function deletesOf(plan: JobView | undefined): number {
 
 /** Whether a preview has found every znode as wanted, and has left none out. */
 export function isAllSame({ counts }: JobView): boolean {
-  return counts.every(([name, n]) => name === 'same' || name === 'undoable' || n === 0);
+  return counts.every(([name, n]) => isCount(name, 'same', 'undoable') || n === 0);
 }
 
 /** Whether a plan copies or moves a single znode, and has neither a warning nor a note. */

@@ -38,7 +38,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
     empty: t('items.none'),
     error,
     isHeadUnseen: selection === undefined,
-    ...(selection && { selection }),
+    selection,
     rowData: (row) => ({
       'data-step': row.what === 'failed' ? row.what : row.op,
       'data-kept': isKept(row) || selection?.has(row) === false,

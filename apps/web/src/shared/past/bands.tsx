@@ -19,7 +19,7 @@ import { formatDate, formatDay } from './past-day.ts';
 
 interface BandProps {
   readonly title: ReactNode;
-  readonly caption?: ReactNode;
+  readonly caption?: ReactNode | undefined;
   /** Controls to render before the button that returns to the live view. */
   readonly children?: ReactNode;
   readonly onLive: () => void;
@@ -143,7 +143,7 @@ export function MissingBand({ view, onLive }: { readonly view: MomentView; reado
         ? t('early.none')
         : t('early.title', { day: formatDate(fromMs, language), time: formatTime(fromMs) });
   return (
-    <Band title={title} {...(state === 'gap' ? { caption: t('gap.why') } : {})} onLive={onLive}>
+    <Band title={title} caption={state === 'gap' ? t('gap.why') : undefined} onLive={onLive}>
       {from === null ? null : (
         <Button className={css.act} onClick={() => travel(from.zxid)}>
           {t('early.go')}

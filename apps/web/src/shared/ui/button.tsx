@@ -4,7 +4,7 @@ import css from './button.module.css';
 import { ignoreStrayTyping } from './stray-typing.ts';
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  readonly look?: 'plain' | 'primary' | 'danger' | 'quiet';
+  readonly look?: 'plain' | 'primary' | 'danger' | 'quiet' | undefined;
   /** Why the action is not possible. Disables the button, and replaces its tooltip. */
   readonly block?: string | null;
 }

@@ -24,7 +24,10 @@ interface Parts {
  * members must be discovered first.
  */
 export function startQuorumObserver(
-  watched: { readonly ensemble?: EmbeddedEnsemble; readonly quorumObserver?: QuorumObserverOptions },
+  watched: {
+    readonly ensemble?: EmbeddedEnsemble;
+    readonly quorumObserver?: QuorumObserverOptions | undefined;
+  },
   { quorumObserver, client, clients, observer, members, membership, report }: Parts,
 ): () => void {
   const { ensemble, quorumObserver: wanted } = watched;

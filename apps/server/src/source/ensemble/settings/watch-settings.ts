@@ -43,7 +43,7 @@ export function embeddedWatch(ensemble: EmbeddedEnsemble, history: string): Watc
     ensemble,
     // The election probe connects to the election port, and the observer tap to the quorum port. A standalone server
     // has neither port.
-    ...(isAlone ? {} : { quorumObserver: { probe: true, tap: true, directory: history, maxBufferBytes } }),
+    quorumObserver: isAlone ? undefined : { probe: true, tap: true, directory: history, maxBufferBytes },
   };
 }
 
@@ -83,7 +83,7 @@ export function connectedWatch(
       directory: history,
     },
     follows: true,
-    ...(adminPorts === null ? {} : { adminPorts }),
+    adminPorts: adminPorts ?? undefined,
   };
 }
 

@@ -16,7 +16,7 @@ export interface WatchedEnsemble {
   readonly embeddedSize?: { readonly voters: number; readonly observers: number };
   readonly pollIntervalMs: number;
   /** HTTP admin ports, used as a fallback for four-letter commands that members refuse. Default: no fallback. */
-  readonly adminPorts?: AdminPorts;
+  readonly adminPorts?: AdminPorts | undefined;
   /**
    * Poll interval during an election, ms. Not set for embedded members, which are polled at a constant rate.
    *
@@ -41,7 +41,7 @@ export interface WatchedEnsemble {
   /** The embedded ensemble, if the members run in this process. */
   readonly ensemble?: EmbeddedEnsemble;
   /** Data sources in addition to the status poll. Default: none. */
-  readonly quorumObserver?: QuorumObserverOptions;
+  readonly quorumObserver?: QuorumObserverOptions | undefined;
   /**
    * Whether to also monitor members that a `reconfig` adds. The dashboard then connects to addresses that it reads from
    * the ensemble's configuration. Default: false.

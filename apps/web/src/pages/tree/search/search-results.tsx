@@ -2,6 +2,7 @@ import type { JobView } from '@vivarium/contract';
 import { useState } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
+import { isCount } from '../../../shared/jobs/plan-counts.ts';
 import { readable } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -60,7 +61,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
     >
       <div className={css.found}>
         {/* The job's own counts of matches do not follow the changes. */}
-        <JobProgress job={{ ...job, counts: job.counts.filter(([name]) => name === 'hidden') }} />
+        <JobProgress job={{ ...job, counts: job.counts.filter(([name]) => isCount(name, 'hidden')) }} />
         <ErrorNote error={found.error} />
         <HitTable
           hits={rows}

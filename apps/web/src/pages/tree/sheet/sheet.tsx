@@ -73,7 +73,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
     id: 'value',
     head: t('column.value'),
     className: css.value,
-    ...(isPhone && factColumns.length > 0 && { width: 156 }),
+    width: isPhone && factColumns.length > 0 ? 156 : undefined,
     cell: (row) => (
       <ValueCell
         {...{ row, mark }}

@@ -28,7 +28,7 @@ export interface Column<Row> {
   /** `fill` takes the remaining width and cuts its text; `wrap` breaks it into lines. */
   readonly fit?: 'fill' | 'wrap';
   /** Width in a `LongTable`, px. Columns without one share the rest. */
-  readonly width?: number;
+  readonly width?: number | undefined;
   /** Leaves the column out of a table narrower than this, px. Its content must be reachable in another way. */
   readonly hideBelow?: number;
   readonly className?: string | undefined;
@@ -103,13 +103,13 @@ export interface CommonProps<Row> {
   /** Key of the row whose details are open. */
   readonly current?: string | number | null | undefined;
   /** Runs on Enter, and on a click unless the click selects. */
-  readonly onOpen?: (row: Row) => void;
+  readonly onOpen?: ((row: Row) => void) | undefined;
   /** Receives the keys that the table does not use, with the row of the cursor. */
   readonly onKey?: (event: KeyboardEvent, row: Row) => void;
-  readonly menu?: (row: Row) => readonly MenuItem[];
+  readonly menu?: ((row: Row) => readonly MenuItem[]) | undefined;
   /** In place of `menu`, for a page that shows the menu itself. */
   readonly onMenu?: (row: Row, at: PopupPlace) => void;
-  readonly selection?: RowSelection<Row>;
+  readonly selection?: RowSelection<Row> | undefined;
   /** Follows the last row, such as a button that loads more. */
   readonly end?: ReactNode;
   /** On phones, shows each row as a block of labelled cells. By default the table scrolls sideways. */
