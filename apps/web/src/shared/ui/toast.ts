@@ -24,7 +24,7 @@ export const toast = createStore<Toast | null>(null);
 /** Replaced messages whose action is still offered, oldest first. */
 export const keptToasts = createStore<readonly Toast[]>([]);
 
-function showToast(next: Toast): void {
+function displayToast(next: Toast): void {
   const previous = toast.get();
   if (previous?.action?.isKept) keptToasts.set([...keptToasts.get(), previous]);
   toast.set(next);
@@ -38,11 +38,11 @@ export function dismissToast(message: Toast | null): void {
 /** Shows a message for `forMs`. */
 export function say(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
   const message = { text, action };
-  showToast(message);
+  displayToast(message);
   setTimeout(() => dismissToast(message), forMs);
 }
 
 /** Shows a failure until it is closed or replaced. */
 export function showErrorToast(text: string, path?: string): void {
-  showToast({ text, action: null, variant: 'error', path });
+  displayToast({ text, action: null, variant: 'error', path });
 }
