@@ -11,7 +11,7 @@ import type { Where } from './en.ts';
 import { say } from './say.ts';
 
 type Kind = LogProblem['kind'];
-type About = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units' | 'isCrowd'>;
+type FindingTarget = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units' | 'isCrowd'>;
 
 /** After a loss of data all clients are refused; a subject lists this many. */
 const CLIENTS_MAX = 20;
@@ -28,12 +28,16 @@ export interface Logged<K extends Kind> extends Pick<LoggedProblem, 'count' | 'r
   readonly event: Extract<LogProblem, { kind: K }>;
   readonly member: MemberView | null;
   readonly isPasted: boolean;
-  readonly about: About;
+  readonly about: FindingTarget;
   readonly where: Where;
 }
 
 /** Returns a log's member as a subject; the ensemble if that member is not known. */
-export function aboutLog({ members }: LogFacts['status'], path: string, member: MemberView | null): About {
+export function aboutLog(
+  { members }: LogFacts['status'],
+  path: string,
+  member: MemberView | null,
+): FindingTarget {
   return member === null ? { ...aboutEnsemble(members), key: path } : aboutMember(member);
 }
 
@@ -126,7 +130,7 @@ export function isRecent(
 export function aboutWriters(
   { status }: LogFacts,
   all: readonly Pick<Logged<Kind>, 'member' | 'where'>[],
-): { about: About; name: string } {
+): { about: FindingTarget; name: string } {
   const members = status.members.filter(({ id }) => all.some(({ member }) => member?.id === id));
   const [only, ...others] = members;
   const about =
@@ -140,14 +144,14 @@ export function aboutWriters(
 }
 
 /** Returns the subject of one finding for several client addresses. */
-export function aboutClients(hosts: readonly string[]): About {
+export function aboutClients(hosts: readonly string[]): FindingTarget {
   const [only = '', ...others] = hosts;
   if (others.length === 0) return { ...aboutClient(only), isSummary: true };
   return { subject: { kind: 'client', name: hosts.slice(0, CLIENTS_MAX).join(',') }, isSummary: true };
 }
 
 /** Like `aboutClients`, with each host as a unit. */
-export function aboutCrowd(hosts: readonly string[]): About {
+export function aboutCrowd(hosts: readonly string[]): FindingTarget {
   return { ...aboutClients(hosts), units: hosts, isCrowd: true };
 }
 
