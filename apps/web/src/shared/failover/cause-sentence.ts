@@ -6,7 +6,7 @@ import { shortNameIn } from '../short-names.ts';
 import type { NameOf } from './mark-sentence.ts';
 import { estimateText } from './outage-text.ts';
 
-type Absent = NonNullable<FailoverSummary['cause']['absent']>;
+type AbsentMembers = NonNullable<FailoverSummary['cause']['absent']>;
 
 /** A voter that left this long before an outage was already out, ms. Polls date a failure less exactly. */
 const ALREADY_MS = 2_000;
@@ -36,10 +36,10 @@ export function faultText(summary: FailoverSummary, nameOf: NameOf, t: Translate
   const { kind, member, members = member === null ? [] : [member] } = summary.cause;
   if (kind === 'started') return t('cause.started');
   // Records of earlier releases name only the voters that were down.
-  const absent: Absent =
+  const absent: AbsentMembers =
     summary.cause.absent ??
     (kind === 'quorumLost' ? members.map((id) => ({ member: id, state: 'down', tMs: 0 })) : []);
-  const clauses = (some: Absent, tense: 'became' | 'were'): string[] =>
+  const clauses = (some: AbsentMembers, tense: 'became' | 'were'): string[] =>
     STATES.flatMap((state) => {
       const ids = some.filter((each) => stateName(each) === state).map((each) => each.member);
       const names = listNames(ids, nameOf, t);
