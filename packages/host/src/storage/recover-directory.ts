@@ -187,9 +187,13 @@ function noteOnLoss(stoppedAt: Zxid | null, reached: Zxid): string[] {
   ];
 }
 
-type Accept = (entry: Uint8Array, file: string, offset: number) => void;
+type EntryHandler = (entry: Uint8Array, file: string, offset: number) => void;
 
-async function replayLog(accept: Accept, file: string, { onRead }: RecoverOptions): Promise<LogFileEnd> {
+async function replayLog(
+  accept: EntryHandler,
+  file: string,
+  { onRead }: RecoverOptions,
+): Promise<LogFileEnd> {
   const reader = new TxnLogReader(file);
   await readChunks(file, (chunk) => {
     onRead?.(chunk.length);

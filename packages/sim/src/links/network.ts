@@ -3,7 +3,7 @@ import type { Prng } from '../prng/prng.ts';
 import { type Endpoint, type Medium, type Tap, Wire } from './wire.ts';
 
 /** Accepts a connection, or returns null if nobody listens. */
-export type Accept = (wire: Wire, from: string) => Endpoint | null;
+export type ConnectionAcceptor = (wire: Wire, from: string) => Endpoint | null;
 
 /** An attempt to connect to a port of another node. */
 export interface Route {
@@ -13,7 +13,7 @@ export interface Route {
 }
 
 interface Node {
-  readonly ports: Map<string, Accept>;
+  readonly ports: Map<string, ConnectionAcceptor>;
   /** True if the machine has no power. It then does not even refuse connections. */
   isDark: boolean;
 }
@@ -42,7 +42,7 @@ export class Network implements Medium {
     this.baseUs = baseUs;
   }
 
-  listen(node: string, port: string, accept: Accept): void {
+  listen(node: string, port: string, accept: ConnectionAcceptor): void {
     this.nodeOf(node).ports.set(port, accept);
   }
 
