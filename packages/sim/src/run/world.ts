@@ -7,7 +7,7 @@ import { type HostObserver, type MemberFactory, MemberHost } from '../host/membe
 import { Network } from '../links/network.ts';
 import type { Prng } from '../prng/prng.ts';
 import { Keys } from '../workload/keys.ts';
-import { Actor } from '../workload/workload.ts';
+import { ClientBehavior } from '../workload/workload.ts';
 import { Reached } from './reached.ts';
 import { memberConfig, peerConfig, type Settings } from './settings.ts';
 import { TraceHash } from './trace-hash.ts';
@@ -23,7 +23,7 @@ export class World {
   readonly reached = new Reached();
   readonly network: Network;
   readonly hosts: readonly MemberHost[];
-  readonly actors: readonly Actor[];
+  readonly actors: readonly ClientBehavior[];
 
   constructor(settings: Settings, factory: MemberFactory, observer: HostObserver, prng: Prng) {
     this.settings = settings;
@@ -56,7 +56,7 @@ export class World {
         protest: (invariant: 'I20' | 'I21', message: string) => this.protest(invariant, message),
       };
       const simClient = new SimClient(options, schedule, network, this.history, prng.fork());
-      return new Actor(simClient, settings.workload, schedule, keys, prng.fork());
+      return new ClientBehavior(simClient, settings.workload, schedule, keys, prng.fork());
     });
   }
 
@@ -65,7 +65,7 @@ export class World {
   }
 
   clientOf(client: number): SimClient {
-    return (this.actors[client] as Actor).client;
+    return (this.actors[client] as ClientBehavior).client;
   }
 
   protest(...[invariant, message]: [Parameters<Violations['add']>[0], string]): void {

@@ -37,7 +37,7 @@ export interface WorkloadOptions {
 }
 
 /** Behaviour of one client: bursts of requests with pauses in between. */
-export class Actor {
+export class ClientBehavior {
   readonly client: SimClient;
   private readonly options: WorkloadOptions;
   private readonly schedule: Schedule;
