@@ -10,19 +10,19 @@ import { useLive } from '../../shared/stores/live.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { ROW_MARK } from '../../shared/ui/list-keys.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
-import { type Alike, isAboutAll, memberOf, withSubject } from './alike-advice.ts';
+import { type FindingGroup, isAboutAll, memberOf, withSubject } from './alike-advice.ts';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
 
 interface AdviceRowProps {
-  readonly row: Alike;
+  readonly row: FindingGroup;
   readonly muting: readonly MenuItem[];
   /** Its symptoms. */
   readonly children: ReactNode;
 }
 
 /** Returns the one sentence of a row: about each member, or about the first with the names of the others. */
-export function useAdviceText(): (row: Alike) => string {
+export function useAdviceText(): (row: FindingGroup) => string {
   const t = useTranslate();
   const ht = useHealthTexts();
   const local = useLocalText();

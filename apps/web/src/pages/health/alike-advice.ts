@@ -1,15 +1,15 @@
 import type { Finding } from '@vivarium/contract';
 
 /** Findings that share a row. */
-export type Alike = readonly [Finding, ...Finding[]];
+export type FindingGroup = readonly [Finding, ...Finding[]];
 
 export const memberOf = ({ subject }: Finding): string => subject.label ?? subject.name;
 
 const withoutMember = (finding: Finding): string => finding.text.en.replaceAll(memberOf(finding), '');
 
 /** Joins the findings that say the same about different members, apart from their figures. Keeps the order. */
-export function joinAlike(findings: readonly Finding[]): Alike[] {
-  const rows = new Map<string, Alike>();
+export function joinAlike(findings: readonly Finding[]): FindingGroup[] {
+  const rows = new Map<string, FindingGroup>();
   for (const finding of findings) {
     const { id, rule, subject } = finding;
     const key = subject.kind === 'member' ? `${rule} ${withoutMember(finding).replace(/[\d.,]+/g, '')}` : id;
@@ -22,7 +22,7 @@ export function joinAlike(findings: readonly Finding[]): Alike[] {
 }
 
 /** Whether exactly the same is said about each of the ensemble's members. */
-export function isAboutAll(row: Alike, members: number): boolean {
+export function isAboutAll(row: FindingGroup, members: number): boolean {
   const isNamed = row[0].text.en.includes(memberOf(row[0]));
   return isNamed && row.length > 1 && row.length === members && new Set(row.map(withoutMember)).size === 1;
 }

@@ -9,7 +9,7 @@ import { useListKeys } from '../../shared/ui/list-keys.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { AdviceRow, useAdviceText } from './advice-row.tsx';
-import { type Alike, joinAlike } from './alike-advice.ts';
+import { type FindingGroup, joinAlike } from './alike-advice.ts';
 import { useHealthTexts } from './en.ts';
 import { useFindingColumns } from './finding-columns.tsx';
 import css from './health.module.css';
@@ -32,7 +32,7 @@ export function FindingsPane() {
   const counts = { open: problems.length + advice.length, muted: muted.length };
   const textOf = useAdviceText();
   // The dialog keeps its own copy, so that typed text survives a finding that disappears for a moment.
-  const [muting, setMuting] = useState<Alike | null>(null);
+  const [muting, setMuting] = useState<FindingGroup | null>(null);
   const { columns, menu, fault } = useFindingColumns((finding) =>
     setMuting(advice.find(([first]) => first === finding) ?? [finding]),
   );
