@@ -25,7 +25,7 @@ const HASH_VALUE = /[ \t]*:[ \t]+#[^\s#]/y;
 export const MISTYPED_ENTRY = /^[ \t]*([\p{L}_/][\p{L}\p{N}_./-]*) ?(:(?!\/\/|\\|\s|$)|：|=)/mu;
 
 /** A value with an anchor, and what each alias of it adds to the file. */
-interface Anchored {
+interface AnchoredValue {
   readonly value: Value;
   readonly values: number;
   readonly bytes: number;
@@ -41,7 +41,7 @@ export class YamlValues {
   readonly #lineAt: (offset: number) => number;
   readonly #onMerged: (line: number, key: string) => void;
   /** Anchors by name; null while the anchor's value is being read. */
-  readonly #anchors = new Map<string, Anchored | null>();
+  readonly #anchors = new Map<string, AnchoredValue | null>();
   #values = 0;
   #bytes = 0;
   /** Greatest depth within the node that is being read. */
