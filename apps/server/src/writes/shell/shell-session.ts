@@ -45,7 +45,7 @@ interface ShellDeps {
 }
 
 /** Result of a shell command: its output lines and, if they were truncated, the reason. */
-export type Answer = Omit<ShellResult, 'session'> & { readonly outcome: Outcome | null };
+export type ShellReply = Omit<ShellResult, 'session'> & { readonly outcome: Outcome | null };
 
 /** Web shell of one page. It has its own ZooKeeper client, so logins, watches and ephemeral nodes are not shared. */
 export class ShellSession {
@@ -108,7 +108,7 @@ export class ShellSession {
    * `redo 3` after history entry 3 has become a different command.
    * @throws BAD_REQUEST, and ZooKeeperError if no session could be opened; the refusals of the writer
    */
-  run(line: string, plan: Plan | null, writerOf?: (signal: AbortSignal) => TreeWriter): Promise<Answer> {
+  run(line: string, plan: Plan | null, writerOf?: (signal: AbortSignal) => TreeWriter): Promise<ShellReply> {
     return this.#turns.run(async () => {
       await this.#connect();
       const now = this.#shell.plan(line);
@@ -168,7 +168,7 @@ export class ShellSession {
   }
 
   /** Returns the answer for a command that has not run. */
-  notRun(): Answer {
+  notRun(): ShellReply {
     return {
       outcome: null,
       lines: [],
@@ -194,7 +194,7 @@ export class ShellSession {
     return this.#connected;
   }
 
-  #answer(outcome: Outcome | null): Answer {
+  #answer(outcome: Outcome | null): ShellReply {
     const cut = this.#cut;
     this.#cut = null;
     const code = outcome?.code ?? null;

@@ -9,7 +9,7 @@ import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { confirmFinal, type LineContext, Unconfirmed } from './line-context.ts';
-import type { Answer, ShellSession } from './shell-session.ts';
+import type { ShellReply, ShellSession } from './shell-session.ts';
 import { subtreeWrites } from './subtree-writes.ts';
 import { znodeWrites } from './znode-writes.ts';
 
@@ -35,7 +35,7 @@ export async function runWriting(
   deps: WritingDeps,
   shell: ShellSession,
   asked: WritingLine,
-): Promise<Answer> {
+): Promise<ShellReply> {
   const { line, plan, author, consent } = asked;
   permit(deps, asked);
   const { writes, jobs } = deps;
@@ -87,7 +87,7 @@ async function changeEnsemble(
   writes: GuardedWrites,
   shell: ShellSession,
   asked: WritingLine,
-): Promise<Answer> {
+): Promise<ShellReply> {
   const { line, plan, author, consent } = asked;
   confirmFinal(consent, { path: CONFIG_PATH, final: 'ensemble' });
   const version = plan.options.get('v');
@@ -99,8 +99,8 @@ async function changeEnsemble(
     oldSha256: null,
     newSha256: written === undefined ? null : sha256(written),
   } as const;
-  let answer: Answer | null = null;
-  const write = async (): Promise<Answer> => {
+  let answer: ShellReply | null = null;
+  const write = async (): Promise<ShellReply> => {
     answer = await shell.run(line, plan);
     // Throw if the command failed, so that the audit log records the failure as the outcome.
     const failure = failureOf(answer);
@@ -116,7 +116,7 @@ async function changeEnsemble(
 }
 
 /** Returns why a command did not do its work; null if it did. The exit code does not say so, because `redo` succeeds. */
-function failureOf({ code, cut, outcome }: Answer): Error | null {
+function failureOf({ code, cut, outcome }: ShellReply): Error | null {
   if (code !== null) return new FaultError({ code, meaning: '', next: '' });
   if (cut === 'time') return refuse('UNKNOWN_OUTCOME');
   const result = (outcome?.result ?? null) as { readonly connected?: boolean } | null;

@@ -9,7 +9,7 @@ import { Table } from './table/table.tsx';
 /** CSS class of the summary column that a list page shows while no row is selected. */
 export const answersCss = css.answers;
 
-export interface Answer {
+export interface AnswerItem {
   /** A path, an id or another name that no other row has. */
   readonly name: string;
   /** The session's role in its application, such as Kafka's "broker 3". Shown instead of `name`. */
@@ -29,7 +29,7 @@ export interface AnswerListProps {
   readonly caption?: string | null;
   /** Shown if there are no rows. Without it, an empty ranking is left out. */
   readonly none?: string;
-  readonly rows: readonly Answer[];
+  readonly rows: readonly AnswerItem[];
 }
 
 /** A short ranking, such as the sessions with the most ephemeral znodes. */
@@ -73,7 +73,7 @@ export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
 }
 
 /** Shows a row's name. If the name is a long path, the parent path is truncated so that the last segment is visible. */
-function Label({ name, role, problem, aside }: Answer) {
+function Label({ name, role, problem, aside }: AnswerItem) {
   const slash = Math.max(0, name.lastIndexOf('/'));
   return (
     <span className={css.name}>
