@@ -2,7 +2,7 @@ import { readNumber } from '@vivarium/observe';
 import type { ConnectionLine } from './parse-cons.ts';
 
 /** An answer of one member, and when it arrived. */
-interface Answered<T> {
+interface TimedReply<T> {
   readonly atMs: number;
   readonly value: T;
 }
@@ -32,8 +32,8 @@ const READ_SUMMARIES = ['zk_cnt_readlatency', 'zk_readlatency_count'];
 
 /** Returns the rate of each connection in `after`, from two answers of the same member to `cons`. */
 export function connectionRates(
-  before: Answered<readonly ConnectionLine[]>,
-  after: Answered<readonly ConnectionLine[]>,
+  before: TimedReply<readonly ConnectionLine[]>,
+  after: TimedReply<readonly ConnectionLine[]>,
 ): ConnectionRate[] {
   const seconds = (after.atMs - before.atMs) / 1_000;
   const earlier = new Map(before.value.map((line) => [line.session, line]));
@@ -56,10 +56,13 @@ export function countsNamespaces(metrics: Metrics): boolean {
  * Returns the reads that one member served and the writes that it applied, from two of its answers to `mntr`. Null if
  * it does not count them, or was restarted in between. Failed writes count in no namespace.
  */
-export function namespaceRates(before: Answered<Metrics>, after: Answered<Metrics>): NamespaceRates | null {
+export function namespaceRates(
+  before: TimedReply<Metrics>,
+  after: TimedReply<Metrics>,
+): NamespaceRates | null {
   const seconds = (after.atMs - before.atMs) / 1_000;
   if (seconds <= 0 || !countsNamespaces(before.value) || !countsNamespaces(after.value)) return null;
-  const uptime = ({ value }: Answered<Metrics>): number => readNumber(value.get('zk_uptime')) ?? 0;
+  const uptime = ({ value }: TimedReply<Metrics>): number => readNumber(value.get('zk_uptime')) ?? 0;
   const [earlier, later] = [namespaceCounts(before.value), namespaceCounts(after.value)];
   if (uptime(after) < uptime(before)) return null;
   const rates = new Map<string, NamespaceRate>();
