@@ -29,7 +29,7 @@ interface Leaderless {
   readonly isUncertain?: true;
 }
 
-interface Answering {
+interface ResponderCount {
   readonly answering: number;
   /** Set if no member that answers serves, but the voters that are not observed could be a quorum of their own. */
   readonly isPartial?: true;
@@ -53,9 +53,9 @@ export type Verdict =
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
   | ({ readonly kind: 'leaderUnseen' } & Serving & Leaderless & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
-  | ({ readonly kind: 'electing' } & Answering & Leaderless & Count)
+  | ({ readonly kind: 'electing' } & ResponderCount & Leaderless & Count)
   /** Too few voters answer or reach each other to elect a leader. */
-  | ({ readonly kind: 'noQuorum' } & Answering & Leaderless & Count)
+  | ({ readonly kind: 'noQuorum' } & ResponderCount & Leaderless & Count)
   /** No member answers. */
   | ({ readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] } & Leaderless)
   /** The servers are not one ensemble: those that were seen run standalone, or there are several leaders. */
