@@ -1,13 +1,13 @@
 import { isEndedPodForward, isPodName } from '../facts/member-facts.ts';
 import type { MemberView } from '../model/ensemble-view.ts';
 import { HUNG_MS, PROMPT_MS, REPLACED_MS, TIMED_OUT_MS } from '../model/waiting-times.ts';
-import { type Answers, isUncounted } from './witnesses.ts';
+import { isUncounted, type RoundAnswers } from './witnesses.ts';
 
 /**
  * Whether a pod may run again behind its closed port. `kubectl port-forward` ends with its pod, and does not return
  * with the next one. So the port shows the pod's end, but only the others can show that it is still out.
  */
-export function mayOutliveForward({ id }: MemberView, answers: Answers): boolean {
+export function mayOutliveForward({ id }: MemberView, answers: RoundAnswers): boolean {
   const { answering, serving, silent } = answers;
   const member = silent.find((each) => each.id === id);
   if (member === undefined || !isEndedPodForward(member)) return false;
@@ -26,7 +26,7 @@ export function mayOutliveForward({ id }: MemberView, answers: Answers): boolean
  */
 export function mayBeReplaced(
   { id, name }: MemberView,
-  { view, quorum, answering, silent }: Answers,
+  { view, quorum, answering, silent }: RoundAnswers,
 ): boolean {
   const pod = silent.find((each) => each.id === id);
   if (pod === undefined || !isPodName(name) || pod.failure.kind === 'refused') return false;

@@ -3,7 +3,6 @@ import { type Judgement, type MemberState, type StateReason, stateName } from '.
 import type { MemberView } from '../model/ensemble-view.ts';
 import { mayBeReplaced, mayOutliveForward } from './replaced-pods.ts';
 import {
-  type Answers,
   hasClosedConnections,
   hasClosedPort,
   hasWitness,
@@ -15,9 +14,10 @@ import {
   isShownOut,
   isStalled,
   isStillWatched,
+  type RoundAnswers,
 } from './witnesses.ts';
 
-type Test = (member: MemberView, answers: Answers) => boolean;
+type Test = (member: MemberView, answers: RoundAnswers) => boolean;
 
 interface Transition {
   /** The state, or the reason, that the member must have had. By default, any. */
@@ -110,7 +110,7 @@ const TRANSITIONS: readonly Transition[] = [
 ];
 
 /** Returns the next state of a member, whose `condition` is still the previous one. */
-export function nextState(member: MemberView, answers: Answers): Judgement {
+export function nextState(member: MemberView, answers: RoundAnswers): Judgement {
   const { state, reason } = member.condition;
   const row = TRANSITIONS.find(
     ({ from = state, when }) => (from === state || from === reason) && when(member, answers),

@@ -23,7 +23,7 @@ type Asked = MemberView & { readonly contact: Contact };
 type Silent = Asked & { readonly failure: MemberFailure };
 
 /** The latest round of answers. Members that answer are the witnesses for those that do not. */
-export interface Answers {
+export interface RoundAnswers {
   readonly view: EnsembleView;
   readonly quorum: Quorum;
   readonly answering: readonly Asked[];
@@ -33,7 +33,7 @@ export interface Answers {
   readonly leader: Asked | undefined;
 }
 
-export function answersOf(view: EnsembleView): Answers {
+export function answersOf(view: EnsembleView): RoundAnswers {
   const asked = view.members.flatMap((member): Asked[] => {
     const contact = view.round?.contacts[member.id];
     return contact === undefined ? [] : [{ ...member, contact }];
@@ -52,8 +52,8 @@ function serves({ mode, failure }: MemberView): boolean {
 }
 
 /** Makes a test that holds only for a member whose latest request failed. */
-function ofSilent(test: (member: Silent, answers: Answers) => boolean) {
-  return ({ id }: MemberView, answers: Answers): boolean =>
+function ofSilent(test: (member: Silent, answers: RoundAnswers) => boolean) {
+  return ({ id }: MemberView, answers: RoundAnswers): boolean =>
     answers.silent.some((each) => each.id === id && test(each, answers));
 }
 
@@ -65,7 +65,7 @@ export const hasWitness = ofSilent(({ contact: silent }, { answering }) =>
 );
 
 /** Whether a member has left our read and the next request unanswered, while another has answered a later one. */
-export function isLate({ id, asOfMs, condition }: MemberView, { view, answering }: Answers): boolean {
+export function isLate({ id, asOfMs, condition }: MemberView, { view, answering }: RoundAnswers): boolean {
   const broken = view.round?.contacts[id]?.broken;
   if (broken === undefined || (asOfMs ?? 0) >= broken.seenMs) return false;
   return (
@@ -147,12 +147,12 @@ export const hasClosedPort = ofSilent(({ contact: { wasClosed, closedMs = 0, sin
 });
 
 /** Whether a follower's zxid has stood still while the leader's rose, and has not caught up since. */
-export function isStalled(member: MemberView, { view }: Answers): boolean {
+export function isStalled(member: MemberView, { view }: RoundAnswers): boolean {
   return hasStoodStill(view.round?.contacts[member.id]) && lacksWrites(member, view);
 }
 
 /** Whether the members that answer have waited in vain for the silent ones, without which they are no quorum. */
-function isStranded(member: Silent, { view, quorum, answering, serving, silent }: Answers): boolean {
+function isStranded(member: Silent, { view, quorum, answering, serving, silent }: RoundAnswers): boolean {
   const { sinceMs, askedMs } = member.contact;
   // A route can drop connections for a moment.
   if (isDropped(member.failure) && askedMs - sinceMs < ELECTION_MS) return false;
@@ -164,7 +164,7 @@ function isStranded(member: Silent, { view, quorum, answering, serving, silent }
 }
 
 /** Whether the leader counts only followers that answer us (`zk_synced_followers`). */
-export function isUncounted({ contact }: Silent, { leader, serving }: Answers): boolean {
+export function isUncounted({ contact }: Silent, { leader, serving }: RoundAnswers): boolean {
   const count = leader?.figures?.followersInSync;
   const readMs = leader?.contact.countedMs ?? 0;
   if (count === undefined || readMs < contact.sinceMs) return false;
@@ -188,7 +188,7 @@ export const isCountedByLeader = ofSilent((member, { leader, quorum }) => {
 });
 
 /** Whether members go on serving that could not if all that seem to be down were. */
-function isNeededByOthers(member: Silent, { view, quorum, serving, silent }: Answers): boolean {
+function isNeededByOthers(member: Silent, { view, quorum, serving, silent }: RoundAnswers): boolean {
   // A closed port is the better evidence, so it is doubted last.
   const down = silent.filter(
     ({ condition, contact }) =>
@@ -217,7 +217,7 @@ function isNeededForWrites({ id }: Silent, view: EnsembleView): boolean {
 }
 
 /** Whether the last answer of a member that serves may be of an earlier epoch. */
-export function isOfEarlierEpoch(member: MemberView, { view }: Answers): boolean {
+export function isOfEarlierEpoch(member: MemberView, { view }: RoundAnswers): boolean {
   const { members, epoch, round = NO_ROUND } = view;
   const contact = round.contacts[member.id];
   if (contact === undefined) return false;

@@ -2,9 +2,9 @@ import { type Keeping, reasonText, Samples } from '@vivarium/base';
 import type { Word } from '@vivarium/contract';
 import type {
   AnswerCost,
-  Answers,
   FourLetterClient,
   ListReader,
+  MemberReplies,
   Timing,
 } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
@@ -21,7 +21,7 @@ export interface CommandOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
-  readonly ask: (source: LiveSource, timing: Timing) => Promise<Answers<T>>;
+  readonly ask: (source: LiveSource, timing: Timing) => Promise<MemberReplies<T>>;
   /** Returns the least time until the command is sent again, ms. Default: only `everyMs` applies. */
   readonly pauseAfter?: (costs?: readonly AnswerCost[]) => number;
 }

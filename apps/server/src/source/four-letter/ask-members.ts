@@ -29,7 +29,7 @@ const UNKNOWN_IN: Partial<Record<Word, RegExp>> = { hash: /^3\.[0-5]\./, dirs: /
 export type Timing = 'atOnce' | 'inTurn';
 
 /** The answers of all members to one command. */
-export interface Answers<T> {
+export interface MemberReplies<T> {
   readonly told: Told<T>[];
   readonly blind: BlindSpot[];
   /** One entry for each answer of which anything arrived. */
@@ -144,7 +144,7 @@ export class FourLetterClient {
     { word, text, json }: ListReader<T>,
     timing: Timing = 'atOnce',
     members = this.members,
-  ): Promise<Answers<T>> {
+  ): Promise<MemberReplies<T>> {
     const told: Told<T>[] = [];
     const blind: BlindSpot[] = [];
     const costs: AnswerCost[] = [];

@@ -1,6 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import type { PolledMember } from '@vivarium/observe';
-import type { Answers, FourLetterClient, ListReader, Timing } from '../four-letter/ask-members.ts';
+import type { FourLetterClient, ListReader, MemberReplies, Timing } from '../four-letter/ask-members.ts';
 import type { Dump } from '../four-letter/parse-dump.ts';
 
 const LARGE_BYTES = 1024 * 1024;
@@ -22,7 +22,7 @@ export class DumpReader {
     this.#views = views;
   }
 
-  async read(timing: Timing): Promise<Answers<Dump>> {
+  async read(timing: Timing): Promise<MemberReplies<Dump>> {
     const ask = (members: readonly PolledMember[]) => this.#words.askAll(this.#reader, timing, members);
     const asked = this.#mayBeLarge ? this.#leaderFirst().slice(0, 1) : [];
     const first = await ask(asked);
@@ -57,6 +57,6 @@ export class DumpReader {
   }
 }
 
-function isLarge({ costs = [] }: Answers<Dump>): boolean {
+function isLarge({ costs = [] }: MemberReplies<Dump>): boolean {
   return costs.some(({ bytes }) => bytes >= LARGE_BYTES);
 }

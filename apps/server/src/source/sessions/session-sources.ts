@@ -4,7 +4,13 @@ import { isWithin } from '@vivarium/jute';
 import type { ReplicaSession } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
 import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
-import type { Answers, FourLetterClient, ListReader, Timing, Told } from '../four-letter/ask-members.ts';
+import type {
+  FourLetterClient,
+  ListReader,
+  MemberReplies,
+  Timing,
+  Told,
+} from '../four-letter/ask-members.ts';
 import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
 import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
 import { parseWchc } from '../four-letter/parse-watches.ts';
@@ -40,7 +46,7 @@ export type TappedSessions = () => ReadonlyMap<bigint, ReplicaSession> | null;
 export type ConnectionsListener = (
   connections: readonly ConnectionLine[],
   isWhole: boolean,
-  answers: Answers<ConnectionLine[]>,
+  answers: MemberReplies<ConnectionLine[]>,
 ) => void;
 
 /** Facts about one session from all sources. */
@@ -121,7 +127,7 @@ export class SessionSources {
   }
 
   /** Reads each member's connections, and passes them to the listeners. */
-  async connections(timing: Timing = 'atOnce'): Promise<Answers<ConnectionLine[]>> {
+  async connections(timing: Timing = 'atOnce'): Promise<MemberReplies<ConnectionLine[]>> {
     const answers = await this.words.askAll(CONNECTIONS, timing);
     const lines = answers.told.flatMap(({ list }) => list);
     for (const listener of this.#listeners) listener(lines, answers.blind.length === 0, answers);
@@ -129,7 +135,7 @@ export class SessionSources {
   }
 
   /** Reads the members' `dump`, with the paths that are below the chroot. */
-  dumps(timing: Timing = 'atOnce'): Promise<Answers<Dump>> {
+  dumps(timing: Timing = 'atOnce'): Promise<MemberReplies<Dump>> {
     return this.#dumps.read(timing);
   }
 
@@ -239,7 +245,7 @@ export class SessionSources {
   }
 
   /** Returns the full paths that each member lists. A member knows only the watches of its own connections. */
-  async #askWatches(): Promise<Answers<Map<bigint, string[]>>> {
+  async #askWatches(): Promise<MemberReplies<Map<bigint, string[]>>> {
     const { told, blind } = await this.words.askAll(WATCHES);
     return { told, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
   }
