@@ -5,7 +5,7 @@ import type { Judge } from '../judge.ts';
 import type { Effect, Effects } from './effects.ts';
 import { StandingWatches } from './standing-watches.ts';
 
-interface Armed {
+interface ArmedWatch {
   readonly kind: 'data' | 'children';
   readonly path: string;
   /** True if the watch was set while the znode did not exist. */
@@ -44,7 +44,7 @@ class WatchChecker {
   private readonly session: SessionRecord;
   private readonly effects: Effects;
   private readonly judge: Judge;
-  private readonly armed = new Map<string, Armed>();
+  private readonly armed = new Map<string, ArmedWatch>();
   private readonly standing: StandingWatches;
   /** Existing znodes whose missed changes the member has reported on the current connection. */
   private missedPaths: string[] = [];
@@ -181,7 +181,7 @@ class WatchChecker {
     }
   }
 
-  private isHidden({ due }: Armed): boolean {
+  private isHidden({ due }: ArmedWatch): boolean {
     return due !== null && due.ownedBy !== null && due.ownedBy !== this.session.client;
   }
 
