@@ -10,11 +10,11 @@ import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 import { confirmLargeWrite, largeWritePrompt } from './large-write-prompt.ts';
 
-interface Ask extends RequestInit {
+interface FetchOptions extends RequestInit {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-async function call<T>(address: string, init: Ask): Promise<T> {
+async function call<T>(address: string, init: FetchOptions): Promise<T> {
   return (await send(address, init)).json().catch(throwUnreachable);
 }
 
@@ -24,7 +24,7 @@ function throwUnreachable(): never {
 }
 
 /** Resolves to a successful response, whose body is still unread. */
-async function send(address: string, init: Ask): Promise<Response> {
+async function send(address: string, init: FetchOptions): Promise<Response> {
   const response = await fetch(address, {
     ...init,
     headers: { ...init.headers, ...keyHeaders() },
