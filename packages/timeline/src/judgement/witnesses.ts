@@ -19,22 +19,22 @@ import {
   TOGETHER_MS,
 } from '../model/waiting-times.ts';
 
-type Asked = MemberView & { readonly contact: Contact };
-type Silent = Asked & { readonly failure: MemberFailure };
+type ContactedMember = MemberView & { readonly contact: Contact };
+type Silent = ContactedMember & { readonly failure: MemberFailure };
 
 /** The latest round of answers. Members that answer are the witnesses for those that do not. */
 export interface RoundAnswers {
   readonly view: EnsembleView;
   readonly quorum: Quorum;
-  readonly answering: readonly Asked[];
-  readonly serving: readonly Asked[];
+  readonly answering: readonly ContactedMember[];
+  readonly serving: readonly ContactedMember[];
   readonly silent: readonly Silent[];
   /** The member that answers as the leader of the latest epoch. */
-  readonly leader: Asked | undefined;
+  readonly leader: ContactedMember | undefined;
 }
 
 export function answersOf(view: EnsembleView): RoundAnswers {
-  const asked = view.members.flatMap((member): Asked[] => {
+  const asked = view.members.flatMap((member): ContactedMember[] => {
     const contact = view.round?.contacts[member.id];
     return contact === undefined ? [] : [{ ...member, contact }];
   });
@@ -132,7 +132,7 @@ export const hasClosedConnections = ofSilent(({ contact: { ledUntilMs, sinceMs }
   const isWithin = (limitMs: number, atMs = 0): boolean => atMs >= ledUntilMs && atMs - ledUntilMs <= limitMs;
   // Sessions that break together may only show a fault of our link, so an election must follow.
   const isReplaced = (view.round?.epochRoseMs ?? 0) >= ledUntilMs;
-  const hasLeft = ({ contact }: Asked): boolean =>
+  const hasLeft = ({ contact }: ContactedMember): boolean =>
     isWithin(PROMPT_MS, contact.sinceMs) ||
     (isWithin(PROMPT_MS, contact.broken?.seenMs) && (isReplaced || contact.said === 'looking'));
   const voters = answering.filter(isVoter);
@@ -141,7 +141,7 @@ export const hasClosedConnections = ofSilent(({ contact: { ledUntilMs, sinceMs }
 
 /** Whether a member's port was closed. One that closes late in its silence needs a witness of that, or it may be a tunnel's. */
 export const hasClosedPort = ofSilent(({ contact: { wasClosed, closedMs = 0, sinceMs } }, { answering }) => {
-  const isWitness = ({ contact }: Asked): boolean =>
+  const isWitness = ({ contact }: ContactedMember): boolean =>
     contact.steadyMs < closedMs && contact.askedMs >= closedMs + TOGETHER_MS;
   return wasClosed === true && (closedMs - sinceMs <= BLIP_MS || answering.some(isWitness));
 });
@@ -158,7 +158,7 @@ function isStranded(member: Silent, { view, quorum, answering, serving, silent }
   if (isDropped(member.failure) && askedMs - sinceMs < ELECTION_MS) return false;
   const others = view.members.filter(({ id }) => !silent.some((each) => each.id === id));
   // A member that fell silent long before them may be behind a firewall, and take part in a slow election.
-  const hasWaited = ({ contact }: Asked): boolean =>
+  const hasWaited = ({ contact }: ContactedMember): boolean =>
     contact.askedMs >= contact.sinceMs + (contact.sinceMs - sinceMs > HUNG_MS ? NOTICED_MS : ELECTION_MS);
   return serving.length === 0 && answering.some(hasWaited) && !quorum.holds(others);
 }

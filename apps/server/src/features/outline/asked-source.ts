@@ -11,7 +11,7 @@ const COUNT_MS = 300_000;
 /** Maximum number of cached descendant counts. */
 const COUNTS_MAX = 500;
 
-export interface Asked {
+export interface CountSourceOptions {
   /** Returns the number of znodes below a path; null if the server does not count them. */
   count(path: string): Promise<number | null>;
   /** Whether the tree is small enough to call `count`. */
@@ -23,7 +23,11 @@ export interface Asked {
  * Reads subtree sizes from the ensemble, for use when there is no local copy of the tree. Znode counts can be five
  * minutes old, and data sizes are unknown.
  */
-export function askedSource({ count, mayCount, wallMs }: Asked): (known: KnownNodes) => TreeSource {
+export function askedSource({
+  count,
+  mayCount,
+  wallMs,
+}: CountSourceOptions): (known: KnownNodes) => TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
   const countBelow = async (path: string): Promise<number | null> => {
     const kept = counts.get(path);
@@ -38,7 +42,7 @@ export function askedSource({ count, mayCount, wallMs }: Asked): (known: KnownNo
   return (known) => sourceOf(known, countBelow);
 }
 
-function sourceOf(known: KnownNodes, countBelow: Asked['count']): TreeSource {
+function sourceOf(known: KnownNodes, countBelow: CountSourceOptions['count']): TreeSource {
   const size = async (path: string): Promise<PartSize | null> => {
     const found = await known.read(path);
     if (found === null) return null;

@@ -20,7 +20,7 @@ const COMMANDS = {
   wchc: 'watches',
   wchp: 'watches_by_path',
 } as const;
-type Asked = keyof typeof COMMANDS;
+type AdminCommandName = keyof typeof COMMANDS;
 
 /** Ports of the AdminServer of Apache's members, and of `http_control` of ClickHouse Keeper. */
 export interface AdminPorts {
@@ -49,13 +49,13 @@ export class AdminServers {
    */
   async ask(where: Where, word: string, costs?: AnswerCost[]): Promise<AdminAnswer | null> {
     if (!(word in COMMANDS) || !(await this.#belongsTo(where))) return null;
-    return this.#get(where.host, COMMANDS[word as Asked], costs);
+    return this.#get(where.host, COMMANDS[word as AdminCommandName], costs);
   }
 
   /** Returns the answer that replaces a refusal of `word` if `ask` has failed only because the AdminServer is slow. */
   lateAnswer({ host, port }: Where, word: string): Answer | null {
     if (!(word in COMMANDS) || (this.#clientPorts.get(host) ?? port) !== port) return null;
-    if (!this.#hosts.isSlow(host, this.#port, `/commands/${COMMANDS[word as Asked]}`)) return null;
+    if (!this.#hosts.isSlow(host, this.#port, `/commands/${COMMANDS[word as AdminCommandName]}`)) return null;
     return { outcome: 'timeout', ...because({ code: 'slowAdmin', at: `${host}:${this.#port}` }) };
   }
 

@@ -24,7 +24,7 @@ const ERRORS: Readonly<Record<string, number>> = {
 };
 
 /** The request of a job, with the top of its subtree. */
-type Asked<Kind extends JobKind> = JobBodies[Kind] & { readonly path: string };
+type SubtreeRequest<Kind extends JobKind> = JobBodies[Kind] & { readonly path: string };
 
 /**
  * Returns the shell's writes to subtrees, which are the jobs of Tree. A person reviews the plan, and then follows the
@@ -77,7 +77,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
 async function reviewed<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: Asked<Kind>,
+  asked: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { consent, jobs } = context;
   if (consent?.plan === undefined) {
@@ -93,7 +93,7 @@ async function reviewed<Kind extends JobKind>(
 async function planned<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: Asked<Kind>,
+  asked: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const plan = await endOf(context, await startPreview(context, kind, asked));
   if (plan.fault?.code === 'NONODE') throw new ZooKeeperError(ErrorCode.noNode, asked.path);
@@ -104,7 +104,7 @@ async function planned<Kind extends JobKind>(
 async function startPreview<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: Asked<Kind>,
+  asked: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { session, signal } = context;
   await session.client().sync('/', { signal });
@@ -117,7 +117,7 @@ async function startPreview<Kind extends JobKind>(
 async function carryOut<Kind extends JobKind>(
   context: LineContext,
   kind: Kind,
-  asked: Asked<Kind>,
+  asked: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const { consent, made, jobs } = context;
   const started = await start(context, kind, asked);
@@ -135,7 +135,7 @@ async function carryOut<Kind extends JobKind>(
 function start<Kind extends JobKind>(
   { jobs, author, session }: LineContext,
   kind: Kind,
-  body: Asked<Kind>,
+  body: SubtreeRequest<Kind>,
 ): Promise<JobView> {
   const loginOwner = session.hasOwnLogin() ? idOf(author) : undefined;
   const spec = { kind, path: body.path, target: null, query: null, body, author, loginOwner };

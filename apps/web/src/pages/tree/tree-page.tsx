@@ -11,7 +11,7 @@ import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
-import { asked, type NodeAct } from './actions/asked.ts';
+import { asked, type NodeAct } from './actions/pending-action.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
 import { useLiveNode } from './node/use-live-node.ts';

@@ -7,7 +7,7 @@ import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
-import { rowMenu } from './actions/asked.ts';
+import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
 import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
 import { hasPath, isInCharge, NOTHING } from './selection/selection.ts';

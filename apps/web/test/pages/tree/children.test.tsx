@@ -3,7 +3,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import type { ListingRow } from '@vivarium/contract';
 import { beforeEach, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/asked.ts';
+import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
 import { ChildrenPart } from '../../../src/pages/tree/children/children-part.tsx';
 import { CleanupDialog } from '../../../src/pages/tree/children/cleanup-dialog.tsx';
 import { DeleteDialog } from '../../../src/pages/tree/node/delete-dialog.tsx';

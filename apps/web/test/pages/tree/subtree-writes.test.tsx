@@ -2,7 +2,7 @@
 
 import { act, fireEvent, screen } from '@testing-library/react';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/asked.ts';
+import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { AclPart } from '../../../src/pages/tree/node/acl-part.tsx';
 import { CopyDialog, type CopyDialogProps } from '../../../src/pages/tree/node/copy-dialog.tsx';

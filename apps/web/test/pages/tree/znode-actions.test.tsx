@@ -2,7 +2,7 @@
 import { act, fireEvent, renderHook, screen } from '@testing-library/react';
 import type { NodeView } from '@vivarium/contract';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { asked } from '../../../src/pages/tree/actions/asked.ts';
+import { asked } from '../../../src/pages/tree/actions/pending-action.ts';
 import { useActionKeys } from '../../../src/pages/tree/actions/use-action-keys.ts';
 import { ZnodeActions } from '../../../src/pages/tree/actions/znode-actions.tsx';
 import { ZnodeMenu } from '../../../src/pages/tree/actions/znode-menu.tsx';

@@ -8,7 +8,7 @@ import { useNodeTexts } from '../en.ts';
 import { selected } from '../selection/selected.ts';
 import { isInCharge, NOTHING, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
 import type { KeyAction } from '../tree-keys.ts';
-import { asked } from './asked.ts';
+import { asked } from './pending-action.ts';
 
 /** Returns a function that copies paths, one on each line. */
 export function useCopyPaths(): (paths: readonly string[]) => void {

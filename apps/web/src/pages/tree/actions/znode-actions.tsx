@@ -8,7 +8,7 @@ import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { leaveSelection, selected, setSelection, steppedTo } from '../selection/selected.ts';
 import { NOTHING, withRows } from '../selection/selection.ts';
-import { type Asked, asked, finishWrite, type NodeAct, rowMenu } from './asked.ts';
+import { asked, finishWrite, type NodeAct, type PendingAction, rowMenu } from './pending-action.ts';
 import { ZnodeMenu } from './znode-menu.tsx';
 
 // Dialogs load on first use.
@@ -76,7 +76,7 @@ function ActionDialog({
   open,
   onOpen,
   onCancel,
-}: ZnodeActionsProps & Asked) {
+}: ZnodeActionsProps & PendingAction) {
   const tree = useTree();
   const { path, selection, paths = selection ? [] : [path] } = scope;
   const aroundOpen = paths.find((each) => open !== undefined && isWithin(open, each));

@@ -30,7 +30,7 @@ import { useSelectionCount } from '../selection/use-selection-count.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import { useExpandItems } from '../use-expand-items.ts';
 import { useBookmarkItem } from '../workbench/bookmark-menu.tsx';
-import { asked, type NodeAct, type OpenMenu } from './asked.ts';
+import { asked, type NodeAct, type OpenMenu } from './pending-action.ts';
 import { useCopyPaths } from './use-action-keys.ts';
 
 const KEYS: Partial<Record<NodeAct, string>> = { create: 'Insert', rename: 'F2', delete: 'Del' };

@@ -23,7 +23,7 @@ import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
-import { finishedWrites } from '../actions/asked.ts';
+import { finishedWrites } from '../actions/pending-action.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';

@@ -20,7 +20,7 @@ import { say } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { finishedWrites } from '../actions/asked.ts';
+import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, type Selection, withRows } from '../selection/selection.ts';
 import { useListedRows } from '../selection/use-selection-count.ts';

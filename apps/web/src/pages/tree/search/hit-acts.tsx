@@ -5,7 +5,7 @@ import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { ReplaceDialog } from '../../../shared/jobs/replace-dialog.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
-import { finishWrite } from '../actions/asked.ts';
+import { finishWrite } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, scopeOfSelection } from '../selection/selection.ts';
 import { useSearchTexts } from './en.ts';

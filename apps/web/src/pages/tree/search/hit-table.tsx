@@ -9,7 +9,7 @@ import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { finishedWrites } from '../actions/asked.ts';
+import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, withRows } from '../selection/selection.ts';
 import { useListedRows } from '../selection/use-selection-count.ts';

@@ -5,7 +5,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { readable, shortPath } from '../../../shared/path.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
-import { asked } from '../actions/asked.ts';
+import { asked } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from '../sheet/sheet.module.css';

@@ -6,7 +6,7 @@ import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
-import { rowMenu } from '../actions/asked.ts';
+import { rowMenu } from '../actions/pending-action.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { selected } from '../selection/selected.ts';
 import { isInCharge } from '../selection/selection.ts';

@@ -10,7 +10,7 @@ import type { SheetRow } from '../sheet/sheet-row.ts';
 /** Actions on znodes that open a dialog. */
 export type NodeAct = 'create' | 'delete' | 'copy' | 'move' | 'rename' | 'export' | 'import';
 
-export interface Asked extends Pick<CopyDialogProps, 'foreign'> {
+export interface PendingAction extends Pick<CopyDialogProps, 'foreign'> {
   readonly what: NodeAct;
   readonly scope: Scope;
   /** The name and the content with which the form for a new znode begins. */
@@ -19,7 +19,7 @@ export interface Asked extends Pick<CopyDialogProps, 'foreign'> {
 }
 
 /** The action whose dialog is open. */
-export const asked = createStore<Asked | null>(null);
+export const asked = createStore<PendingAction | null>(null);
 
 export interface OpenMenu {
   readonly at: PopupPlace;
