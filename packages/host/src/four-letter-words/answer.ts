@@ -4,7 +4,7 @@ import type { EnsembleConfig } from '../config/ensemble-settings.ts';
 import type { MemberPort } from '../server/member-port.ts';
 import { FULL_VERSION } from '../version.ts';
 import { connectionLine } from './connection-line.ts';
-import type { Asker, WordContext } from './context.ts';
+import type { CommandSender, WordContext } from './context.ts';
 import { dump } from './dump.ts';
 import { environment } from './environment.ts';
 import { diskLine, faultLines } from './fault-lines.ts';
@@ -15,7 +15,7 @@ import { monitorValues } from './monitor-values.ts';
 const ANSWER_MAX_CHARS = 1024 * 1024;
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 
-type Word = (member: MemberPort, context: WordContext, asker: Asker) => string;
+type Word = (member: MemberPort, context: WordContext, asker: CommandSender) => string;
 
 /**
  * Answers of a serving member. Text and line breaks are exactly Apache's.
@@ -71,12 +71,12 @@ export class FourLetterWords {
     this.context = context;
   }
 
-  answer(word: string, asker: Asker): string {
+  answer(word: string, asker: CommandSender): string {
     const text = this.fullAnswer(word, asker);
     return text.length <= ANSWER_MAX_CHARS ? text : text.slice(0, ANSWER_MAX_CHARS);
   }
 
-  private fullAnswer(word: string, asker: Asker): string {
+  private fullAnswer(word: string, asker: CommandSender): string {
     const { context } = this;
     if (!context.config.fourLetterWords.has(word))
       return `${word} is not executed because it is not in the whitelist.\n`;
@@ -131,7 +131,7 @@ function statLines(view: MemberView, context: WordContext): string {
   ].join('\n');
 }
 
-function connectionLines(member: MemberPort, asker: Asker, brief: boolean): string {
+function connectionLines(member: MemberPort, asker: CommandSender, brief: boolean): string {
   return member
     .connectionViews()
     .map((connection) => {

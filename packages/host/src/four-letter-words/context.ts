@@ -25,7 +25,7 @@ export interface WordContext {
 }
 
 /** The connection that sent the command. */
-export interface Asker {
+export interface CommandSender {
   readonly address: string;
   readonly port: number;
   /** The bytes received on the connection, starting with the four-letter command. */

@@ -14,7 +14,7 @@ import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts'
 import { isTunnelFailure } from '../../source/tunnels/faults.ts';
 import { kubeChoices } from '../../source/tunnels/kube-choices.ts';
 import { kubeLogins } from '../../source/tunnels/kube-logins.ts';
-import type { Asker } from '../../source/tunnels/tunnels.ts';
+import type { TunnelCaller } from '../../source/tunnels/tunnels.ts';
 import { SharedList } from '../../storage/files/shared-list.ts';
 import { readableName } from '../../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
@@ -211,7 +211,7 @@ export class AddedEnsembles {
   }
 
   /** Starts, restarts or stops the dashboard of a connection. A failure becomes its status. */
-  async #apply(stored: StoredConnection, asker: Asker): Promise<void> {
+  async #apply(stored: StoredConnection, asker: TunnelCaller): Promise<void> {
     const { name, formerName, title, isDisconnected = false } = stored;
     if (this.#isClosed || this.#given.includes(name)) return;
     this.#server.setFailed(name, false);
@@ -228,7 +228,7 @@ export class AddedEnsembles {
     if (formerName !== undefined) await this.#stop(formerName);
   }
 
-  async #open(stored: StoredConnection, asker: Asker): Promise<void> {
+  async #open(stored: StoredConnection, asker: TunnelCaller): Promise<void> {
     const { name } = stored;
     const description = await describeSaved(stored, [this.#server.port]);
     if (description === null) throw new ConfigError(`${stored.connect} has no address that may be used`);

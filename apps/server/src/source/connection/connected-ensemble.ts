@@ -10,7 +10,7 @@ import type { SafeMode } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { isLoginPending, type TunnelFailure } from '../tunnels/faults.ts';
 import { acceptingPods } from '../tunnels/pod-certificates.ts';
-import { type Asker, openTunnel } from '../tunnels/tunnels.ts';
+import { openTunnel, type TunnelCaller } from '../tunnels/tunnels.ts';
 import { type ConnectionDescription, type ConnectionFlags, describeFlags } from './connection-description.ts';
 import { EnsembleClients, type EnsembleConnection } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
@@ -68,7 +68,7 @@ export async function connectedEnsemble(
  */
 export async function declaredEnsemble(
   { tunnel, ...ensemble }: ConnectionDescription,
-  asker: Asker = 'unattended',
+  asker: TunnelCaller = 'unattended',
   signal?: AbortSignal,
 ): Promise<ConnectedEnsemble> {
   const { name, tag, watch, writes, clientOptions = {}, ownPorts = [], networks = [] } = ensemble;

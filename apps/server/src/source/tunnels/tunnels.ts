@@ -17,7 +17,7 @@ export const TUNNEL_WAIT_MS = {
 /** Connections share a tunnel, so that a test and the dashboard after it need one login. An idle one has no process. */
 const tunnels = new Map<string, ManagedTunnel>();
 
-export type Asker = keyof typeof TUNNEL_WAIT_MS;
+export type TunnelCaller = keyof typeof TUNNEL_WAIT_MS;
 
 interface Routed {
   readonly tunnel: ManagedTunnel;
@@ -29,7 +29,7 @@ interface TunnelUse {
   readonly connectString: string;
   readonly isTls: boolean;
   /** The waiting caller. Only a person's request repeats a refused login. */
-  readonly asker: Asker;
+  readonly asker: TunnelCaller;
   /** Ends the wait. */
   readonly signal?: AbortSignal | undefined;
 }

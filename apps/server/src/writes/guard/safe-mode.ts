@@ -9,7 +9,7 @@ import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { ALWAYS_PROTECTED } from './always-protected.ts';
 import { type DecidedMode, decideMode } from './decide-mode.ts';
-import { type Asker, Unlocks } from './unlocks.ts';
+import { type Requester, Unlocks } from './unlocks.ts';
 
 /** Advice on LOCKED for somebody who may not unlock. Another person's unlock would not count for them. */
 const WITHOUT_UNLOCK =
@@ -120,7 +120,7 @@ export class SafeMode {
   }
 
   /** Returns the state as `asker` sees it, because an unlock may apply to one person only. */
-  viewFor(asker: Asker): GuardView {
+  viewFor(asker: Requester): GuardView {
     const doubt = this.check?.doubt ?? null;
     const unlock = this.#unlocks.of(asker);
     const rules = this.#options.rules?.();
@@ -141,7 +141,7 @@ export class SafeMode {
   }
 
   /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
-  accept(asker?: Asker): void {
+  accept(asker?: Requester): void {
     if ((this.check?.doubt ?? null) !== null) throw refuse('OTHER_TREE');
     if (this.#isLocked(asker)) throw this.#lockedFor(asker);
   }
@@ -152,7 +152,7 @@ export class SafeMode {
    * @param path null for a change that is not about a path
    * @throws OTHER_TREE, LOCKED, REVIEW_NEEDED, REASON_NEEDED, PROTECTED
    */
-  permit(path: string | null, guard: WriteGuard = {}, asker?: Asker): void {
+  permit(path: string | null, guard: WriteGuard = {}, asker?: Requester): void {
     this.accept(asker);
     if (this.#mode !== 'open' && guard.reviewed !== true) throw refuse('REVIEW_NEEDED');
     const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
@@ -173,7 +173,7 @@ export class SafeMode {
    * @throws LOCKED if `mode` is not `locked` and the connection is currently locked for `asker`
    * @throws SET_AT_START if `mode` is looser than a flag, the configuration or the tag allows
    */
-  async choose(mode: Mode, asker?: Asker): Promise<void> {
+  async choose(mode: Mode, asker?: Requester): Promise<void> {
     if (mode !== 'locked' && this.#isLocked(asker)) throw this.#lockedFor(asker);
     const { least } = this.decided;
     if (least !== null && strictest([mode, least.mode]) !== mode)
@@ -213,7 +213,7 @@ export class SafeMode {
    */
   async unlock(
     name: string,
-    asker?: Asker,
+    asker?: Requester,
     { reason = '', ticket = '' }: WriteGuard = {},
     forMs?: number,
   ): Promise<void> {
@@ -224,13 +224,13 @@ export class SafeMode {
     await this.#changed();
   }
 
-  async lock(asker?: Asker): Promise<void> {
+  async lock(asker?: Requester): Promise<void> {
     this.#unlocks.end(asker);
     await this.#changed();
   }
 
   /** Replaces the protected paths. @throws LOCKED, and BAD_REQUEST for an invalid path */
-  async protect(prefixes: readonly string[], asker?: Asker): Promise<void> {
+  async protect(prefixes: readonly string[], asker?: Requester): Promise<void> {
     if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw refuse('BAD_REQUEST');
     if (this.#isLocked(asker)) throw this.#lockedFor(asker);
     const { root } = this.#options;
@@ -245,11 +245,11 @@ export class SafeMode {
     await this.#file.settled();
   }
 
-  #isLocked(asker: Asker): boolean {
+  #isLocked(asker: Requester): boolean {
     return this.#mode === 'locked' && this.#unlocks.of(asker) === null;
   }
 
-  #lockedFor(asker: Asker): FaultError {
+  #lockedFor(asker: Requester): FaultError {
     if (asker === undefined || this.#options.may?.(asker, 'unlock') !== false) return refuse('LOCKED');
     return new FaultError({ ...faultOf('LOCKED', { about: 'unlock' }), next: WITHOUT_UNLOCK });
   }

@@ -5,7 +5,7 @@ import { idOf, type Principal } from '../../base/principal.ts';
 const CHECK_MS = 1_000;
 
 /** The user behind a request; undefined if Vivarium itself is acting. */
-export type Asker = Principal | undefined;
+export type Requester = Principal | undefined;
 
 export interface Unlock {
   readonly untilMs: number;
@@ -40,13 +40,13 @@ export class Unlocks {
     this.#options = options;
   }
 
-  of(asker: Asker): Unlock | null {
+  of(asker: Requester): Unlock | null {
     const found = this.#byId.get(this.#keyOf(asker));
     return found === undefined ? null : this.#current(found);
   }
 
   /** Unlocks from now on, by default for 15 minutes. */
-  begin(asker: Asker, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
+  begin(asker: Requester, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
     this.end(asker);
     const key = this.#keyOf(asker);
     const running: Running = {
@@ -63,7 +63,7 @@ export class Unlocks {
     this.#byId.set(key, running);
   }
 
-  end(asker: Asker): void {
+  end(asker: Requester): void {
     this.#forget(this.#keyOf(asker));
   }
 
@@ -79,7 +79,7 @@ export class Unlocks {
     return unlock.untilMs - untilMs > CHECK_MS ? { ...unlock, untilMs } : unlock;
   }
 
-  #keyOf(asker: Asker): string {
+  #keyOf(asker: Requester): string {
     return asker === undefined || !this.#options.isPersonal() ? '' : idOf(asker);
   }
 
