@@ -19,7 +19,7 @@ const SHARED_MAX = 20_000;
 type Shape = Required<Pick<Unit, 'copies' | 'wanted' | 'cells'>> & Pick<Unit, 'note'>;
 
 /** The result of reading only a topic's own znode. Its units are created on demand, because they are seldom needed. */
-export interface Assigned {
+export interface TopicAssignment {
   readonly units: () => Unit[];
   readonly brokers: readonly string[];
   /** The partitions that a reassignment moves. */
@@ -95,7 +95,7 @@ function withoutPartitions(path: string, node: SampledNode | Unread, isParsed: b
 }
 
 /** Costs one read for a topic, and proves that a partition is down if all its brokers are gone. */
-export const ASSIGNED: PartReader<Assigned> = {
+export const ASSIGNED: PartReader<TopicAssignment> = {
   async read(path, tree) {
     const node = await tree.node(path);
     const all = assignmentsIn(node);
