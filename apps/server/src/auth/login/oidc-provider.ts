@@ -7,7 +7,7 @@ import type { TeamSettings } from '../../base/team-settings.ts';
 type Declared = NonNullable<DeclaredSignIn['oidc']>;
 
 /** State of one sign-in attempt, kept until the provider redirects the user back. */
-export interface Attempt {
+export interface SignInAttempt {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
@@ -53,7 +53,7 @@ export class OidcProvider {
   async begin(
     callback: URL,
     mayTryGroups: boolean,
-  ): Promise<{ readonly url: URL; readonly attempt: Attempt }> {
+  ): Promise<{ readonly url: URL; readonly attempt: SignInAttempt }> {
     const client = await import('openid-client');
     const config = await this.#configuration();
     const configured = this.declared?.scopes ?? [];
@@ -79,7 +79,7 @@ export class OidcProvider {
   }
 
   /** Completes a sign-in by verifying the provider's response. @throws an error that `causeOf` can explain */
-  async finish(answer: URL, { state, nonce, verifier }: Attempt): Promise<SignedIn> {
+  async finish(answer: URL, { state, nonce, verifier }: SignInAttempt): Promise<SignedIn> {
     const client = await import('openid-client');
     const config = await this.#configuration();
     const tokens = await client.authorizationCodeGrant(config, answer, {

@@ -2,7 +2,7 @@ import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { personOf } from '../../auth/login/oidc-person.ts';
-import type { Attempt, OidcProvider } from '../../auth/login/oidc-provider.ts';
+import type { OidcProvider, SignInAttempt } from '../../auth/login/oidc-provider.ts';
 import { addressOf } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
 import { cookieOf, type Place, placeOf } from '../session/cookie.ts';
@@ -131,7 +131,11 @@ function attemptName({ cookie }: Place, state: string): string {
 }
 
 /** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
-function attemptCookie(place: Place, { state, nonce, verifier, triesGroups }: Attempt, to: string): string {
+function attemptCookie(
+  place: Place,
+  { state, nonce, verifier, triesGroups }: SignInAttempt,
+  to: string,
+): string {
   const value = [state, nonce, verifier, Buffer.from(to).toString('base64url'), Number(triesGroups)].join(
     '.',
   );
@@ -143,7 +147,7 @@ function attemptIn(
   { headers }: FastifyRequest,
   place: Place,
   state: string,
-): { readonly attempt: Attempt; readonly to: string } | null {
+): { readonly attempt: SignInAttempt; readonly to: string } | null {
   const [known, nonce, verifier, to, triesGroups] =
     cookieOf(headers.cookie, attemptName(place, state))?.split('.') ?? [];
   if (known !== state || nonce === undefined || verifier === undefined || to === undefined) return null;

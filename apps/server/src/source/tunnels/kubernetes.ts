@@ -5,7 +5,7 @@ import { isTunnelFailure, isUnreachable, serverError } from './faults.ts';
 import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts';
 import { kubeLogins } from './kube-logins.ts';
 import { Kubectl } from './kubectl.ts';
-import type { Attempt, Link, Transport } from './managed-tunnel.ts';
+import type { Link, Transport, TunnelAttempt } from './managed-tunnel.ts';
 import { PortForward } from './port-forward.ts';
 import { sleep } from './program.ts';
 import type { Channel } from './tunnel-stream.ts';
@@ -53,7 +53,7 @@ export class KubeTransport implements Transport {
     return { ...this.#target, context: name, namespace: this.#target.namespace ?? namespace };
   }
 
-  async start(attempt: Attempt): Promise<Link> {
+  async start(attempt: TunnelAttempt): Promise<Link> {
     const { signal, onLoginWait } = attempt;
     const context = await this.#readContext(signal);
     if (attempt.isRetry) kubeLogins.allowRetry(context);
@@ -99,12 +99,12 @@ class Forwards {
   readonly #kubectl: Kubectl;
   readonly #workload: Workload;
   readonly #namespace: string;
-  readonly #attempt: Attempt;
+  readonly #attempt: TunnelAttempt;
   /** When each address last sent data. */
   readonly #heardAtMs = new Map<string, number>();
   readonly #slots = new Map<string, Slot>();
 
-  constructor(kubectl: Kubectl, workload: Workload, namespace: string, attempt: Attempt) {
+  constructor(kubectl: Kubectl, workload: Workload, namespace: string, attempt: TunnelAttempt) {
     this.#kubectl = kubectl;
     this.#workload = workload;
     this.#namespace = namespace;

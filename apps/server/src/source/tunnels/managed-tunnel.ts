@@ -22,7 +22,7 @@ const RETRY_MS = { first: 1_000, unreachable: 4_000, other: 30_000 };
 const STEADY_MS = 10_000;
 
 /** One start of a tunnel, which lasts until it fails or is not needed. */
-export interface Attempt {
+export interface TunnelAttempt {
   /** Aborted at the end; after a failure, that is the reason. */
   readonly signal: AbortSignal;
   /** Whether a person asked for this start, so that it may repeat a failed login. */
@@ -45,7 +45,7 @@ export interface Transport extends Pick<Tunnel, 'name' | 'delaysClose'> {
   /** With the context and the namespace, once they are known. */
   readonly kubeTarget?: KubeTarget;
   /** @throws TunnelError */
-  start(attempt: Attempt): Promise<Link>;
+  start(attempt: TunnelAttempt): Promise<Link>;
 }
 
 interface OpenOptions {

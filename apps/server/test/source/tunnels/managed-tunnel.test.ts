@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type TunnelFault, tunnelFailure } from '../../../src/source/tunnels/faults.ts';
-import { type Attempt, ManagedTunnel } from '../../../src/source/tunnels/managed-tunnel.ts';
+import { ManagedTunnel, type TunnelAttempt } from '../../../src/source/tunnels/managed-tunnel.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -9,7 +9,7 @@ afterEach(() => void vi.useRealTimers());
 /** Returns a tunnel whose starts end as `world.fault` says. */
 function rig(fault: TunnelFault | 'hangs' | null) {
   const world = { fault };
-  const attempts: (Attempt & { second: number })[] = [];
+  const attempts: (TunnelAttempt & { second: number })[] = [];
   const firstMs = Date.now();
   const tunnel = new ManagedTunnel({
     kind: 'ssh',
