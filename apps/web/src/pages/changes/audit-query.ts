@@ -1,10 +1,10 @@
 import type { AuditQuery } from '@vivarium/contract';
-import type { AuditSearch } from '../../shared/url/page-search.ts';
+import type { AuditParams } from '../../shared/url/page-search.ts';
 
 export const AUDIT_KINDS = ['job', 'write', 'control', 'guard'] as const;
 
 /** Converts the filters in the URL to a query for the server. */
-export function queryOf(search: AuditSearch): AuditQuery {
+export function queryOf(search: AuditParams): AuditQuery {
   const kind = AUDIT_KINDS.find((each) => each === search.kind);
   const from = isoOf(search.from);
   const to = isoOf(search.to);

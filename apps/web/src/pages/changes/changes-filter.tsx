@@ -2,14 +2,14 @@ import { useEffect, useState } from 'react';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import type { AuditSearch } from '../../shared/url/page-search.ts';
+import type { AuditParams } from '../../shared/url/page-search.ts';
 import { AUDIT_KINDS } from './audit-query.ts';
 import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
 
 export interface ChangesFilterProps {
-  readonly search: AuditSearch;
-  readonly onGo: (next: AuditSearch) => void;
+  readonly search: AuditParams;
+  readonly onGo: (next: AuditParams) => void;
 }
 
 /** Filters of the list of changes. They are part of the URL. */

@@ -15,7 +15,7 @@ import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
-import type { AuditSearch } from '../../shared/url/page-search.ts';
+import type { AuditParams } from '../../shared/url/page-search.ts';
 import { here } from '../../shared/wire/address.ts';
 import { queryOf } from './audit-query.ts';
 import { AuditTools } from './audit-tools.tsx';
@@ -109,7 +109,7 @@ function linkToEvent(entry: Single) {
   return { to: '/c/$conn/activity', params: { conn: here }, search } as const;
 }
 
-function selecting({ job, record }: ChangeRow): AuditSearch {
+function selecting({ job, record }: ChangeRow): AuditParams {
   return { job: job?.id, seq: job === undefined ? String(record?.seq) : undefined };
 }
 
@@ -119,12 +119,12 @@ function useAddress() {
   const { id } = useParams({ strict: false });
   const navigate = useNavigate();
   const isJobs = match.routeId !== '/c/$conn/audit';
-  const search: AuditSearch = {
-    ...(match.search as AuditSearch),
+  const search: AuditParams = {
+    ...(match.search as AuditParams),
     ...(isJobs && { kind: 'job' }),
     ...(id !== undefined && { job: id }),
   };
-  const linkTo = (change: AuditSearch) => {
+  const linkTo = (change: AuditParams) => {
     const next = { ...search, ...change };
     return isJobs && next.kind === 'job'
       ? ({ to: '/c/$conn/jobs', params: { conn: here }, search: { ...next, kind: undefined } } as const)
@@ -133,6 +133,6 @@ function useAddress() {
   return {
     search,
     linkTo,
-    go: (change: AuditSearch, replace = false) => void navigate({ ...linkTo(change), replace }),
+    go: (change: AuditParams, replace = false) => void navigate({ ...linkTo(change), replace }),
   };
 }

@@ -8,7 +8,7 @@ import { useJob } from '../../shared/jobs/use-job.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useFollowedQuery } from '../../shared/stores/followed-query.ts';
 import { useLive } from '../../shared/stores/live.ts';
-import type { AuditSearch } from '../../shared/url/page-search.ts';
+import type { AuditParams } from '../../shared/url/page-search.ts';
 import {
   type ChangeRow,
   changeRows,
@@ -62,7 +62,7 @@ export function useChanges(query: AuditQuery) {
 /** Returns the change that an address names, even if the list does not have it. */
 export function useOpenChange(
   rows: readonly ChangeRow[] | undefined,
-  { seq, job: id }: AuditSearch,
+  { seq, job: id }: AuditParams,
 ): ChangeRow | undefined {
   const job = useJob(id ?? null);
   const listed = rows?.find(({ key, record }) =>

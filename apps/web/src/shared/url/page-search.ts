@@ -99,7 +99,7 @@ export const validateAuditSearch = parameters({
   seq: text,
   job: text,
 });
-export type AuditSearch = ReturnType<typeof validateAuditSearch>;
+export type AuditParams = ReturnType<typeof validateAuditSearch>;
 
 /** State of a recipe page: the selected path, and the type if the user chose one. */
 export const validateRecipeSearch = parameters({ path, as: oneOf(...RECIPE_KINDS), at: moment });
