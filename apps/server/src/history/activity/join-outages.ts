@@ -15,7 +15,7 @@ const CORRECTED_MS = 2_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 
 type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
-type Back = Extract<NoticeFacts, { readonly what: 'memberBack' }>;
+type MemberBackFacts = Extract<NoticeFacts, { readonly what: 'memberBack' }>;
 
 /**
  * Merges the activity entries of one outage: the user's action in Vivarium, members going down and coming back, and the
@@ -68,7 +68,7 @@ function withoutCompleted(events: readonly Dated[]): Dated[] {
 }
 
 /** Whether a member served again soon after `down`, which was the first event of its outage. */
-function isShortOutage(down: Dated, back: Back, atMs: number): boolean {
+function isShortOutage(down: Dated, back: MemberBackFacts, atMs: number): boolean {
   const { awayMs, isNotServing, isUnobserved } = back;
   return (
     !isNotServing && !isUnobserved && awayMs <= ONE_ENTRY_MS && down.atMs - (atMs - awayMs) <= CORRECTED_MS
@@ -114,13 +114,13 @@ function sumOf(entry: Dated, next: Dated): NoticeFacts | null {
   return apartMs > limitMs ? null : { ...one, name: `${one.name}, ${other.name}` };
 }
 
-function outageOf({ told }: Dated): Down | Back | null {
+function outageOf({ told }: Dated): Down | MemberBackFacts | null {
   const facts = told.kind === 'event' ? told.facts : null;
   return facts?.what === 'memberDown' || facts?.what === 'memberBack' ? facts : null;
 }
 
 /** Returns a key that two events share if they differ only in the member, its failure and their times. */
-function wordsOf(facts: Down | Back): string {
+function wordsOf(facts: Down | MemberBackFacts): string {
   const state =
     facts.what === 'memberBack'
       ? [facts.isNotServing, facts.wasUnreachable]
