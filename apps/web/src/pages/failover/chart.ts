@@ -34,7 +34,7 @@ const LATE_ROLE_MS = 5_000;
 const FAULTS: readonly DrawnState[] = ['down', 'silent', 'paused', 'unreachable'];
 
 /** A stretch of a lane. It ends where the next one begins. */
-export interface Band<State> {
+export interface ChartBand<State> {
   readonly state: State;
   /** From 0 to 1. */
   readonly from: number;
@@ -58,17 +58,17 @@ export interface Lane {
   readonly member: MemberView | undefined;
   /** The state at the position of the replay, or else the latest one. */
   readonly state: DrawnState;
-  readonly bands: readonly Band<DrawnState>[];
+  readonly bands: readonly ChartBand<DrawnState>[];
   /** Only the live lanes have these, because their axis is not linear. */
   readonly absences: readonly Absence[];
   /** The number of its clients over time, and at the same moment as `state`. Null is unknown. */
-  readonly clients: readonly Band<number | null>[];
+  readonly clients: readonly ChartBand<number | null>[];
   readonly clientCount: number | null;
 }
 
 export interface Chart {
   readonly lanes: readonly Lane[];
-  readonly writes: readonly Band<WriteState>[];
+  readonly writes: readonly ChartBand<WriteState>[];
   readonly writeState: WriteState;
   readonly live: LiveAxis | null;
 }
@@ -84,7 +84,7 @@ export interface ChartInput {
 export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY): Chart {
   const { ensemble, view, axis, showsPhases } = input;
   if (view === undefined) return { lanes: [], writes: [], writeState: 'unknown', live: null };
-  const placed = <State>(changes: readonly LaneChange<State>[]): Band<State>[] =>
+  const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
     joined(changes.map((change) => ({ state: change.state, from: axis.placeOf(change.tMs) })));
   const names = diagramNames(view.lanes.map(({ name }) => name));
   const present = view.lanes.map((lane) => ensemble.members.find(({ name }) => name === lane.name));
@@ -130,7 +130,7 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
   const former = formerLanes(ensemble.standing, nowMs);
   const all = { ...drawn, members: [...drawn.members, ...former] };
   const live = liveAxis(all, startOf(ensemble, all, nowMs), nowMs);
-  const placed = <State>(changes: readonly LaneChange<State>[]): Band<State>[] =>
+  const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
     joined(
       changes.map(({ state, tMs }, at) => {
         const untilMs = changes[at + 1]?.tMs;
@@ -232,11 +232,11 @@ function lanesUntil(
 
 /** Gives a record to the outage that has the most room between two places. */
 function withRecord(
-  bands: Band<WriteState>[],
+  bands: ChartBand<WriteState>[],
   record: FailoverSummary,
   from: number,
   to: number,
-): Band<WriteState>[] {
+): ChartBand<WriteState>[] {
   const widths = bands.map((band, at) =>
     band.state === 'blocked' ? Math.min(to, bands[at + 1]?.from ?? 1) - Math.max(from, band.from) : 0,
   );
@@ -271,7 +271,7 @@ function withoutPhases(changes: readonly LaneChange<DrawnState>[]): LaneChange<D
 }
 
 /** Drops bands without width, and joins neighbours of one state. */
-function joined<State>(bands: readonly Band<State>[]): Band<State>[] {
+function joined<State>(bands: readonly ChartBand<State>[]): ChartBand<State>[] {
   return bands
     .filter(({ from }, at) => from < (bands[at + 1]?.from ?? 1))
     .filter(({ state }, at, wide) => state !== wide[at - 1]?.state);

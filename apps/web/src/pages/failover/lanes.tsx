@@ -7,7 +7,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import type { Band, Chart, Lane } from './chart.ts';
+import type { Chart, ChartBand, Lane } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 import { Absences, Bands, ClientBars, OutageLengths, type Ruler } from './track.tsx';
@@ -37,16 +37,16 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   const pen = usePen();
   const ruler: Ruler = { widthPx: width, measure: (text) => pen(text, FONT) };
   const isStandalone = lanes.length === 1 && lanes[0]?.member?.mode === 'standalone';
-  const outage = ({ record, state, forMs }: Band<WriteState>): string | null => {
+  const outage = ({ record, state, forMs }: ChartBand<WriteState>): string | null => {
     if (record !== undefined) return outageText(record, t);
     // A standalone server has no records, and its outage is its absence.
     return isStandalone && state === 'blocked' && forMs !== undefined ? formatTook(forMs, t) : null;
   };
-  const writeText = (band: Band<WriteState>): string => {
+  const writeText = (band: ChartBand<WriteState>): string => {
     const took = outage(band);
     return took === null ? ft(`writes.${band.state}`) : ft('writes.blockedFor', { took });
   };
-  const bandText = (lane: Lane, { state, forMs }: Band<DrawnState>): string =>
+  const bandText = (lane: Lane, { state, forMs }: ChartBand<DrawnState>): string =>
     [wordFor(lane, state), state === 'behind' && forMs ? formatTook(forMs, t) : []].flat().join(' ');
   const highest = Math.max(
     SCALE_MIN,

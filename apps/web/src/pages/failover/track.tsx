@@ -1,6 +1,6 @@
 import { formatCount, formatTook } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type Absence, type Band, percent } from './chart.ts';
+import { type Absence, type ChartBand, percent } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import { fittingText, type MeasureText, spreadLabels } from './fit-labels.ts';
 import css from './lanes.module.css';
@@ -19,7 +19,7 @@ interface Stretch {
   readonly to: number;
 }
 
-function stretchesOf<State>(bands: readonly Band<State>[]): (Band<State> & Stretch)[] {
+function stretchesOf<State>(bands: readonly ChartBand<State>[]): (ChartBand<State> & Stretch)[] {
   return bands.map((band, at) => ({ ...band, to: bands[at + 1]?.from ?? 1 }));
 }
 
@@ -30,8 +30,8 @@ function textWithin({ from, to }: Stretch, texts: string[], { widthPx, measure }
 }
 
 interface BandsProps<State> {
-  readonly bands: readonly Band<State>[];
-  readonly text: (band: Band<State>) => string;
+  readonly bands: readonly ChartBand<State>[];
+  readonly text: (band: ChartBand<State>) => string;
   readonly ruler: Ruler;
 }
 
@@ -51,7 +51,7 @@ export function Bands<State>({ bands, text, ruler }: BandsProps<State>) {
 
 /** Writes the length of each outage above its band, if that is too narrow to hold it. */
 export function OutageLengths<State>(
-  props: BandsProps<State> & { readonly length: (band: Band<State>) => string | null },
+  props: BandsProps<State> & { readonly length: (band: ChartBand<State>) => string | null },
 ) {
   const { bands, text, length, ruler } = props;
   const wanted = stretchesOf(bands).flatMap((band) => {
@@ -65,7 +65,7 @@ export function OutageLengths<State>(
 }
 
 interface ClientBarsProps {
-  readonly counts: readonly Band<number | null>[];
+  readonly counts: readonly ChartBand<number | null>[];
   /** The highest count in any lane, so that the lanes can be compared. */
   readonly highest: number;
   readonly ruler: Ruler;

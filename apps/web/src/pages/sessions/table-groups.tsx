@@ -4,7 +4,7 @@ import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
-import type { Band, Group } from '../../shared/ui/table/table.tsx';
+import type { BannerRow, Group } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
 import { hasRest, shownOf } from './session-groups.ts';
 import css from './session-table.module.css';
@@ -64,7 +64,7 @@ export function useTableGroups(
     const more = Math.min(PAGE_ROWS, listed - rows);
     const heardS = heardSinceMs === null ? null : Math.max(1, Math.ceil((readAtMs - heardSinceMs) / 1_000));
     const expand = (): void => open.set(key, { isOpen: true, rows: fit >= rows ? fit + PAGE_ROWS : rows });
-    let foot: Band | undefined;
+    let foot: BannerRow | undefined;
     if (more > 0)
       foot = {
         content: <span className={css.more}>{st('showMore', { n: more })}</span>,

@@ -9,7 +9,7 @@ import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
 export { Unknown } from './table-line.tsx';
-export type { Band, Column, Group, RowSelection } from './types.ts';
+export type { BannerRow, Column, Group, RowSelection } from './types.ts';
 
 export interface TableProps<Row> extends CommonProps<Row> {
   /** Undefined while they are loading. */

@@ -43,7 +43,7 @@ export interface Sort {
 export type DataAttributes = Readonly<Record<`data-${string}`, string | number | boolean | undefined>>;
 
 /** A line across all columns. With `run`, it acts on a click and on Enter. */
-export interface Band {
+export interface BannerRow {
   readonly content: ReactNode;
   readonly run?: (() => void) | undefined;
   /** Whether the group below this heading is expanded. */
@@ -52,9 +52,9 @@ export interface Band {
 
 export interface Group<Row> {
   readonly key: string;
-  readonly head?: Band | undefined;
+  readonly head?: BannerRow | undefined;
   readonly rows: readonly Row[];
-  readonly foot?: Band | undefined;
+  readonly foot?: BannerRow | undefined;
   readonly data?: DataAttributes;
 }
 
@@ -128,7 +128,7 @@ export interface CommonProps<Row> {
 export interface Line<Row> {
   readonly key: string;
   readonly row?: Row | undefined;
-  readonly band?: Band;
+  readonly band?: BannerRow;
 }
 
 export interface Lines<Row> {
