@@ -20,7 +20,7 @@ const MULTI_BYTES_MAX = 131_072;
 /** Bytes of a create and a delete in a multi besides their paths, with a share of its header. */
 const STEP_BYTES = 82;
 
-type Behind = Pick<Shortfall, 'path' | 'reached' | 'wanted'>;
+type LaggingCounter = Pick<Shortfall, 'path' | 'reached' | 'wanted'>;
 type Writer = Pick<Tools, 'writes' | 'client' | 'kindOf' | 'chroot'>;
 
 /**
@@ -78,7 +78,10 @@ export async function raiseCounters(
 }
 
 /** Returns how far a planned counter is behind now; nothing if it has caught up or must stay. */
-async function shortfallOf({ path, wanted, mayBeContainer }: CounterStep, lookUp: LookUp): Promise<Behind[]> {
+async function shortfallOf(
+  { path, wanted, mayBeContainer }: CounterStep,
+  lookUp: LookUp,
+): Promise<LaggingCounter[]> {
   const now = await lookUp(path);
   if (now === null || now.made.kind === 'ephemeral') return [];
   const { made, stat } = now;
@@ -98,14 +101,14 @@ function hasRight(job: Job<WritingJob>, { writes }: Writer, parent: string): boo
   }
 }
 
-interface Steps extends Behind {
+interface Steps extends LaggingCounter {
   readonly steps: number;
   /** Size of their multi. */
   readonly bytes: number;
 }
 
 /** Removes the parents of the next round from `left`, and returns each with its share of the steps. */
-function takeRound(left: Behind[], bytesMax: number, chroot: string): Steps[] {
+function takeRound(left: LaggingCounter[], bytesMax: number, chroot: string): Steps[] {
   const round: Steps[] = [];
   for (let room = STEPS_AT_ONCE; room > 0 && round.length < WRITES_AT_ONCE; ) {
     const next = left.pop();
