@@ -20,7 +20,7 @@ const REST = 20;
 /** State of the tree that a past state is compared with: either a later past state or the current one. */
 export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader' | 'origin'>;
 
-export interface Both {
+export interface TreePair {
   readonly then: PastTree;
   readonly later: Later;
 }
@@ -55,7 +55,7 @@ export class Comparisons {
    * compared trees.
    * @throws NONODE
    */
-  async children({ then, later }: Both, path: string, after: string | undefined): Promise<ChildrenPage> {
+  async children({ then, later }: TreePair, path: string, after: string | undefined): Promise<ChildrenPage> {
     const ids = then.reader.identities;
     const difference = await this.#of(then, later);
     const all = childNames(then.tree, later.tree, path, ids);
@@ -85,7 +85,7 @@ export class Comparisons {
     };
   }
 
-  async changes({ then, later }: Both, path: string): Promise<PastChanges> {
+  async changes({ then, later }: TreePair, path: string): Promise<PastChanges> {
     const difference = await this.#of(then, later);
     const { what } = comparedNode(then.tree, later.tree, path, then.reader.identities, this.#hides);
     const inside = difference.list.filter((each) => isWithin(each.path, path));
