@@ -1,6 +1,6 @@
 import type { LargestNodes } from '@vivarium/contract';
 import type { SubtreeCount, SubtreeCounts } from '@vivarium/observe';
-import { Cached } from '../base/cached.ts';
+import { ExpiringCache } from '../base/expiring-cache.ts';
 import type { ReplicaSource } from './replica.ts';
 
 const LISTED = 20;
@@ -19,11 +19,11 @@ export interface LargestNodesParts {
  */
 export class LargestNodesList {
   readonly #parts: LargestNodesParts;
-  readonly #list: Cached<LargestNodes>;
+  readonly #list: ExpiringCache<LargestNodes>;
 
   constructor(parts: LargestNodesParts) {
     this.#parts = parts;
-    this.#list = new Cached({ keptMs: KEPT_MS, nowMs: parts.wallMs, read: () => this.#read() });
+    this.#list = new ExpiringCache({ keptMs: KEPT_MS, nowMs: parts.wallMs, read: () => this.#read() });
   }
 
   list(): Promise<LargestNodes> {

@@ -3,7 +3,7 @@ import type { BlindSpot, LoadQuery, LoadView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { type Answer, parseMntr } from '@vivarium/observe';
 import { HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
-import { Cached } from '../../base/cached.ts';
+import { ExpiringCache } from '../../base/expiring-cache.ts';
 import type { ListReader } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -44,7 +44,7 @@ export class LoadMeter {
   readonly #paths: PathRequests;
   readonly #writes = new ClientWrites();
   readonly #used = new WeakSet<Answer>();
-  readonly #asked: Cached<void>;
+  readonly #asked: ExpiringCache<void>;
   readonly #timer: ReturnType<typeof setInterval>;
   readonly #unlisten: () => void;
   #blind: Record<'cons' | 'mntr', readonly BlindSpot[]> = { cons: [], mntr: [] };
@@ -57,7 +57,7 @@ export class LoadMeter {
     this.#deps = deps;
     this.#requests = new ClientRequests(deps.isOwn);
     this.#paths = new PathRequests(writer.clients.own.reads);
-    this.#asked = new Cached({ keptMs: APART_MIN_MS, nowMs: deps.wallMs, read: () => this.#ask() });
+    this.#asked = new ExpiringCache({ keptMs: APART_MIN_MS, nowMs: deps.wallMs, read: () => this.#ask() });
     this.#unlisten = sessions.listen((_lines, _isWhole, { told, blind }) => {
       this.#consAtMs = deps.wallMs();
       this.#blind.cons = blind;

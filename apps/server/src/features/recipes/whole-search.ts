@@ -1,5 +1,5 @@
 import type { FoundRecipes } from '@vivarium/contract';
-import { Cached } from '../../base/cached.ts';
+import { ExpiringCache } from '../../base/expiring-cache.ts';
 import type { Known } from '../../tree/index/known.ts';
 import type { Searched } from './search-recipes.ts';
 
@@ -11,14 +11,14 @@ const REST = { leastMs: 2_000, times: 5 };
 /** The search of the whole tree. It is no view of the index, because its znodes could exceed the index's memory. */
 export class WholeSearch {
   readonly #wallMs: () => number;
-  readonly #cached: Cached<FoundRecipes>;
+  readonly #cached: ExpiringCache<FoundRecipes>;
   /** The number of calls of `outdate`. */
   #changes = 0;
   #last: { readonly found: FoundRecipes; readonly changes: number } | null = null;
 
   constructor(search: () => Promise<Searched>, wallMs: () => number) {
     this.#wallMs = wallMs;
-    this.#cached = new Cached({
+    this.#cached = new ExpiringCache({
       keptMs: (tookMs) => Math.max(REST.leastMs, REST.times * tookMs),
       nowMs: wallMs,
       read: async () => {

@@ -1,5 +1,5 @@
 import type { SessionList } from '@vivarium/contract';
-import { Cached } from '../../base/cached.ts';
+import { ExpiringCache } from '../../base/expiring-cache.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
 import { connectionsByHost } from '../../source/sessions/connections-by-host.ts';
 import type { Status, Transactions } from '../../source/source.ts';
@@ -26,13 +26,13 @@ export interface BesideDeps {
  */
 export class BesideFacts {
   readonly #transactions: Transactions;
-  readonly #hosts: Cached<ReadonlyMap<number, SampleValues>>;
-  readonly #largest: Cached<number>;
+  readonly #hosts: ExpiringCache<ReadonlyMap<number, SampleValues>>;
+  readonly #largest: ExpiringCache<number>;
 
   constructor({ status, transactions, sessions, largest }: BesideDeps, nowMs: () => number) {
     this.#transactions = transactions;
     // Both `read` functions below throw if the value is unknown, so that nothing is cached and the next sample retries.
-    this.#hosts = new Cached({
+    this.#hosts = new ExpiringCache({
       keptMs: HOSTS_KEPT_MS,
       nowMs,
       async read() {
@@ -41,7 +41,7 @@ export class BesideFacts {
         return busiestHosts(await sessions.list(false));
       },
     });
-    this.#largest = new Cached({
+    this.#largest = new ExpiringCache({
       keptMs: (tookMs) => Math.max(LARGEST_KEPT_MS, tookMs / LARGEST_COST),
       nowMs,
       async read() {

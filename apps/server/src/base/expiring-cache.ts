@@ -13,7 +13,7 @@ interface Answer<T> {
 }
 
 /** Caches the result of `options.read` for a limited time. If a read fails, the next call tries again. */
-export class Cached<T> {
+export class ExpiringCache<T> {
   readonly #options: CachedOptions<T>;
   #answer: Answer<T> | null = null;
   #latest: T | null = null;
