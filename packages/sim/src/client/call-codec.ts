@@ -20,19 +20,19 @@ import {
   watchedRequest,
 } from '@vivarium/jute';
 import {
-  type Call,
   type CreateCall,
   NONE,
   type OneCall,
   type Outcome,
   type Result,
+  type SimCall,
 } from '../history/call.ts';
 import { aclFor } from './identity.ts';
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-export function opCodeOf(call: Call | OneCall): number {
+export function opCodeOf(call: SimCall | OneCall): number {
   switch (call.type) {
     case 'create':
       if (call.kind === undefined) return OpCode.create2;
@@ -45,7 +45,7 @@ export function opCodeOf(call: Call | OneCall): number {
 }
 
 /** Writes the body of a request. */
-export function writeCall(writer: ByteWriter, call: Call | OneCall, client: number): void {
+export function writeCall(writer: ByteWriter, call: SimCall | OneCall, client: number): void {
   switch (call.type) {
     case 'create':
       writeCreate(writer, call, client);
@@ -104,7 +104,7 @@ function writeCreate(writer: ByteWriter, call: CreateCall, client: number): void
 }
 
 /** Reads the body of a successful reply. */
-export function readResult(reader: ByteReader, call: Call): Result {
+export function readResult(reader: ByteReader, call: SimCall): Result {
   switch (call.type) {
     case 'create':
       return { type: 'created', path: reader.string(), stat: stat.read(reader) };

@@ -13,7 +13,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import type { Schedule } from '../clock/schedule.ts';
-import { type Call, isRead, NONE } from '../history/call.ts';
+import { isRead, NONE, type SimCall } from '../history/call.ts';
 import type { History, Operation, SessionRecord } from '../history/history.ts';
 import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
@@ -121,7 +121,7 @@ export class SimClient {
   }
 
   /** Sends a request. Throws unless the client is connected and has a session. */
-  send(call: Call): Operation {
+  send(call: SimCall): Operation {
     const { session, wire, writer } = this;
     if (session === null || wire === null || !this.isAttached) throw new Error('not attached');
     const xid = ++this.xid;

@@ -53,7 +53,7 @@ export interface ReadCall {
 }
 
 /** A request of a simulated client. */
-export type Call =
+export type SimCall =
   | CreateCall
   | DeleteCall
   | SetDataCall
@@ -63,7 +63,7 @@ export type Call =
   | { readonly type: 'multi'; readonly ops: readonly OneCall[] }
   | { readonly type: 'sync'; readonly path: string }
   | { readonly type: 'closeSession' };
-export type WriteCall = Exclude<Call, ReadCall | { type: 'sync' | 'closeSession' | 'addWatch' }>;
+export type WriteCall = Exclude<SimCall, ReadCall | { type: 'sync' | 'closeSession' | 'addWatch' }>;
 
 /** Body of a reply. */
 export type Result =
@@ -85,10 +85,10 @@ export interface Reply extends Outcome {
 
 export const NONE: Result = { type: 'none' };
 
-export function isWrite(call: Call): call is WriteCall {
+export function isWrite(call: SimCall): call is WriteCall {
   return ['create', 'delete', 'setData', 'setACL', 'multi'].includes(call.type);
 }
 
-export function isRead(call: Call): call is ReadCall {
+export function isRead(call: SimCall): call is ReadCall {
   return call.type === 'getData' || call.type === 'exists' || call.type === 'getChildren';
 }

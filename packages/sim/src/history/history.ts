@@ -1,5 +1,5 @@
 import type { SessionId, Zxid } from '@vivarium/jute';
-import type { Call, Reply } from './call.ts';
+import type { Reply, SimCall } from './call.ts';
 
 /** One request of one client. `reply` stays null if the result is unknown. */
 export interface Operation {
@@ -7,7 +7,7 @@ export interface Operation {
   readonly client: number;
   readonly session: SessionId;
   readonly xid: number;
-  readonly call: Call;
+  readonly call: SimCall;
   /** Server id of the member that received the request. */
   readonly member: number;
   readonly invokedUs: number;

@@ -1,7 +1,7 @@
 import { ErrorCode } from '@vivarium/jute';
 import type { SimClient } from '../client/sim-client.ts';
 import type { Schedule } from '../clock/schedule.ts';
-import type { Call, CreateCall, DeleteCall, OneCall, SetAclCall } from '../history/call.ts';
+import type { CreateCall, DeleteCall, OneCall, SetAclCall, SimCall } from '../history/call.ts';
 import type { Operation } from '../history/history.ts';
 import type { Prng } from '../prng/prng.ts';
 import { type Keys, PARENTS } from './keys.ts';
@@ -106,7 +106,7 @@ export class ClientBehavior {
     schedule.after(this.left === 0 ? prng.below(options.pauseUs) : prng.below(8000), () => this.act());
   }
 
-  private ask(call: Call): void {
+  private ask(call: SimCall): void {
     if (call.type === 'closeSession') this.client.closeSession();
     else this.last = this.client.send(call);
   }
@@ -121,7 +121,7 @@ export class ClientBehavior {
     if ('stat' in result && result.stat !== null) this.versions.set(call.path, result.stat.version);
   }
 
-  private nextCall(): Call {
+  private nextCall(): SimCall {
     const kind = this.prng.weighted(this.options.mix);
     const { keys } = this;
     const watch = this.watched && this.prng.chance(1, 3);
@@ -191,7 +191,7 @@ export class ClientBehavior {
     return dice === 1 ? this.create(child) : { type: 'delete', path: child, version: -1 };
   }
 
-  private addWatch(): Call {
+  private addWatch(): SimCall {
     const isRecursive = this.prng.chance(1, 2);
     const path = this.prng.chance(1, 2) ? this.prng.pick(PARENTS) : this.keys.register();
     return { type: 'addWatch', path, isRecursive };

@@ -29,7 +29,7 @@ import { checkSyncedReads } from '../../src/checkers/witness/synced-reads.ts';
 import { checkWatches } from '../../src/checkers/witness/watches.ts';
 import { type Sighting, witness } from '../../src/checkers/witness/witness.ts';
 import { SimDirectory } from '../../src/disk/sim-directory.ts';
-import { type Call, type CreateCall, NONE, type Result } from '../../src/history/call.ts';
+import { type CreateCall, NONE, type Result, type SimCall } from '../../src/history/call.ts';
 import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
 import { type Boot, type InvariantId, simulate } from '../../src/index.ts';
 
@@ -110,7 +110,7 @@ export function led(judge: Judge): Ensemble {
 const SESSION = 0x10n as SessionId;
 let operations = 0;
 
-function operation(call: Call, at: number, result: Result, fields: Partial<Operation> = {}): Operation {
+function operation(call: SimCall, at: number, result: Result, fields: Partial<Operation> = {}): Operation {
   const id = operations++;
   const times = { invokedUs: 10 * id, returnedUs: 10 * id + 5 };
   const reply = { zxid: at as Zxid, err: ErrorCode.ok, result };
@@ -125,7 +125,7 @@ const create = (path: string, value = 'v'): CreateCall => ({
   sequential: false,
   access: 'open',
 });
-const get = (path: string): Call => ({ type: 'getData', path, watch: false });
+const get = (path: string): SimCall => ({ type: 'getData', path, watch: false });
 
 function statAt(at: number, fields: Partial<Stat> = {}): Stat {
   const node = { ...bare(), value: 'v', czxid: at as Zxid, mzxid: at as Zxid, pzxid: at as Zxid };

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { checkCycles } from '../../src/checkers/cycles/cycles.ts';
 import { Judge } from '../../src/checkers/judge.ts';
 import { bare, statOf } from '../../src/checkers/reference/reference-tree.ts';
-import { type Call, NONE, type OneCall, type Result } from '../../src/history/call.ts';
+import { NONE, type OneCall, type Result, type SimCall } from '../../src/history/call.ts';
 import type { Operation } from '../../src/history/history.ts';
 
 const path = '/a';
 const CREATED = 7 as Zxid;
 const stat = (version: number): Stat => ({ ...statOf({ ...bare(), czxid: CREATED }), version });
 
-function operation(id: number, zxid: Zxid, call: Call, result: Result): Operation {
+function operation(id: number, zxid: Zxid, call: SimCall, result: Result): Operation {
   const times = { invokedUs: 10 * id, returnedUs: 10 * id + 5 };
   const reply = { zxid, err: 0, result };
   return { id, client: 1, session: 1n as SessionId, xid: id, call, member: 1, ...times, reply };
@@ -27,7 +27,7 @@ it('treats a version as new if its znode was created again within one multi', ()
   const created: Result = { type: 'created', path, stat: stat(0) };
   const results = [created, { type: 'stat', stat: stat(1) } as const, NONE, created];
   const outcomes = results.map((result) => ({ err: 0, result }));
-  const set: Call = { type: 'setData', path, value: 'fourth', version: -1 };
+  const set: SimCall = { type: 'setData', path, value: 'fourth', version: -1 };
   const reports: string[] = [];
   const judge = new Judge((_, text) => reports.push(text));
   checkCycles(

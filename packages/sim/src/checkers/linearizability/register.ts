@@ -1,5 +1,5 @@
 import { ErrorCode } from '@vivarium/jute';
-import type { Call, OneCall, Outcome, ReadCall } from '../../history/call.ts';
+import type { OneCall, Outcome, ReadCall, SimCall } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
 
 /** A znode as a register; null while it does not exist. */
@@ -7,7 +7,7 @@ export type RegisterState = { readonly version: number; readonly value: string }
 
 type RegisterCall = Exclude<OneCall | ReadCall, { type: 'getChildren' }>;
 /** Calls that neither read nor change a znode's data or data version (the register that is checked). */
-const ELSE: ReadonlySet<Call['type']> = new Set([
+const ELSE: ReadonlySet<SimCall['type']> = new Set([
   'sync',
   'closeSession',
   'getChildren',
@@ -113,7 +113,7 @@ function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
 }
 
 /** False for calls that reveal nothing about a register, such as unanswered reads and calls with a session error. */
-function mattersTo(call: Call, reply: Outcome | null): boolean {
+function mattersTo(call: SimCall, reply: Outcome | null): boolean {
   if (ELSE.has(call.type)) return false;
   if (reply !== null) return reply.err !== ErrorCode.sessionExpired && reply.err !== ErrorCode.sessionMoved;
   return call.type !== 'getData' && call.type !== 'exists';
