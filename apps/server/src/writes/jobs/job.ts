@@ -191,7 +191,7 @@ export class Job<Kind extends JobKind = JobKind> {
   }
 
   cancel(): void {
-    this.#cancel.abort(new Cancelled());
+    this.#cancel.abort(new JobCanceledError());
   }
 
   /** Notes that the job reaches its end without all of its writes. */
@@ -290,7 +290,7 @@ export class Job<Kind extends JobKind = JobKind> {
   }
 }
 
-class Cancelled extends Error {
+class JobCanceledError extends Error {
   override readonly name = 'Cancelled';
 }
 
