@@ -8,7 +8,7 @@ import { Turns } from '../../base/turns.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
-import { type Chained, chained, FIRST_HASH } from './chain-check.ts';
+import { type ChainLink, chained, FIRST_HASH } from './chain-check.ts';
 import { ChainEndFile } from './chain-end.ts';
 import { KnownLabels } from './known-labels.ts';
 
@@ -121,7 +121,7 @@ export class AuditLog {
   }
 
   /** Syncs the records so far. Returns the newest one on disk, which an intact log must contain. */
-  syncEnd(): Promise<Chained> {
+  syncEnd(): Promise<ChainLink> {
     return this.#writer.syncEnd();
   }
 
@@ -246,7 +246,7 @@ class AuditWriter {
   #seq: number;
   readonly #endFile: ChainEndFile;
   /** The newest record that is known to be on disk. */
-  #end: Chained;
+  #end: ChainLink;
   #endTimer: ReturnType<typeof setTimeout> | undefined;
   /**
    * Whether the next record is the first that this process writes. That record gets the flag `opens`. The flag tells
@@ -264,7 +264,7 @@ class AuditWriter {
     path: string,
     month: string | null,
     endFile: ChainEndFile,
-    end: Chained,
+    end: ChainLink,
     wallMs: () => number,
   ) {
     this.#endFile = endFile;
@@ -329,7 +329,7 @@ class AuditWriter {
     return this.#begun.has(seq);
   }
 
-  syncEnd(): Promise<Chained> {
+  syncEnd(): Promise<ChainLink> {
     clearTimeout(this.#endTimer);
     const isDue = this.#endTimer !== undefined;
     this.#endTimer = undefined;
@@ -396,7 +396,7 @@ class AuditWriter {
     return this.#file;
   }
 
-  #chain(entries: readonly { readonly kind: string }[]): Chained & { readonly text: string } {
+  #chain(entries: readonly { readonly kind: string }[]): ChainLink & { readonly text: string } {
     const at = new Date(this.#wallMs()).toISOString();
     let seq = this.#seq;
     let hash = this.#last;
@@ -413,7 +413,7 @@ class AuditWriter {
     return { seq, hash, text };
   }
 
-  #move({ seq, hash }: Chained): void {
+  #move({ seq, hash }: ChainLink): void {
     this.#seq = seq;
     this.#last = hash;
     this.#endTimer ??= setTimeout(() => void this.syncEnd(), NOTE_END_MS).unref();
@@ -421,11 +421,11 @@ class AuditWriter {
 }
 
 /** Returns the newest record of an audit log; a placeholder with sequence number 0 if the log is empty. */
-export async function newestRecord(path: string): Promise<Chained> {
+export async function newestRecord(path: string): Promise<ChainLink> {
   return chainEnd(await auditFiles(path));
 }
 
-async function chainEnd(files: readonly string[]): Promise<Chained> {
+async function chainEnd(files: readonly string[]): Promise<ChainLink> {
   for (const file of files.toReversed()) {
     for await (const { bytes } of readBack(file)) {
       for (const line of bytes.toString('utf8').split('\n').reverse()) {

@@ -15,7 +15,7 @@ import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
 import { type Ending, findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
-import { ChainCheck, type Chained } from './chain-check.ts';
+import { ChainCheck, type ChainLink } from './chain-check.ts';
 
 /** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
 const PART_BYTES = 33_554_432;
@@ -76,7 +76,7 @@ export async function searchAudit(
 }
 
 /** Checks the hash chain from the first line to the last, over all files. The chain must reach `end`. */
-export async function checkAudit(base: string, end?: Chained): Promise<AuditCheck> {
+export async function checkAudit(base: string, end?: ChainLink): Promise<AuditCheck> {
   const check = new ChainCheck(end?.hash);
   let brokenIn: AuditCheck['brokenIn'];
   for (const file of await auditFiles(base)) {

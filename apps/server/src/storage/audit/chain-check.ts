@@ -11,7 +11,7 @@ const HASH_BYTES = 75;
 const BRACE = 0x7d;
 const NEWLINE = 0x0a;
 
-export interface Chained {
+export interface ChainLink {
   readonly seq: number;
   readonly hash: string;
   /** Format version; missing in version 1. */
@@ -19,9 +19,9 @@ export interface Chained {
 }
 
 /** Parses a line for its sequence number and hash; null if the line is not an audit record. */
-export function chained(line: string): Chained | null {
-  const record: Partial<Chained> | null = parseObject(line);
-  return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as Chained) : null;
+export function chained(line: string): ChainLink | null {
+  const record: Partial<ChainLink> | null = parseObject(line);
+  return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as ChainLink) : null;
 }
 
 /**
@@ -56,7 +56,7 @@ export class ChainCheck {
   add(line: string): void {
     if (line === '') return;
     this.lines += 1;
-    const record = chained(line) as (Chained & { readonly prev?: string }) | null;
+    const record = chained(line) as (ChainLink & { readonly prev?: string }) | null;
     if (record === null) {
       this.torn += 1;
       this.#tornLine ??= this.lines;

@@ -5,7 +5,7 @@ import Type from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../files/data-file.ts';
 import { JsonFile } from '../files/json-file.ts';
-import type { Chained } from './chain-check.ts';
+import type { ChainLink } from './chain-check.ts';
 
 /** `file` is the name of the audit file that holds the record. */
 const schema = Type.Object({ seq: Type.Integer(), hash: Type.String(), file: Type.String() });
@@ -24,7 +24,7 @@ export class ChainEndFile extends JsonFile<typeof schema> {
    * Compares the remembered record with the newest one in the log. If the log has lost it, reports that and returns the
    * remembered one: the next record links to it, so the loss stays visible as a break in the chain.
    */
-  async compare(newest: Chained): Promise<{ readonly end: Chained; readonly isStored: boolean }> {
+  async compare(newest: ChainLink): Promise<{ readonly end: ChainLink; readonly isStored: boolean }> {
     const stored = await this.read().catch(nullIf(StoredFileError));
     if (stored === null || stored.seq < newest.seq) return { end: newest, isStored: newest.seq === 0 };
     if (stored.hash !== newest.hash) {
