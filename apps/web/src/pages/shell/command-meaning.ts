@@ -1,9 +1,9 @@
 import { splitWords } from '@vivarium/jute';
 import { fetchMeaning } from '../../shared/api/application-page.ts';
-import { type Change, checkOf, type MeaningCheck } from '../../shared/meaning/use-meaning.ts';
+import { checkOf, type MeaningCheck, type ProposedChange } from '../../shared/meaning/use-meaning.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 
-const CHANGES: ReadonlyMap<string, Change> = new Map([
+const CHANGES: ReadonlyMap<string, ProposedChange> = new Map([
   ['delete', 'delete'],
   ['deleteall', 'delete'],
   ['set', 'save'],
@@ -11,7 +11,7 @@ const CHANGES: ReadonlyMap<string, Change> = new Map([
 ]);
 
 /** Returns the znode that a command changes or deletes; null for other commands. */
-export function changeOf(line: string): { readonly path: string; readonly change: Change } | null {
+export function changeOf(line: string): { readonly path: string; readonly change: ProposedChange } | null {
   const [command = '', ...words] = splitWords(line);
   const change = CHANGES.get(command);
   // The values of these commands' options are numbers, so the first absolute path is the znode.

@@ -5,7 +5,7 @@ import { meaningQuery } from '../api/application-page.ts';
 import { decodedName, nameOf } from '../path.ts';
 
 /** A move counts as a delete. `aclBelow` sets the ACL of a whole subtree. */
-export type Change = 'delete' | 'save' | 'acl' | 'aclBelow';
+export type ProposedChange = 'delete' | 'save' | 'acl' | 'aclBelow';
 
 /** What an application would do after a change. */
 export interface Effect extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
@@ -31,7 +31,7 @@ const EFFECT_OF = {
 } as const;
 const RISKS = ['harmful', 'rebuilt', 'safe'];
 
-function effectsOf({ own, below }: ZnodeMeanings, change: Change): Effect[] {
+function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): Effect[] {
   const reached = change === 'delete' || change === 'aclBelow' ? below : [];
   return [...(own === null ? [] : [own]), ...reached].map((meaning) => ({
     text: meaning.text,
@@ -43,7 +43,7 @@ function effectsOf({ own, below }: ZnodeMeanings, change: Change): Effect[] {
 }
 
 /** Asks the server what the applications would do after a change of `paths`. */
-export function useMeaningCheck(paths: readonly string[], change: Change): MeaningCheck {
+export function useMeaningCheck(paths: readonly string[], change: ProposedChange): MeaningCheck {
   const results = useQueries({ queries: paths.map((path) => meaningQuery(path, null)) });
   return checkOf(
     results.flatMap(({ data, isError }) => (data === undefined || isError ? [] : data)),
@@ -66,7 +66,7 @@ export function progressOf(
 /** Returns the effects of one change on the znodes with these meanings. */
 export function checkOf(
   meanings: readonly ZnodeMeanings[],
-  change: Change,
+  change: ProposedChange,
   { isPending = false, hasFailed = false } = {},
 ): MeaningCheck {
   const all = meanings.flatMap((each) => effectsOf(each, change));
@@ -91,7 +91,7 @@ export interface MeaningGuard extends MeaningCheck {
 }
 
 /** Holds the typed name that confirms a harmful change of one znode. `path` is null while no change is proposed. */
-export function useMeaningGuard(path: string | null, change: Change): MeaningGuard {
+export function useMeaningGuard(path: string | null, change: ProposedChange): MeaningGuard {
   return useNameGuard(path, useMeaningCheck(path === null ? [] : [path], change));
 }
 

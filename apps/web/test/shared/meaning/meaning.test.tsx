@@ -5,7 +5,7 @@ import { FAULT_TEXTS, type ZnodeMeaning, type ZnodeMeanings, type ZnodeRisk } fr
 import { afterEach, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { MeaningField, MeaningNote } from '../../../src/shared/meaning/meaning.tsx';
-import { type Change, useMeaningGuard } from '../../../src/shared/meaning/use-meaning.ts';
+import { type ProposedChange, useMeaningGuard } from '../../../src/shared/meaning/use-meaning.ts';
 import { text } from '../../pages/applications/samples.ts';
 
 afterEach(() => {
@@ -21,7 +21,7 @@ const meaning = (risk: ZnodeRisk): ZnodeMeaning => ({
   command: 'bin/solr delete -c orders',
 });
 
-function Form({ path, change }: { readonly path: string | null; readonly change: Change }) {
+function Form({ path, change }: { readonly path: string | null; readonly change: ProposedChange }) {
   const guard = useMeaningGuard(path, change);
   return (
     <>
@@ -37,7 +37,7 @@ const note = () => screen.queryByTestId('meaning-note')?.textContent ?? '';
 const type = (value: string) =>
   fireEvent.change(screen.getByLabelText('Type orders to confirm'), { target: { value } });
 
-async function show(answer: ZnodeMeanings | null, change: Change) {
+async function show(answer: ZnodeMeanings | null, change: ProposedChange) {
   const fault = { code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL };
   vi.stubGlobal('fetch', async () => Response.json(answer ?? fault, { status: answer ? 200 : 500 }));
   const client = createQueryClient();
@@ -86,7 +86,7 @@ it.each([
     false,
   ],
   ['a znode whose meaning cannot be read', null, 'delete', /could not find out/, false],
-] satisfies [string, ZnodeMeanings | null, Change, RegExp, boolean][])(
+] satisfies [string, ZnodeMeanings | null, ProposedChange, RegExp, boolean][])(
   'says what changing %s does, and asks for the name only if that may do harm',
   async (_, answer, change, said, isFree) => {
     await show(answer, change);

@@ -26,7 +26,7 @@ export interface ReferenceNode {
 }
 
 /** Effect of a transaction on one znode, as watches report it. They do not report `aclChanged`. */
-export interface Change {
+export interface WatchedChange {
   readonly type: 'created' | 'deleted' | 'dataChanged' | 'aclChanged';
   readonly path: string;
   /** The only client that the znode's ACL allows to get the watch event; null if all may. */
@@ -37,7 +37,7 @@ export interface Change {
 export class ReferenceTree {
   readonly nodes = new Map<string, ReferenceNode>();
   readonly sessions = new Map<SessionId, Set<string>>();
-  private changes: Change[] = [];
+  private changes: WatchedChange[] = [];
   private undo: (() => void)[] | null = null;
 
   constructor() {
@@ -53,7 +53,7 @@ export class ReferenceTree {
   }
 
   /** Returns and clears the changes since the last call. */
-  takeChanges(): Change[] {
+  takeChanges(): WatchedChange[] {
     const { changes } = this;
     this.changes = [];
     return changes;

@@ -1,5 +1,5 @@
 import { EventType, type Zxid } from '@vivarium/jute';
-import { type Change, parentOf } from '../reference/reference-tree.ts';
+import { parentOf, type WatchedChange } from '../reference/reference-tree.ts';
 
 export interface Effect {
   readonly zxid: Zxid;
@@ -30,7 +30,7 @@ export class Effects {
   private readonly owners = new Map<string, Pick<Effect, 'zxid' | 'ownedBy'>[]>();
   private readonly all: Told[] = [];
 
-  note(changes: readonly Change[], zxid: Zxid): void {
+  note(changes: readonly WatchedChange[], zxid: Zxid): void {
     for (const { type, path, ownedBy } of changes) {
       push(this.owners, path, { zxid, ownedBy: type === 'deleted' ? null : ownedBy });
       if (type === 'aclChanged') continue;

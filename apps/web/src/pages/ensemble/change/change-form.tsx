@@ -5,7 +5,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
-import type { Change, Configuration } from './plan.ts';
+import type { Configuration, MemberSwap } from './plan.ts';
 
 /** Host, quorum port and election port. */
 const AT = /^(\[.+\]|[^:\s,;]+):\d{1,5}:\d{1,5}$/;
@@ -94,7 +94,7 @@ export function isByHand({ version }: Configuration): boolean {
 }
 
 /** Returns the membership change that the form describes; null while a required field is missing or invalid. */
-export function changeOf(search: EnsembleSearch, configuration: Configuration): Change | null {
+export function changeOf(search: EnsembleSearch, configuration: Configuration): MemberSwap | null {
   const { change, server: at = '', client = '' } = search;
   const { servers } = configuration;
   const old = change === 'add' || search.old === undefined ? null : Number(search.old);

@@ -12,7 +12,7 @@ import { useMembersTexts } from './en.ts';
 import { HandSteps } from './hand-steps.tsx';
 import { memberStates } from './member-states.ts';
 import css from './members.module.css';
-import { type Change, type Configuration, votersAfter } from './plan.ts';
+import { type Configuration, type MemberSwap, votersAfter } from './plan.ts';
 import { Steps } from './steps.tsx';
 
 const READ_EVERY_MS = 4_000;
@@ -96,7 +96,7 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
 
 interface EvenVotersProps {
   readonly configuration: Configuration;
-  readonly change: Change;
+  readonly change: MemberSwap;
 }
 
 /** Warns if a change leads to an even number of voters. */

@@ -8,11 +8,11 @@ import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { useMembersTexts } from './en.ts';
 import { Margins } from './margins.tsx';
 import css from './members.module.css';
-import type { Change } from './plan.ts';
+import type { MemberSwap } from './plan.ts';
 import { Restarts, type RestartsProps } from './restarts.tsx';
 
 interface HandStepsProps extends Omit<RestartsProps, 'addresses' | 'extraVoter'> {
-  readonly change: Change;
+  readonly change: MemberSwap;
 }
 
 /** Shows the steps that the server plans for a membership change when `reconfigEnabled` is off. */
@@ -68,7 +68,7 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
   );
 }
 
-function queryOf({ old, next }: Change): MembershipQuery {
+function queryOf({ old, next }: MemberSwap): MembershipQuery {
   if (next === null) return { id: `${old}` };
   return { id: `${next.id}`, at: next.at, ...(old === null ? {} : { replaces: 'true' }) };
 }

@@ -20,7 +20,7 @@ export interface Configuration {
 }
 
 /** The wanted change: `old` leaves, `next` joins. */
-export interface Change {
+export interface MemberSwap {
   readonly old: number | null;
   readonly next: Omit<Server, 'isVoter'> | null;
 }
@@ -61,7 +61,7 @@ export function votersOf(servers: readonly Server[]): number[] {
 }
 
 /** Returns the ids of the voters after a change. A server that replaces an observer does not get a vote. */
-export function votersAfter(servers: readonly Server[], { old, next }: Change): number[] {
+export function votersAfter(servers: readonly Server[], { old, next }: MemberSwap): number[] {
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
   const rest = votersOf(servers).filter((id) => id !== old && id !== next?.id);
@@ -79,7 +79,7 @@ export function votersAfter(servers: readonly Server[], { old, next }: Change): 
  */
 export function planOf(
   { servers }: Configuration,
-  { old, next }: Change,
+  { old, next }: MemberSwap,
   inSync: ReadonlySet<number>,
 ): Step[] {
   const now = votersOf(servers);

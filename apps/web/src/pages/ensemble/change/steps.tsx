@@ -6,12 +6,12 @@ import { useMembersTexts } from './en.ts';
 import { Outlook } from './margins.tsx';
 import type { MemberStates } from './member-states.ts';
 import css from './members.module.css';
-import { type Change, lineOf, planOf, type Step } from './plan.ts';
+import { lineOf, type MemberSwap, planOf, type Step } from './plan.ts';
 import { StepDialog } from './step-dialog.tsx';
 
 interface StepsProps {
   readonly states: MemberStates;
-  readonly change: Change;
+  readonly change: MemberSwap;
 }
 
 /** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
@@ -82,7 +82,7 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
 }
 
 /** Returns the zoo.cfg lines for a new server: all current members, plus the server itself as an observer. */
-function startLines({ configuration }: MemberStates, { next }: Change): string[] {
+function startLines({ configuration }: MemberStates, { next }: MemberSwap): string[] {
   const own = next === null ? [] : [{ ...next, isVoter: false }];
   return [...configuration.servers, ...own].map(lineOf).concat('reconfigEnabled=true');
 }
