@@ -13,7 +13,7 @@ import { type RuleSetting, sendsAlerts } from '../engine/checks.ts';
 import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
 import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
-import { Channel } from './channel.ts';
+import { AlertChannel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { type AlertNews, Notifier } from './notifier.ts';
@@ -60,7 +60,7 @@ export class AlertService implements Alerts {
   readonly #file: AlertsFile;
   readonly #endSteps: () => void;
   readonly #notifier: Notifier;
-  readonly #channels: readonly Channel[];
+  readonly #channels: readonly AlertChannel[];
   readonly #listeners = new Set<(alert: AlertView) => void>();
   readonly #timers: readonly ReturnType<typeof setInterval>[];
   /** Newest first. */
@@ -72,7 +72,7 @@ export class AlertService implements Alerts {
     this.#file = file;
     this.#notifier = new Notifier(stored.firing);
     this.#endSteps = health.onStep((results, view) => this.#announce(this.#notifier.step(results, view)));
-    this.#channels = (declared?.to ?? []).map((destination) => new Channel(destination));
+    this.#channels = (declared?.to ?? []).map((destination) => new AlertChannel(destination));
     for (const [to, channel] of this.#channels.entries())
       channel.onDropped = (subjects) => this.#sumUp(subjects, to);
     this.#messages = stored.messages;
@@ -177,7 +177,7 @@ export class AlertService implements Alerts {
   }
 
   /** Takes the evidence and the fix from the present finding, so that a late message has no outdated advice. */
-  #messageFor({ destination }: Channel, alert: AlertView): unknown {
+  #messageFor({ destination }: AlertChannel, alert: AlertView): unknown {
     const findings = this.#notifier.findingsOf(alert);
     return messageFor(destination, alert, this.#sender, this.#deps.wallMs(), findings);
   }

@@ -41,7 +41,7 @@ interface Message {
  * Sends messages to one destination. Those with the same subject keep their order, so that the end of an alert never
  * arrives before its start. A message that waits for its next attempt does not hold back other subjects.
  */
-export class Channel {
+export class AlertChannel {
   readonly destination: DeclaredDestination;
   readonly #rate: SendRate;
   readonly #attemptsAfterMs: readonly number[];

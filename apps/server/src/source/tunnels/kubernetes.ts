@@ -8,7 +8,7 @@ import { Kubectl } from './kubectl.ts';
 import type { Link, Transport, TunnelAttempt } from './managed-tunnel.ts';
 import { PortForward } from './port-forward.ts';
 import { sleep } from './program.ts';
-import type { Channel } from './tunnel-stream.ts';
+import type { TunnelChannel } from './tunnel-stream.ts';
 import { Workload } from './workload.ts';
 
 /** The time between two starts of a forward that carries nothing grows in such steps, up to the second value, ms. */
@@ -111,7 +111,7 @@ class Forwards {
     this.#attempt = attempt;
   }
 
-  async connect(server: Endpoint, signal: AbortSignal): Promise<Channel> {
+  async connect(server: Endpoint, signal: AbortSignal): Promise<TunnelChannel> {
     const forward = await this.to(server);
     const channel = await forward.connect(signal);
     const key = formatEndpoint(server);

@@ -8,7 +8,7 @@ import {
   type TunnelFailure,
   tunnelFailure,
 } from './faults.ts';
-import { type Channel, LOOPBACK, TunnelStream } from './tunnel-stream.ts';
+import { LOOPBACK, type TunnelChannel, TunnelStream } from './tunnel-stream.ts';
 
 /** The programs of a tunnel end this long after its last connection, ms. */
 const IDLE_MS = 15_000;
@@ -36,7 +36,7 @@ export interface TunnelAttempt {
 export interface Link {
   /** The servers behind it, if it can list them. */
   readonly servers?: readonly Endpoint[];
-  connect(server: Endpoint, signal: AbortSignal): Promise<Channel>;
+  connect(server: Endpoint, signal: AbortSignal): Promise<TunnelChannel>;
 }
 
 /** The part of a tunnel that differs between `ssh` and `kubectl`. */

@@ -4,7 +4,7 @@ import { type CommandOptions, kubeLogins } from './kube-logins.ts';
 import type { Kubectl } from './kubectl.ts';
 import { Program, sleep } from './program.ts';
 import { kubectlFailure, PLUGIN_FAILED } from './run-kubectl.ts';
-import { type Channel, established, LOOPBACK } from './tunnel-stream.ts';
+import { established, LOOPBACK, type TunnelChannel } from './tunnel-stream.ts';
 
 /** A start that takes longer raises doubt about the cluster, and then is given up, ms. */
 const [SLOW_START_MS, START_MS] = [3_000, 30_000];
@@ -94,7 +94,7 @@ export class PortForward {
     return this.#isRetired || this.#program.hasEnded;
   }
 
-  async connect(signal: AbortSignal): Promise<Channel> {
+  async connect(signal: AbortSignal): Promise<TunnelChannel> {
     const local = { host: LOOPBACK, port: this.#localPort };
     const connection = await established(dial(local), signal).catch(async () => {
       // The refusal of the local port must not pass for that of the server.

@@ -5,7 +5,7 @@ import { type Dialled, RelayedSocket, socketOf } from '@vivarium/client';
 export const LOOPBACK = '127.0.0.1';
 
 /** An established connection to the local port of `ssh` or `kubectl`. */
-export interface Channel {
+export interface TunnelChannel {
   readonly connection: Dialled;
   readonly onWrite?: (bytes: number) => void;
   readonly onData?: () => void;
@@ -16,9 +16,9 @@ export interface Channel {
 /** A connection to a server that may first have to wait for its tunnel. Emits `connect` like a socket. */
 export class TunnelStream extends RelayedSocket {
   readonly #abort = new AbortController();
-  #channel: Channel | null = null;
+  #channel: TunnelChannel | null = null;
 
-  constructor(open: (signal: AbortSignal) => Promise<Channel>) {
+  constructor(open: (signal: AbortSignal) => Promise<TunnelChannel>) {
     super();
     open(this.#abort.signal).then(
       (channel) => this.#relay(channel),
@@ -54,7 +54,7 @@ export class TunnelStream extends RelayedSocket {
     done(error);
   }
 
-  #relay(channel: Channel): void {
+  #relay(channel: TunnelChannel): void {
     const { connection, onData, explainClose } = channel;
     // An error of the local connection says nothing about the server.
     connection.on('error', () => undefined);

@@ -2,7 +2,7 @@ import type { DestinationKind } from '@vivarium/config';
 import type { AlertDelivery } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Channel } from '../../../src/health/alerts/channel.ts';
+import { AlertChannel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';
 import { Receiver } from './receiver.ts';
 
@@ -19,7 +19,7 @@ const SILENT = {
 } as const;
 
 let receiver: Receiver;
-const channels: Channel[] = [];
+const channels: AlertChannel[] = [];
 beforeEach(async () => {
   receiver = await Receiver.start();
 });
@@ -28,15 +28,15 @@ afterEach(async () => {
   await receiver.close();
 });
 
-function channelTo(url: string, kind: DestinationKind = 'webhook', attempts = [0, 5, 5]): Channel {
-  const channel = new Channel({ kind, url: { text: url }, place: 'alerts.to[0]' }, attempts);
+function channelTo(url: string, kind: DestinationKind = 'webhook', attempts = [0, 5, 5]): AlertChannel {
+  const channel = new AlertChannel({ kind, url: { text: url }, place: 'alerts.to[0]' }, attempts);
   channels.push(channel);
   return channel;
 }
 
 /** Posts a message and resolves with its final state. */
 function post(
-  channel: Channel,
+  channel: AlertChannel,
   body: unknown,
   subject = 'no-leader',
 ): Promise<Pick<AlertDelivery, 'state' | 'cause'>> {

@@ -1,7 +1,7 @@
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertDelivery, AlertView } from '@vivarium/contract';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Channel } from '../../../src/health/alerts/channel.ts';
+import { AlertChannel } from '../../../src/health/alerts/channel.ts';
 import { messageFor, testMessageFor } from '../../../src/health/alerts/message-forms.ts';
 import { SendRate } from '../../../src/health/alerts/send-rate.ts';
 import { Scene, staged } from '../scene.ts';
@@ -13,7 +13,7 @@ const BOTS = { dingtalk, feishu, lark: feishu, wecom };
 type Chat = keyof typeof BOTS;
 
 let receiver: Receiver;
-const channels: Channel[] = [];
+const channels: AlertChannel[] = [];
 beforeEach(async () => {
   receiver = await Receiver.start();
   vi.stubEnv('BOT_SECRET', SECRET);
@@ -24,8 +24,8 @@ afterEach(async () => {
   vi.unstubAllEnvs();
 });
 
-function channelTo(destination: DeclaredDestination): Channel {
-  channels.push(new Channel(destination, [0, 5]));
+function channelTo(destination: DeclaredDestination): AlertChannel {
+  channels.push(new AlertChannel(destination, [0, 5]));
   return channels.at(-1)!;
 }
 
@@ -38,7 +38,7 @@ function open(kind: Chat, more: Partial<DeclaredDestination> = {}, token = TOKEN
   return { shown: bot.shown, destination, channel: channelTo(destination) };
 }
 
-const post = (channel: Channel, body: unknown, subject = 'a') =>
+const post = (channel: AlertChannel, body: unknown, subject = 'a') =>
   new Promise<Omit<AlertDelivery, 'to'>>((resolve) =>
     channel.post(
       () => body,
