@@ -66,7 +66,7 @@ export interface Lane {
   readonly clientCount: number | null;
 }
 
-export interface Chart {
+export interface FailoverChartData {
   readonly lanes: readonly Lane[];
   readonly writes: readonly ChartBand<WriteState>[];
   readonly writeState: WriteState;
@@ -81,7 +81,7 @@ export interface ChartInput {
 }
 
 /** Returns the lanes of a recorded election, with the states at `tMs`. */
-export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY): Chart {
+export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY): FailoverChartData {
   const { ensemble, view, axis, showsPhases } = input;
   if (view === undefined) return { lanes: [], writes: [], writeState: 'unknown', live: null };
   const placed = <State>(changes: readonly LaneChange<State>[]): ChartBand<State>[] =>
@@ -125,7 +125,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
  * Returns the lanes of the present members in the last minutes.
  * @param lostAtMs since when the page has had no news; null while it is connected
  */
-export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): Chart {
+export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: number | null): FailoverChartData {
   const drawn = lanesUntil(ensemble, nowMs, lostAtMs);
   const former = formerLanes(ensemble.standing, nowMs);
   const all = { ...drawn, members: [...drawn.members, ...former] };

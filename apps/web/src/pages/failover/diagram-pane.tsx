@@ -11,7 +11,7 @@ import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { type Chart, type Lane, recordedChart } from './chart.ts';
+import { type FailoverChartData, type Lane, recordedChart } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import type { Step } from './explanation.ts';
 import css from './failover.module.css';
@@ -30,7 +30,7 @@ interface DiagramPaneProps {
   readonly view: FailoverView | undefined;
   /** An election to draw below, for comparison. */
   readonly other: FailoverView | undefined;
-  readonly chart: Chart;
+  readonly chart: FailoverChartData;
   readonly axis: TimeAxis;
   readonly steps: readonly Step[];
 

@@ -7,7 +7,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import type { Chart, ChartBand, Lane } from './chart.ts';
+import type { ChartBand, FailoverChartData, Lane } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 import { Absences, Bands, ClientBars, OutageLengths, type Ruler } from './track.tsx';
@@ -18,7 +18,7 @@ const SCALE_MIN = 8;
 const WRITE_ICONS = { writable: PenLine, blocked: Ban, unknown: CircleHelp };
 
 interface LanesProps {
-  readonly chart: Chart;
+  readonly chart: FailoverChartData;
   readonly label: string;
 
   /** Returns the cells to the right of a member's lane. */

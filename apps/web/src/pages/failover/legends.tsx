@@ -1,6 +1,6 @@
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ROLES } from '../../shared/member/appearance.ts';
-import type { Chart } from './chart.ts';
+import type { FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import lanesCss from './lanes.module.css';
@@ -40,7 +40,7 @@ export function MessageLegend() {
 }
 
 /** Legend for the clients, and for the faults in view, which are often too short to carry their labels. */
-export function LaneLegend({ chart: { lanes } }: { readonly chart: Chart }) {
+export function LaneLegend({ chart: { lanes } }: { readonly chart: FailoverChartData }) {
   const t = useTranslate();
   const ft = useFailoverTexts();
   const states = new Set(lanes.flatMap(({ bands }) => bands.map(({ state }) => state)));

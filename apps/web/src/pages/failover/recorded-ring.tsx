@@ -3,13 +3,13 @@ import { ledSince } from '@vivarium/timeline';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { pairsOf } from '../../shared/member/appearance.ts';
 import { type DrawnMember, RingScene } from '../../shared/ring/ring-scene.tsx';
-import type { Chart } from './chart.ts';
+import type { FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import { candidateAt } from './votes.ts';
 
 interface RecordedRingProps {
   readonly view: FailoverView;
-  readonly chart: Chart;
+  readonly chart: FailoverChartData;
   /** Position of the replay; infinite for the end of the election. */
   readonly tMs: number;
 }

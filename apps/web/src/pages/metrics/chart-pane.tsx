@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import { type PointerEvent, useMemo } from 'react';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
-import type { Chart, Line } from './charts.ts';
+import type { Line, MetricChartData } from './charts.ts';
 import { type Area, SCALE_PX, stepScale, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import { GrowthNote } from './growth-note.tsx';
@@ -23,7 +23,7 @@ const FOOT_PX = 8;
 const STANDS_OUT = 3;
 
 export interface ChartPaneProps {
-  readonly chart: Chart;
+  readonly chart: MetricChartData;
   readonly page: SeriesPage;
   readonly window: TimeWindow;
   readonly marks: readonly Mark[];

@@ -13,7 +13,7 @@ export interface Line {
   readonly answered: Values;
 }
 
-export interface Chart {
+export interface MetricChartData {
   readonly kind: ChartKind;
   readonly lines: readonly Line[];
   readonly limit: number | null;
@@ -24,7 +24,7 @@ export function chartsOf(
   page: SeriesPage,
   isJoined: boolean,
   thresholds: Readonly<Record<string, number | undefined>> = {},
-): readonly Chart[] {
+): readonly MetricChartData[] {
   const recorded = CHARTS.filter(({ name }) =>
     page.members.some(({ averages }) => averages[name] !== undefined),
   );

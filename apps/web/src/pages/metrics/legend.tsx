@@ -1,14 +1,14 @@
 import type { MemberSeries } from '@vivarium/contract';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { diagramNames } from '../../shared/short-names.ts';
-import type { Chart, Line } from './charts.ts';
+import type { Line, MetricChartData } from './charts.ts';
 import { useMetricsTexts } from './en.ts';
 import css from './metrics.module.css';
 import { strokeOf } from './plot.tsx';
 import { valueText } from './value-text.ts';
 
 interface LegendProps {
-  readonly chart: Chart;
+  readonly chart: MetricChartData;
   readonly members: readonly MemberSeries[];
   readonly step: number;
   readonly leader: number | null;

@@ -1,6 +1,6 @@
 import { memo, type SVGAttributes } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import type { Chart, Line } from './charts.ts';
+import type { Line, MetricChartData } from './charts.ts';
 import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
@@ -9,7 +9,7 @@ import type { Scale } from './scale.ts';
 import { tickText } from './value-text.ts';
 
 export interface PlotProps {
-  readonly chart: Chart;
+  readonly chart: MetricChartData;
   readonly scale: Scale;
   readonly area: Area;
   readonly marks: readonly Mark[];

@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import type { Chart, Values } from './charts.ts';
+import type { MetricChartData, Values } from './charts.ts';
 
 export interface Scale {
   readonly low: number;
@@ -19,7 +19,7 @@ const STEPS = 2;
 const KIB = 1_024;
 
 /** Returns a y-axis scale that covers all values of a chart, with about three ticks. */
-export function scaleOf({ kind, lines, limit }: Chart): Scale {
+export function scaleOf({ kind, lines, limit }: MetricChartData): Scale {
   const values = lines.flatMap((line) => known(line.values));
   const high = Math.max(0, ...values);
   // Sizes are shown in KiB, MiB and so on, so pick ticks that are round in that unit.

@@ -1,6 +1,11 @@
 import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { type Chart, type ChartInput, liveChart, recordedChart } from '../../../src/pages/failover/chart.ts';
+import {
+  type ChartInput,
+  type FailoverChartData,
+  liveChart,
+  recordedChart,
+} from '../../../src/pages/failover/chart.ts';
 import { en } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { timeAxis } from '../../../src/pages/failover/time-axis.ts';
@@ -22,7 +27,7 @@ const inputOf = (shown: FailoverView, showsPhases = false): ChartInput => ({
   axis: timeAxis([shown], showsPhases, 0),
   showsPhases,
 });
-const statesOf = ({ lanes, writes }: Chart): string[] =>
+const statesOf = ({ lanes, writes }: FailoverChartData): string[] =>
   [...lanes.map(({ bands }) => bands), writes].map((bands) => bands.map(({ state }) => state).join(' '));
 
 describe('the lanes of an election', () => {
