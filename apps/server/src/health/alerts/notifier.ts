@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { LifeCycle } from '../../base/life-cycle.ts';
-import { type Check, type RuleResult, sendsAlerts } from '../engine/checks.ts';
+import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
 import { isOutOfSight } from '../engine/out-of-sight.ts';
 import { alertOf } from '../rule-settings.ts';
@@ -116,7 +116,7 @@ export class Notifier {
   }
 
   /** Passes a failed check to the life cycle of its alert. Returns nothing if it may send no message. */
-  #note(result: RuleResult, check: Check, nowMs: number): AlertDraft[] {
+  #note(result: RuleResult, check: HealthCheck, nowMs: number): AlertDraft[] {
     const { id, about, found, units, phase } = check;
     const finding = this.#findings.find((each) => each.id === id);
     const level = finding?.level ?? found.level ?? result.rule.level;

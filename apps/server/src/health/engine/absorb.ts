@@ -1,12 +1,12 @@
 import { grouped } from '@vivarium/base';
 import type { Finding, FindingSubject } from '@vivarium/contract';
 import { APPLICATIONS, EXPLANATIONS, type Explanation, type Scope } from './causes.ts';
-import { type Check, isFiring } from './checks.ts';
+import { type HealthCheck, isFiring } from './checks.ts';
 import { isWorse, worstFirst } from './levels.ts';
 import { sayCommon } from './say.ts';
 
 /** A check with the finding that it is, or will be once it fires. */
-export type CheckWithFinding = Check & { readonly finding: Finding };
+export type CheckWithFinding = HealthCheck & { readonly finding: Finding };
 
 interface Link {
   readonly cause: CheckWithFinding;

@@ -34,7 +34,7 @@ export function sendsAlerts({ alertAfterMs, alertsAdvice }: RuleSetting, level: 
 }
 
 /** A failed check of one subject, or of a group of units. Once it fires, it is a finding. */
-export interface Check extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
+export interface HealthCheck extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
   readonly id: string;
   /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
   readonly about: string | null;
@@ -51,9 +51,9 @@ export interface Check extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs
 }
 
 export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUnused'> {
-  readonly checks: readonly Check[];
+  readonly checks: readonly HealthCheck[];
   /** The findings that a reading has refuted. They are kept only in a check-up. */
-  readonly ended: readonly Check[];
+  readonly ended: readonly HealthCheck[];
   readonly gaps: readonly Gap[];
   /** Whether it has had all its facts, and no pending gap has lasted since. Never set in a check-up. */
   readonly isSettled?: boolean;
@@ -72,8 +72,8 @@ type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 interface Track {
   readonly setting: RuleSetting;
   readonly cycle: LifeCycle<UnitCheck>;
-  readonly ended: Map<string, Check>;
-  checks: readonly Check[];
+  readonly ended: Map<string, HealthCheck>;
+  checks: readonly HealthCheck[];
   /** The course of its pending gaps; null until it has once had none. */
   waits: LifeCycle<Gap> | null;
 }
@@ -171,7 +171,7 @@ export class Checks {
   }
 }
 
-export const isFiring = ({ phase }: Pick<Check, 'phase'>): boolean => phase === 'firing';
+export const isFiring = ({ phase }: Pick<HealthCheck, 'phase'>): boolean => phase === 'firing';
 
 const awaited = (gap: Gap): Gap => (COMING.includes(gap.code) ? { ...gap, isPending: true } : gap);
 
@@ -216,7 +216,11 @@ function lacksWitness({ value: { witness }, phase }: Course<UnitCheck>, latest: 
 }
 
 /** Describes the firing units of a group that are not muted; failing that the muted ones, or else the pending ones. */
-function checkOf(known: Pick<Check, 'id' | 'about' | 'times'>, courses: Group, muteOf: MuteOfUnit): Check {
+function checkOf(
+  known: Pick<HealthCheck, 'id' | 'about' | 'times'>,
+  courses: Group,
+  muteOf: MuteOfUnit,
+): HealthCheck {
   const firing = courses.filter(isFiring);
   const byMute = grouped(firing, ({ value: { unit } }) =>
     unit === undefined ? null : muteOf(known.id, unit),

@@ -11,7 +11,7 @@ import type {
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
 import { blockedAsOne } from './blocked-gaps.ts';
-import { type Check, isFiring, type RuleResult } from './checks.ts';
+import { type HealthCheck, isFiring, type RuleResult } from './checks.ts';
 import type { Gap } from './collector.ts';
 import { worstFirst } from './levels.ts';
 import { explainerOf } from './outage-gaps.ts';
@@ -122,14 +122,18 @@ function hasCause(findings: readonly Finding[], outages: readonly string[]): boo
   );
 }
 
-function withFinding(rule: Rule, check: Check, muteOf: MuteOf): CheckWithFinding & Pick<Finding, 'level'> {
+function withFinding(
+  rule: Rule,
+  check: HealthCheck,
+  muteOf: MuteOf,
+): CheckWithFinding & Pick<Finding, 'level'> {
   const finding = findingOf(rule, check);
   // Looking a mute up can end it, which a mere suspicion must not do.
   const mute = isFiring(check) ? muteOf(check.id, finding.level, check.units) : null;
   return { ...check, finding: { ...finding, mute }, level: finding.level };
 }
 
-export function findingOf(rule: Rule, check: Check): Finding {
+export function findingOf(rule: Rule, check: HealthCheck): Finding {
   const { id, found, sinceMs, units, partialMutes, isUnconfirmed } = check;
   const { subject, words, level = rule.level } = found;
   const part = (name: keyof Wording): LocalText => ({ en: words.en[name], zh: words.zh[name] });

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthVerdict, HealthView } from '@vivarium/contract';
 import { absorbSymptoms } from '../engine/absorb.ts';
-import { type Check, isFiring, type RuleResult } from '../engine/checks.ts';
+import { type HealthCheck, isFiring, type RuleResult } from '../engine/checks.ts';
 import type { HealthEngine } from '../engine/engine.ts';
 import { findingOf, verdictOf } from '../engine/health-view.ts';
 import { worstFirst } from '../engine/levels.ts';
@@ -56,11 +56,11 @@ export async function checkUp(
 }
 
 /** A rolling restart stops each member once, but the ensemble can lose its leader twice. */
-const keepsReturning = ({ found, times }: Check): boolean =>
+const keepsReturning = ({ found, times }: HealthCheck): boolean =>
   times >= (found.subject.kind === 'ensemble' ? 3 : 2);
 
 /** Whether a finding goes on as another, because it is about more or fewer members than before. */
-function isContinuedBy({ found: before }: Check, open: Check): boolean {
+function isContinuedBy({ found: before }: HealthCheck, open: HealthCheck): boolean {
   const { subject, key } = open.found;
   const kinds = [before.subject.kind, subject.kind];
   const names = subject.name.split(',');
