@@ -25,7 +25,7 @@ const RESULTS_KEPT = 4;
 const LINE_FEED = 10;
 
 /** A child; `stat` is null if its ACL denies reading it. */
-export interface Child {
+export interface ListingEntry {
   readonly name: string;
   readonly stat: Stat | null;
   /** The value or its beginning, unless it stays in the replica. As Latin-1 text, it takes a fraction of the memory. */
@@ -36,14 +36,14 @@ export interface ListingParts {
   readonly path: string;
   readonly parent: Stat;
   /** In the order of `compareNames`. */
-  readonly children: readonly Child[];
+  readonly children: readonly ListingEntry[];
   readonly readAtMs: number;
   /** Returns the value of a child that has no `value`; null if it is unknown. It need not apply masks. */
   readonly dataOf: (name: string) => Uint8Array | null;
   readonly hides: Hides;
 }
 
-type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly Child[] };
+type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };
 
 /** All children of a znode at one time. Filters, sorts and selects them. */
 export class Listing {
@@ -63,11 +63,11 @@ export class Listing {
     return this.#parts.parent;
   }
 
-  get children(): readonly Child[] {
+  get children(): readonly ListingEntry[] {
     return this.#parts.children;
   }
 
-  child(name: string): Child | undefined {
+  child(name: string): ListingEntry | undefined {
     const found = this.children[placeOf(this.children, name)];
     return found?.name === name ? found : undefined;
   }
@@ -75,7 +75,7 @@ export class Listing {
   /** Returns a later listing, without the children in `dropped`, and with those in `read`, which are sorted by name. */
   updated(
     dropped: ReadonlySet<string>,
-    read: readonly Child[],
+    read: readonly ListingEntry[],
     now: Pick<ListingParts, 'parent' | 'readAtMs'>,
   ): Listing {
     const kept = this.children.filter(({ name }) => !dropped.has(name));
@@ -102,7 +102,7 @@ export class Listing {
   }
 
   /** Returns the selected children in the order of an export, which is by UTF-16 code units. */
-  async selected({ names, all, except }: Omit<ChildSelection, 'listing'>): Promise<Child[]> {
+  async selected({ names, all, except }: Omit<ChildSelection, 'listing'>): Promise<ListingEntry[]> {
     const [named, left] = [new Set(names), new Set(except)];
     const matches = all === undefined ? [] : (await this.#result(all, 'name', false)).found;
     for (const { name, stat } of matches)
@@ -135,14 +135,14 @@ export class Listing {
     const counts = { ephemeral: 0, unreadable: 0, bytes: 0, undated: 0, unsearched: 0 };
     const fits = containsOrFits(text);
     const { matches } = nameMatcher(text);
-    const hasText = (child: Child): boolean => {
+    const hasText = (child: ListingEntry): boolean => {
       if (text === '' || matches(child.name)) return true;
       const value = this.#value(child);
       if (value !== null && fits((isUtf8(value) ? null : gbkTextOf(value)) ?? value.toString())) return true;
       if (value === null || value.length < (child.stat?.dataLength ?? 0)) counts.unsearched += 1;
       return false;
     };
-    const found: Child[] = [];
+    const found: ListingEntry[] = [];
     await inSlices(this.#parts.children, (child) => {
       const { stat } = child;
       if (stat === null && (childless ?? days ?? kind) !== undefined) return;
@@ -165,10 +165,14 @@ export class Listing {
   }
 
   /** Unknown keys come last in both directions. Equal keys stay sorted by name. */
-  async #sort(found: readonly Child[], sort: ChildColumn, isDescending: boolean): Promise<readonly Child[]> {
+  async #sort(
+    found: readonly ListingEntry[],
+    sort: ChildColumn,
+    isDescending: boolean,
+  ): Promise<readonly ListingEntry[]> {
     if (sort === 'name') return isDescending ? found.toReversed() : found;
-    const known: { child: Child; key: string | number | bigint }[] = [];
-    const unknown: Child[] = [];
+    const known: { child: ListingEntry; key: string | number | bigint }[] = [];
+    const unknown: ListingEntry[] = [];
     await inSlices(found, (child) => {
       const key = this.#key(child, sort);
       if (key === null) unknown.push(child);
@@ -179,7 +183,7 @@ export class Listing {
     return known.map(({ child }) => child).concat(unknown);
   }
 
-  #key(child: Child, sort: Exclude<ChildColumn, 'name'>): string | number | bigint | null {
+  #key(child: ListingEntry, sort: Exclude<ChildColumn, 'name'>): string | number | bigint | null {
     const { stat } = child;
     if (stat === null) return null;
     switch (sort) {
@@ -202,7 +206,7 @@ export class Listing {
   }
 
   /** The only access to values, so that a masked one affects neither rows nor matches nor order. */
-  #value({ name, stat, value }: Child): Buffer | null {
+  #value({ name, stat, value }: ListingEntry): Buffer | null {
     if (stat === null || this.#isMasked(name)) return null;
     if (value !== undefined) return Buffer.from(value, 'latin1');
     const data = stat.dataLength === 0 ? NO_DATA : this.#parts.dataOf(name);
@@ -213,7 +217,7 @@ export class Listing {
     return this.#parts.hides(joinPath(this.path, name));
   }
 
-  #row(child: Child, value: Buffer | null): ListingRow {
+  #row(child: ListingEntry, value: Buffer | null): ListingRow {
     const { name, stat } = child;
     if (stat === null) return { name, text: null, facts: null };
     const { fromMs, toMs } = this.#times.of(stat);
@@ -238,17 +242,20 @@ export class Listing {
 const NO_DATA = new Uint8Array(0);
 
 /** Returns the index of a name among sorted children, or that at which it would be inserted. */
-function placeOf(children: readonly Child[], name: string): number {
+function placeOf(children: readonly ListingEntry[], name: string): number {
   let [low, high] = [0, children.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (compareNames((children[middle] as Child).name, name) < 0) low = middle + 1;
+    if (compareNames((children[middle] as ListingEntry).name, name) < 0) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-function addedTo(before: readonly Child[], now: readonly Child[]): Pick<ListingRows, 'added' | 'unmoved'> {
+function addedTo(
+  before: readonly ListingEntry[],
+  now: readonly ListingEntry[],
+): Pick<ListingRows, 'added' | 'unmoved'> {
   const moved = before.findIndex(({ name }, at) => name !== now[at]?.name);
   if (moved < 0 && before.length === now.length) return {};
   const known = new Set(before.map(({ name }) => name));

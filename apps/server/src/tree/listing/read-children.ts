@@ -1,7 +1,7 @@
 import { type Visit, walk } from '@vivarium/client';
 import { joinPath, sortByName } from '@vivarium/jute';
 import { type DataRead, orNull, type TreeReader, valueBytes } from '../tree-reader.ts';
-import { type Child, SHOWN_BYTES } from './listing.ts';
+import { type ListingEntry, SHOWN_BYTES } from './listing.ts';
 
 /** The values of up to this many children are read together, up to `ROUND_BYTES` at a time. */
 export const FEW_CHILDREN = 128;
@@ -18,7 +18,7 @@ interface ReadOptions {
   readonly onProgress?: (done: number, keptBytes: number) => void;
 }
 
-export const keptBytesOf = (children: readonly Child[]): number =>
+export const keptBytesOf = (children: readonly ListingEntry[]): number =>
   children.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
 
 /** Reads the named children of `path` with their values, and returns those that exist, sorted by name. */
@@ -27,7 +27,7 @@ export async function readChildren(
   path: string,
   names: string[],
   { keptBytes = 0, knownBytes, onProgress }: ReadOptions,
-): Promise<Child[]> {
+): Promise<ListingEntry[]> {
   if (names.length === 0) return [];
   // The walk starts at the parent, which has no name here, so that it samples the size of the children's values.
   const visit: Visit<[name: string, read: DataRead | 'NOAUTH'] | null> = async (name) => {
@@ -35,7 +35,7 @@ export async function readChildren(
     const read = await tree.data(joinPath(path, name));
     return read === 'NONODE' ? null : { found: [name, read], next: [], bytes: orNull(read)?.data?.length };
   };
-  const children: Child[] = [];
+  const children: ListingEntry[] = [];
   const sizeOf = async (name: string): Promise<number> =>
     knownBytes?.(name) ?? valueBytes(tree, joinPath(path, name));
   // A walk that samples sizes begins with short rounds. With all sizes known, small values need only one.
