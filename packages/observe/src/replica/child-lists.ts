@@ -22,7 +22,7 @@ const LISTS_MAX = 8;
 const WORTH_KEEPING = 500;
 
 /** Sorts the children of znodes and returns them in pages. Long sorted lists are cached for the following pages. */
-export class ChildLists {
+export class SortedChildren {
   private readonly lists = new Map<string, NameList>();
 
   page(

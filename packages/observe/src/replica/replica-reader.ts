@@ -10,7 +10,7 @@ import {
   ttlMsOf,
 } from '@vivarium/engine';
 import { type Acl, ErrorCode, Perms, type SessionId, type Stat, sortByName } from '@vivarium/jute';
-import { ChildLists, type ChildrenAsked } from './child-lists.ts';
+import { type ChildrenAsked, SortedChildren } from './child-lists.ts';
 import { type ReplicaSession, sessionsOf } from './replica-sessions.ts';
 import { look, type WalkedNode, walkTree } from './replica-walk.ts';
 import { isOnOpenWay, isReadable, Sight } from './sight.ts';
@@ -81,7 +81,7 @@ interface Tally {
 export class ReplicaReader {
   private readonly replica: TreeReplica;
   private readonly ids: () => readonly AuthId[];
-  private readonly lists = new ChildLists();
+  private readonly lists = new SortedChildren();
 
   constructor(replica: TreeReplica, ids: () => readonly AuthId[]) {
     this.replica = replica;
