@@ -11,7 +11,7 @@ import type { StoredBackup } from '../store/backup-store.ts';
 import { covers, type Span } from '../store/spans.ts';
 import { countsOf, hasShrunk } from '../verify/tree-changes.ts';
 import { Recording } from './from-history.ts';
-import { accepted, type Choice, type RestorePoint } from './restore-point.ts';
+import { accepted, type RestorePoint, type RestoreTarget } from './restore-point.ts';
 import { unreadWithin } from './unread-znodes.ts';
 
 /** The margin counts at most this much of the time before a place's last backup, so that pins do not use up epochs. */
@@ -35,7 +35,7 @@ export async function fromBackup(
   manifest: Manifest,
   snapshot: string,
   shown: string,
-  choice: Choice,
+  choice: RestoreTarget,
 ): Promise<BackupPoint> {
   const { signal } = choice;
   const { atMs, isExact, source, ensemble, server } = manifest;
@@ -76,7 +76,7 @@ export async function fromTransactions(
   span: Span,
   folder: string,
   shown: string,
-  choice: Choice,
+  choice: RestoreTarget,
 ): Promise<BackupPoint> {
   const from = `the backup ${shown} and the transactions after it`;
   const recording = new Recording(from, historyFilesAmong(folder, await readdir(folder)));
@@ -85,7 +85,7 @@ export async function fromTransactions(
 }
 
 /** Returns a loss if the transactions after a backup have deleted most of its tree. @throws StartError */
-export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice: Choice): string[] {
+export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice: RestoreTarget): string[] {
   const [had, has] = countsBeside(backup, point);
   if (!hasShrunk(had, has)) return [];
   const shrunk = `The transactions after the backup ${backup.manifest.id} leave ${count(has)} of its ${count(had)} znodes.`;
@@ -99,7 +99,7 @@ export function shrinkageSince(backup: StoredBackup, point: BackupPoint, choice:
  * the clock was ahead, the backups of an emptied ensemble count as older, and get no mark.
  * @throws StartError
  */
-export function lossBeside(later: StoredBackup, point: BackupPoint, choice: Choice): string[] {
+export function lossBeside(later: StoredBackup, point: BackupPoint, choice: RestoreTarget): string[] {
   const { id, ensemble, origins = [] } = later.manifest;
   const { tree } = point.state;
   const root = ensemble.chroot || '/';

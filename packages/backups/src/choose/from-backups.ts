@@ -19,11 +19,11 @@ import {
   shrinkageSince,
 } from './from-backup.ts';
 import { contains, rankSpans, rivalOf } from './rank-spans.ts';
-import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
+import { accepted, type RestorePoint, type RestoreTarget, timeText } from './restore-point.ts';
 import { shortfallOf, skipTexts } from './shortfall.ts';
 import { unreadWithin } from './unread-znodes.ts';
 
-export interface BackupChoice extends Choice {
+export interface BackupChoice extends RestoreTarget {
   /** Name or one server of the ensemble, if the store has backups of several. */
   readonly ensemble?: string | undefined;
   readonly id?: string | undefined;

@@ -6,7 +6,7 @@ import { type FileHistory, type FileState, type HistoryFiles, highestZxid } from
 import { DAY_MS } from '@vivarium/timeline';
 import { firstLoss, type Loss } from '../examine/first-loss.ts';
 import { historyOf } from '../files/member-files.ts';
-import { accepted, type Choice, type RestorePoint, timeText, type Wanted } from './restore-point.ts';
+import { accepted, type RestorePoint, type RestoreTarget, timeText, type Wanted } from './restore-point.ts';
 
 const LAST = Number.MAX_SAFE_INTEGER as Zxid;
 
@@ -73,7 +73,7 @@ export class Recording {
   }
 
   /** @throws StartError if the files do not give exactly that moment */
-  async read(choice: Choice): Promise<Omit<RestorePoint, 'lastEpoch' | 'marginFromMs'>> {
+  async read(choice: RestoreTarget): Promise<Omit<RestorePoint, 'lastEpoch' | 'marginFromMs'>> {
     const { wanted, signal } = choice;
     const until = await this.#untilOf(wanted);
     const found = await this.#stateAt(until, choice);
@@ -99,7 +99,7 @@ export class Recording {
     return { state, from: this.shown, why, timeMs, next, losses, warnings };
   }
 
-  async #stateAt(until: Zxid, { wanted, signal }: Choice): Promise<FileState> {
+  async #stateAt(until: Zxid, { wanted, signal }: RestoreTarget): Promise<FileState> {
     const state = await this.#history.stateAt(until, undefined, () => signal.throwIfAborted());
     if (state !== null) return state;
     throw new StartError(
@@ -109,7 +109,7 @@ export class Recording {
     );
   }
 
-  #accept({ lastGood, cause, count, isSkippable }: Omit<Loss, 'isTorn'>, choice: Choice): string {
+  #accept({ lastGood, cause, count, isSkippable }: Omit<Loss, 'isTorn'>, choice: RestoreTarget): string {
     const lost = count === null ? 'Transactions' : `${many(count, 'transaction')} or more`;
     if (isSkippable)
       return accepted(
@@ -162,7 +162,10 @@ const stampText = ({ zxid, timeMs }: Stamp): string => `${timeText(timeMs)} (zxi
  * Returns the wanted moment from the recording that covers it; without a moment, the end of the first recording.
  * @throws StartError
  */
-export async function fromHistory(recordings: readonly Recording[], choice: Choice): Promise<RestorePoint> {
+export async function fromHistory(
+  recordings: readonly Recording[],
+  choice: RestoreTarget,
+): Promise<RestorePoint> {
   const { wanted } = choice;
   const spans = async (some = recordings) => (await Promise.all(some.map((each) => each.span()))).join('; ');
   const [chosen, ...others] = await covering(recordings, wanted);

@@ -38,7 +38,7 @@ export interface RestorePoint {
 }
 
 /** The part of a command that chooses a tree. */
-export interface Choice {
+export interface RestoreTarget {
   readonly wanted: Wanted;
   /** The only subtree that is restored, with the connection's chroot. Znodes that lack elsewhere are no loss. */
   readonly subtree?: string | undefined;
@@ -48,7 +48,7 @@ export interface Choice {
 }
 
 /** Returns `loss` if the user accepts it. `advice` names the other ways out. @throws StartError */
-export function accepted({ acceptsLoss }: Choice, loss: string, advice: string): string {
+export function accepted({ acceptsLoss }: RestoreTarget, loss: string, advice: string): string {
   if (acceptsLoss === true) return loss;
   throw new StartError(`${loss} ${advice} To restore with this loss, add --accept-loss`);
 }

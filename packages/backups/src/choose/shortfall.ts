@@ -6,7 +6,7 @@ import { isDamagedRecord } from '../store/records.ts';
 import { covers, lastCopied, SKEW_MS, type Span } from '../store/spans.ts';
 import { isOtherTree } from '../verify/tree-changes.ts';
 import { contains } from './rank-spans.ts';
-import { accepted, type Choice, type RestorePoint, timeText } from './restore-point.ts';
+import { accepted, type RestorePoint, type RestoreTarget, timeText } from './restore-point.ts';
 
 /** The contents of a place besides the span that is restored. */
 export interface Alternatives {
@@ -26,7 +26,7 @@ const NONE: Alternatives = { spans: [], skipped: new Map(), strays: [] };
  */
 export function shortfallOf(
   taken: Span,
-  choice: Choice,
+  choice: RestoreTarget,
   others: Alternatives = NONE,
 ): Pick<RestorePoint, 'losses' | 'warnings'> {
   const { wanted } = choice;
@@ -86,7 +86,7 @@ function hasLaterUnlisted({ completeMs }: Span, { spans, skipped, strays }: Alte
 }
 
 /** Names a backup of the same tree that is dated earlier, but has later transactions. */
-function misdated(taken: Span, spans: readonly Span[], { wanted }: Choice): string[] {
+function misdated(taken: Span, spans: readonly Span[], { wanted }: RestoreTarget): string[] {
   const other = spans.find(
     ({ backup, from, stored }) =>
       from.timeMs < taken.from.timeMs && stored.zxid > taken.until.zxid && !isOtherTree(backup, taken.backup),

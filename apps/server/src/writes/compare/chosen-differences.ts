@@ -29,7 +29,7 @@ export interface ChoiceDeps {
   readonly uploads: Uploads;
 }
 
-interface Choice {
+interface DifferenceSelection {
   readonly here: Side;
   readonly other: Side;
   readonly compared: CompareBody;
@@ -86,7 +86,7 @@ export async function storeChosen(
 
 /** A copy of a masked value might not be masked, so it needs the right `reveal` on the other side and is audited there. */
 async function permitMasked(
-  { other, compared }: Choice,
+  { other, compared }: DifferenceSelection,
   { what, path }: JobItem,
   author: Author,
 ): Promise<void> {
@@ -99,7 +99,7 @@ async function permitMasked(
 
 /** Yields the export lines of one item: of the znode if it differs, of its subtree if it is missing. */
 async function* linesOf(
-  choice: Choice,
+  choice: DifferenceSelection,
   { what, path: top, detail }: JobItem,
 ): AsyncGenerator<{ found: object[] }> {
   const { here, other, compared, withAcls, zxids } = choice;
