@@ -39,7 +39,7 @@ export interface ActivityListDeps extends FilterDeps {
  * A transaction that gets its own entry in the activity list. Its path is looked up later, and only if the entry is not
  * dropped when the list is truncated.
  */
-interface Chosen {
+interface ListedTxn {
   readonly kind: 'row';
   readonly filter: RowFilter;
   readonly row: number;
@@ -63,7 +63,7 @@ export class ActivityList {
   readonly #jobs = new Map<string, number>();
   #event = 0;
   #lastMs: number;
-  #entries: (Chosen | Told)[] = [];
+  #entries: (ListedTxn | Told)[] = [];
   /** Whether entries were left out because there are too many. */
   isCut = false;
   writes = 0;
@@ -190,7 +190,7 @@ export class ActivityList {
     }
   }
 
-  #append(entry: Chosen | Told): void {
+  #append(entry: ListedTxn | Told): void {
     this.#close();
     this.#push(entry);
   }
@@ -200,7 +200,7 @@ export class ActivityList {
     if (fold !== null) this.#push(fold);
   }
 
-  #push(entry: Chosen | Told): void {
+  #push(entry: ListedTxn | Told): void {
     const { isNewest, most } = this.#query;
     // Similar entries are merged later, so collect more entries than the list will show.
     const limit = 10 * most;
