@@ -11,7 +11,7 @@ import type { AliasOf } from './line-facts.ts';
 import { type NodeFacts, shownValue } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 
-export interface Claims {
+export interface MemberClaims {
   readonly path: string;
   /** Stats of the znodes with which consumers have claimed queue items, by item name. */
   readonly stats: ReadonlyMap<string, Stat>;
@@ -27,7 +27,7 @@ export function queueFacts(
     readonly stat: Stat;
     readonly names: readonly string[];
     readonly nodes: ReadonlyMap<string, NodeFacts>;
-    readonly claims: Claims | null;
+    readonly claims: MemberClaims | null;
   },
   memory: RecipeMemory,
   nowMs: number,

@@ -6,7 +6,7 @@ import { isSession } from '../../tree/node-kind.ts';
 import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES } from './claims-path.ts';
 import { type AliasOf, electionFacts, inLine, lockFacts } from './line-facts.ts';
-import { type Claims, configurationFacts, groupFacts, queueFacts } from './member-facts.ts';
+import { configurationFacts, groupFacts, type MemberClaims, queueFacts } from './member-facts.ts';
 import type { NodeFacts } from './node-facts.ts';
 import type { RecipeMemory } from './recipe-memory.ts';
 import type { EndOf } from './reign-end.ts';
@@ -118,7 +118,7 @@ async function nodeAt(tree: TreeReader, path: string): Promise<NodeFacts | null>
   return read === null ? null : { name: nameOf(path), path, data: null, ...read };
 }
 
-async function claimsOf(tree: TreeReader, path: string): Promise<Claims | null> {
+async function claimsOf(tree: TreeReader, path: string): Promise<MemberClaims | null> {
   for (const suffix of CLAIM_SUFFIXES) {
     const claimsPath = `${path}${suffix}`;
     const names = orNull(await tree.children(claimsPath))?.children;

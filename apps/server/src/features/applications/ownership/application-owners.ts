@@ -2,7 +2,7 @@ import { APPLICATIONS, type Located, type Owner, type Owners, productOf } from '
 import { isWithin, nameOf, parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
-import { type Claims, claimsAt } from './claims.ts';
+import { claimsAt, type OwnershipClaims } from './claims.ts';
 
 /**
  * Finds the owner of a znode by examining each of its ancestors. The list of applications would not do: it is cached,
@@ -12,7 +12,7 @@ export class ApplicationOwners implements Owners {
   readonly #tree: TreeReader;
   readonly #namesMax: number;
   readonly #declared: readonly Located[];
-  readonly #claims = new Map<string, Promise<Claims>>();
+  readonly #claims = new Map<string, Promise<OwnershipClaims>>();
 
   /** `namesMax` is the longest list of children that may be requested. */
   constructor(tree: TreeReader, namesMax: number, declared: readonly Located[]) {
@@ -46,7 +46,7 @@ export class ApplicationOwners implements Owners {
     return commands.find((command) => command !== null) ?? null;
   }
 
-  #claimsAt(path: string): Promise<Claims> {
+  #claimsAt(path: string): Promise<OwnershipClaims> {
     const claims = this.#claims.get(path) ?? claimsAt(this.#tree, path, this.#namesMax);
     this.#claims.set(path, claims);
     return claims;

@@ -8,7 +8,7 @@ const READS_MAX = 50;
 const GENERAL_READS_MAX = 300;
 
 /** The owners of one znode's children. */
-export interface Claims {
+export interface OwnershipClaims {
   /** Owners of single children, by name. */
   readonly parts: ReadonlyMap<string, Owner>;
   /** Owner of all other children. */
@@ -22,7 +22,7 @@ interface Attempt {
 }
 
 /** Examines one znode. With more than `namesMax` children it is not listed, and its owner is unknown. */
-export async function claimsAt(tree: TreeReader, root: string, namesMax: number): Promise<Claims> {
+export async function claimsAt(tree: TreeReader, root: string, namesMax: number): Promise<OwnershipClaims> {
   const unknown: Owner = { name: null, isKnown: false, root };
   const listed = await new LimitedSample(tree, 1).names(root, namesMax);
   if (typeof listed === 'string') return { parts: new Map(), rest: unknown };
