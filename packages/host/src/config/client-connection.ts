@@ -26,7 +26,7 @@ export interface ClientSources {
 }
 
 /** Parameters for a client of `@vivarium/client`. */
-export interface ClientConnection {
+export interface ClientParameters {
   /** Null if nothing names a server. */
   readonly connect: string | null;
   readonly options: {
@@ -47,7 +47,7 @@ const JAAS_FILE = 'java.security.auth.login.config';
 const OF_KERBEROS = /^(?:kerberos\.expected|server\.(?:principal|realm))$/;
 
 /** Reads the files of other programs, and the JAAS file and key stores that they name. @throws ConfigError */
-export async function loadClientConnection(sources: ClientSources): Promise<ClientConnection> {
+export async function loadClientConnection(sources: ClientSources): Promise<ClientParameters> {
   const { files, env = {}, connect, warn } = sources;
   const texts = flagTexts(env);
   for (const file of files) texts.push(await readClientText(...clientFile(file)));
@@ -56,7 +56,7 @@ export async function loadClientConnection(sources: ClientSources): Promise<Clie
   const isKerberos = kerberos !== null || sources.kerberos !== undefined;
   const login = { ...kerberosService, ...kerberos?.login };
   const digest = keys.get('digest')?.value;
-  const options = withKerberos<ClientConnection['options']>(
+  const options = withKerberos<ClientParameters['options']>(
     {
       ...(tls === null ? {} : { tls }),
       ...(digest === undefined ? {} : { auth: [{ scheme: 'digest', auth: digest }] }),
@@ -80,7 +80,7 @@ export async function loadClientConnection(sources: ClientSources): Promise<Clie
 function requestLimitOf(
   setting: { readonly key: string; readonly place: string; readonly value: string } | undefined,
   warn: ClientSources['warn'],
-): Pick<ClientConnection['options'], 'maxRequestBytes'> {
+): Pick<ClientParameters['options'], 'maxRequestBytes'> {
   if (setting === undefined) return {};
   const { key, place, value } = setting;
   if (/^(?:\d{1,10}|0x[\da-f]{1,8})$/i.test(value.trim()))
