@@ -3,7 +3,7 @@ import type { DataTree, NodeOrError } from './data-tree.ts';
 import { NO_NODE, type NodeId } from './node-id.ts';
 import { CONTAINER_OWNER, NO_OWNER, ttlOwner } from './owner-index.ts';
 import type { TreeListener } from './tree-listener.ts';
-import type { CloseSessionBody, ErrorBody, MultiBody, SubBody, TxnBody } from './txn.ts';
+import type { CloseSessionTxnBody, ErrorBody, MultiBody, SubBody, TxnBody } from './txn.ts';
 
 /** Result of one operation, with the data for its reply. */
 export interface OpResult {
@@ -101,7 +101,7 @@ function create(tree: DataTree, header: TxnHeader, op: AnyCreate, listener: Tree
 function closeSession(
   tree: DataTree,
   header: TxnHeader,
-  body: CloseSessionBody,
+  body: CloseSessionTxnBody,
   listener: TreeListener,
 ): void {
   for (const path of body.paths2Delete ?? []) tree.delete(path, header.zxid, listener);

@@ -56,7 +56,7 @@ export type ErrorBody = TypeOf<typeof errorTxn> & { readonly type: typeof OpCode
 type CreateSessionBody = TypeOf<typeof createSessionTxn> & {
   readonly type: typeof OpCode.createSession;
 };
-export interface CloseSessionBody {
+export interface CloseSessionTxnBody {
   readonly type: typeof OpCode.closeSession;
   /** Ephemerals to delete. Null in logs written before 3.6; all of the session's ephemerals are then deleted. */
   readonly paths2Delete: readonly string[] | null;
@@ -76,7 +76,7 @@ export type SubBody =
   | SetAclBody
   | CheckBody
   | ErrorBody;
-export type TxnBody = SubBody | MultiBody | CreateSessionBody | CloseSessionBody;
+export type TxnBody = SubBody | MultiBody | CreateSessionBody | CloseSessionTxnBody;
 
 type TxnDigest = TypeOf<typeof txnDigest>;
 
