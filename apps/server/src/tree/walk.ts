@@ -2,7 +2,7 @@ import { type Visit, walk } from '@vivarium/client';
 
 export type { Visit };
 
-export interface Collected<T> {
+export interface WalkResult<T> {
   found: T[];
   /** Number of visits, including those of skipped znodes. */
   visits: number;
@@ -19,9 +19,9 @@ export interface Collected<T> {
 export async function collect<T>(
   visit: Visit<T>,
   size: number,
-  select: (level: string[], soFar: Readonly<Collected<T>>) => readonly string[],
-): Promise<Collected<T>> {
-  const all: Collected<T> = { found: [], visits: 0, depth: 0, isPartial: false };
+  select: (level: string[], soFar: Readonly<WalkResult<T>>) => readonly string[],
+): Promise<WalkResult<T>> {
+  const all: WalkResult<T> = { found: [], visits: 0, depth: 0, isPartial: false };
   const alone = async (path: string) => ({ found: await visit(path), next: [] });
   for (let level = ['/']; level.length > 0; ) {
     const paths = select(level, all);
