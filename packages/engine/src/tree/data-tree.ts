@@ -2,7 +2,7 @@ import { type Acl, ByteWriter, ErrorCode, parentOf, STAT_BYTES, ZERO_ZXID, type 
 import { EMPTY_REF } from './byte-arena.ts';
 import { NO_NODE, type NodeId, ROOT } from './node-id.ts';
 import { NodeStore } from './node-store.ts';
-import { Column, NONE, StatField } from './node-table.ts';
+import { NONE, NodeColumn, StatField } from './node-table.ts';
 import { lastSlash } from './path.ts';
 import { countedStats, movedStats, QUOTA_PATH, QuotaIndex, quotaNode, statsPath } from './quota.ts';
 import type { TreeHook, TreeListener } from './tree-listener.ts';
@@ -167,7 +167,7 @@ export class DataTree extends NodeStore {
 
     const node = this.insert(parent, bytes, slash + 1, end);
     const table = this.table;
-    table.set(node, Column.acl, this.acls.acquire(acl));
+    table.set(node, NodeColumn.acl, this.acls.acquire(acl));
     table.stampCreated(node, zxid, timeMs);
     if (ephemeralOwner !== 0n) {
       table.setOwner(node, ephemeralOwner);
@@ -303,7 +303,7 @@ export class DataTree extends NodeStore {
       node = this.insert(parent, bytes, slash + 1, end);
     }
     this.acls.addUse(aclId);
-    this.table.set(node, Column.acl, aclId);
+    this.table.set(node, NodeColumn.acl, aclId);
     this.putData(node, data);
     const stat = this.table.statBytes(node);
     const to = this.table.statOffset(node);
@@ -351,7 +351,7 @@ export class DataTree extends NodeStore {
     const end = this.scratchLength;
     const slash = lastSlash(bytes, end);
     const node = this.insert(this.findBytes(bytes, 0, slash), bytes, slash + 1, end);
-    this.table.set(node, Column.data, EMPTY_REF);
+    this.table.set(node, NodeColumn.data, EMPTY_REF);
   }
 
   private beforeChange(node: NodeId): void {
@@ -369,8 +369,8 @@ export class DataTree extends NodeStore {
 
   private putAcl(node: NodeId, acl: readonly Acl[]): void {
     const id = this.acls.acquire(acl);
-    this.acls.release(this.table.get(node, Column.acl));
-    this.table.set(node, Column.acl, id);
+    this.acls.release(this.table.get(node, NodeColumn.acl));
+    this.table.set(node, NodeColumn.acl, id);
   }
 
   /** Removes a childless node from its parent and the indexes, but does not free its slot. */

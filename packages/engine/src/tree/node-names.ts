@@ -1,7 +1,7 @@
 import type { ByteWriter } from '@vivarium/jute';
 import { type ArenaRef, ByteArena } from './byte-arena.ts';
 import { type NodeId, ROOT } from './node-id.ts';
-import { Column, type NodeTable } from './node-table.ts';
+import { NodeColumn, type NodeTable } from './node-table.ts';
 
 const SLASH = 0x2f;
 /** First byte of a long name, whose length is in the next four bytes. */
@@ -34,31 +34,31 @@ export class NodeNames {
   }
 
   release(node: NodeId): void {
-    const ref = this.table.get(node, Column.name);
+    const ref = this.table.get(node, NodeColumn.name);
     const length = this.length(node);
     this.arena.release(ref, prefixBytes(length) + length);
   }
 
   /** Returns the length of a node's name in bytes. */
   length(node: NodeId): number {
-    const ref = this.table.get(node, Column.name);
+    const ref = this.table.get(node, NodeColumn.name);
     return lengthAt(this.arena.bytesAt(ref), this.arena.offsetAt(ref));
   }
 
   /** Returns the array that contains the node's name. The name starts at index `offset(node)`. */
   bytes(node: NodeId): Uint8Array {
-    return this.arena.bytesAt(this.table.get(node, Column.name));
+    return this.arena.bytesAt(this.table.get(node, NodeColumn.name));
   }
 
   offset(node: NodeId): number {
-    const ref = this.table.get(node, Column.name);
+    const ref = this.table.get(node, NodeColumn.name);
     const at = this.arena.offsetAt(ref);
     return at + (this.arena.bytesAt(ref)[at] === LONG_NAME ? 5 : 1);
   }
 
   /** Appends the name as a jute string. */
   write(node: NodeId, writer: ByteWriter): void {
-    const ref = this.table.get(node, Column.name);
+    const ref = this.table.get(node, NodeColumn.name);
     const page = this.arena.bytesAt(ref);
     let from = this.arena.offsetAt(ref);
     let length = page[from++] as number;
@@ -81,7 +81,7 @@ export class NodeNames {
   /** Appends the node's path, given its parent's, without a length prefix. */
   writeBelow(parentPath: ByteWriter, node: NodeId, writer: ByteWriter): void {
     const { arena } = this;
-    const ref = this.table.get(node, Column.name);
+    const ref = this.table.get(node, NodeColumn.name);
     const length = lengthAt(arena.bytesAt(ref), arena.offsetAt(ref));
     writer.rawFrom(parentPath.dataView, 0, parentPath.length);
     writer.u8(SLASH);
@@ -96,9 +96,9 @@ export class NodeNames {
     while (true) {
       const row = table.row(at);
       const offset = table.rowOffset(at);
-      const parent = row[offset + Column.parent] as number;
+      const parent = row[offset + NodeColumn.parent] as number;
       if (parent < 0) return stop === start;
-      const ref = row[offset + Column.name] as number;
+      const ref = row[offset + NodeColumn.name] as number;
       const page = arena.bytesAt(ref);
       let name = arena.offsetAt(ref);
       let length = page[name++] as number;
@@ -117,7 +117,8 @@ export class NodeNames {
   /** Returns the length of a node's path in bytes. Returns 0 for the root, because its path is stored as "". */
   pathLength(node: NodeId): number {
     let length = 0;
-    for (let at = node; at !== ROOT; at = this.table.get(at, Column.parent)) length += this.length(at) + 1;
+    for (let at = node; at !== ROOT; at = this.table.get(at, NodeColumn.parent))
+      length += this.length(at) + 1;
     return length;
   }
 
@@ -125,8 +126,8 @@ export class NodeNames {
   putPath(node: NodeId, into: Uint8Array, end: number): void {
     const { table, arena } = this;
     let stop = end;
-    for (let at = node; at !== ROOT; at = table.get(at, Column.parent)) {
-      const ref = table.get(at, Column.name);
+    for (let at = node; at !== ROOT; at = table.get(at, NodeColumn.parent)) {
+      const ref = table.get(at, NodeColumn.name);
       const page = arena.bytesAt(ref);
       const offset = arena.offsetAt(ref);
       const length = lengthAt(page, offset);

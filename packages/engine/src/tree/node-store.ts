@@ -13,7 +13,7 @@ import type { BytePattern } from './byte-pattern.ts';
 import { ChildLists } from './child-lists.ts';
 import { NO_NODE, type NodeId, ROOT } from './node-id.ts';
 import { NodeNames } from './node-names.ts';
-import { Column, NONE, NodeTable, StatField } from './node-table.ts';
+import { NONE, NodeColumn, NodeTable, StatField } from './node-table.ts';
 import { OwnerIndex, ownerKind } from './owner-index.ts';
 import { lastSlash } from './path.ts';
 import { hashBytes, hashChild, PathIndex } from './path-index.ts';
@@ -98,17 +98,17 @@ export class NodeStore {
 
   /** Returns the parent of a node; NO_NODE for the root. */
   parent(node: NodeId): NodeId {
-    return this.table.get(node, Column.parent);
+    return this.table.get(node, NodeColumn.parent);
   }
 
   /** Returns the oldest child, or NO_NODE. */
   firstChild(node: NodeId): NodeId {
-    return this.table.get(node, Column.firstChild);
+    return this.table.get(node, NodeColumn.firstChild);
   }
 
   /** Returns the next sibling in insertion order, or NO_NODE. */
   nextSibling(node: NodeId): NodeId {
-    return this.table.get(node, Column.next);
+    return this.table.get(node, NodeColumn.next);
   }
 
   /** Appends the 68 bytes of a Stat. */
@@ -125,7 +125,7 @@ export class NodeStore {
 
   /** Appends the data as a jute buffer (length -1 for null). */
   writeData(node: NodeId, writer: ByteWriter): void {
-    const ref = this.table.get(node, Column.data);
+    const ref = this.table.get(node, NodeColumn.data);
     if (ref === NULL_REF) {
       writer.i32(-1);
       return;
@@ -160,7 +160,7 @@ export class NodeStore {
     else this.names.writeBelow(parentPath, node, writer);
     writer.putI32(lengthAt, writer.length - lengthAt - LENGTH_BYTES);
     this.writeData(node, writer);
-    writer.i64(this.table.get(node, Column.acl));
+    writer.i64(this.table.get(node, NodeColumn.acl));
     this.table.writeFields(node, StatField.czxid, StatField.dataLength, writer);
     this.table.writeFields(node, StatField.pzxid, 8, writer);
   }
@@ -171,7 +171,7 @@ export class NodeStore {
    */
   writeDigestInput(node: NodeId, writer: ByteWriter): number {
     this.writePath(node, writer);
-    this.values.write(this.table.get(node, Column.data), this.dataLength(node), writer);
+    this.values.write(this.table.get(node, NodeColumn.data), this.dataLength(node), writer);
     this.table.writeFields(node, StatField.czxid, 16, writer);
     this.table.writeFields(node, StatField.pzxid, 8, writer);
     this.table.writeFields(node, StatField.ctime, 36, writer);
@@ -204,7 +204,7 @@ export class NodeStore {
 
   /** Returns a copy of the data. */
   data(node: NodeId): Uint8Array | null {
-    const ref = this.table.get(node, Column.data);
+    const ref = this.table.get(node, NodeColumn.data);
     if (ref === NULL_REF) return null;
     const at = this.values.offsetAt(ref);
     return this.values.bytesAt(ref).slice(at, at + this.dataLength(node));
@@ -212,7 +212,7 @@ export class NodeStore {
 
   /** Returns the data without a copy. The view is valid only until the tree changes. */
   dataView(node: NodeId): Uint8Array | null {
-    const ref = this.table.get(node, Column.data);
+    const ref = this.table.get(node, NodeColumn.data);
     if (ref === NULL_REF) return null;
     const at = this.values.offsetAt(ref);
     return this.values.bytesAt(ref).subarray(at, at + this.dataLength(node));
@@ -226,7 +226,7 @@ export class NodeStore {
 
   /** Returns the offset of the first match in the node's data, -1 if there is none. */
   findInData(node: NodeId, pattern: BytePattern): number {
-    const ref = this.table.get(node, Column.data);
+    const ref = this.table.get(node, NodeColumn.data);
     if (ref === NULL_REF) return -1;
     const at = this.values.offsetAt(ref);
     return pattern.find(this.values.bytesAt(ref), at, at + this.dataLength(node));
@@ -295,12 +295,12 @@ export class NodeStore {
   }
 
   acl(node: NodeId): readonly Acl[] {
-    return this.acls.list(this.table.get(node, Column.acl));
+    return this.acls.list(this.table.get(node, NodeColumn.acl));
   }
 
   /** True if the node's ACL is world:anyone with all permissions. This common case needs no permission check. */
   aclIsOpen(node: NodeId): boolean {
-    return this.table.get(node, Column.acl) === OPEN_ACL_ID;
+    return this.table.get(node, NodeColumn.acl) === OPEN_ACL_ID;
   }
 
   /** Returns the cversion of Stat, which also counts deleted children. Source: Apache's DataNode. */
@@ -315,7 +315,12 @@ export class NodeStore {
 
   /** Looks up a child of `parent`. bytes[0, end) is the child's full path, and its name begins at `start`. */
   protected childOf(parent: NodeId, bytes: Uint8Array, start: number, end: number): NodeId {
-    return this.index.find(hashChild(this.table.get(parent, Column.hash), bytes, start, end), bytes, 0, end);
+    return this.index.find(
+      hashChild(this.table.get(parent, NodeColumn.hash), bytes, start, end),
+      bytes,
+      0,
+      end,
+    );
   }
 
   /** Encodes a path as UTF-8 into the scratch buffer and sets `scratchLength`. The next call overwrites the result. */
@@ -340,18 +345,18 @@ export class NodeStore {
   protected insert(parent: NodeId, bytes: Uint8Array, start: number, end: number): NodeId {
     const table = this.table;
     const node = table.allocate();
-    table.set(node, Column.parent, parent);
-    table.set(node, Column.hash, hashChild(table.get(parent, Column.hash), bytes, start, end));
-    table.set(node, Column.name, this.names.store(bytes, start, end));
-    const first = table.get(parent, Column.firstChild);
+    table.set(node, NodeColumn.parent, parent);
+    table.set(node, NodeColumn.hash, hashChild(table.get(parent, NodeColumn.hash), bytes, start, end));
+    table.set(node, NodeColumn.name, this.names.store(bytes, start, end));
+    const first = table.get(parent, NodeColumn.firstChild);
     if (first === NONE) {
-      table.set(parent, Column.firstChild, node);
-      table.set(node, Column.previous, node);
+      table.set(parent, NodeColumn.firstChild, node);
+      table.set(node, NodeColumn.previous, node);
     } else {
-      const last = table.get(first, Column.previous);
-      table.set(last, Column.next, node);
-      table.set(node, Column.previous, last);
-      table.set(first, Column.previous, node);
+      const last = table.get(first, NodeColumn.previous);
+      table.set(last, NodeColumn.next, node);
+      table.set(node, NodeColumn.previous, last);
+      table.set(first, NodeColumn.previous, node);
     }
     table.setI32(parent, StatField.numChildren, this.numChildren(parent) + 1);
     this.childLists.changed(parent);
@@ -365,24 +370,24 @@ export class NodeStore {
    */
   protected unlink(node: NodeId, path: string): void {
     const table = this.table;
-    const parent = table.get(node, Column.parent);
-    const next = table.get(node, Column.next);
-    const previous = table.get(node, Column.previous);
-    const first = table.get(parent, Column.firstChild);
+    const parent = table.get(node, NodeColumn.parent);
+    const next = table.get(node, NodeColumn.next);
+    const previous = table.get(node, NodeColumn.previous);
+    const first = table.get(parent, NodeColumn.firstChild);
     this.sizeBytes -= path.length + this.dataLength(node);
     this.index.remove(node);
-    if (first === node) table.set(parent, Column.firstChild, next);
-    else table.set(previous, Column.next, next);
-    if (next !== NONE) table.set(next, Column.previous, previous);
-    else if (first !== node) table.set(first, Column.previous, previous);
+    if (first === node) table.set(parent, NodeColumn.firstChild, next);
+    else table.set(previous, NodeColumn.next, next);
+    if (next !== NONE) table.set(next, NodeColumn.previous, previous);
+    else if (first !== node) table.set(first, NodeColumn.previous, previous);
     table.setI32(parent, StatField.numChildren, this.numChildren(parent) - 1);
     this.childLists.changed(parent);
   }
 
   /** Frees the slot of an unlinked node, with its name, data and ACL. */
   protected free(node: NodeId): void {
-    this.acls.release(this.table.get(node, Column.acl));
-    this.values.release(this.table.get(node, Column.data), this.dataLength(node));
+    this.acls.release(this.table.get(node, NodeColumn.acl));
+    this.values.release(this.table.get(node, NodeColumn.data), this.dataLength(node));
     this.names.release(node);
     this.table.release(node);
   }
@@ -390,8 +395,8 @@ export class NodeStore {
   protected putData(node: NodeId, data: Uint8Array | null): void {
     const before = this.dataLength(node);
     const after = data === null ? 0 : data.length;
-    const ref = this.table.get(node, Column.data);
-    this.table.set(node, Column.data, this.values.replace(ref, before, data));
+    const ref = this.table.get(node, NodeColumn.data);
+    this.table.set(node, NodeColumn.data, this.values.replace(ref, before, data));
     this.table.setI32(node, StatField.dataLength, after);
     this.sizeBytes += after - before;
   }
@@ -399,10 +404,10 @@ export class NodeStore {
   protected addRoot(): void {
     const root = this.table.allocate();
     if (root !== ROOT) throw new Error(`the root got slot ${root}`);
-    this.table.set(root, Column.parent, NO_NODE);
-    this.table.set(root, Column.hash, this.hashSeed);
-    this.table.set(root, Column.data, EMPTY_REF);
-    this.table.set(root, Column.acl, OPEN_ACL_ID);
+    this.table.set(root, NodeColumn.parent, NO_NODE);
+    this.table.set(root, NodeColumn.hash, this.hashSeed);
+    this.table.set(root, NodeColumn.data, EMPTY_REF);
+    this.table.set(root, NodeColumn.acl, OPEN_ACL_ID);
     // Count one byte for the root's path "/" in the approximate data size.
     this.sizeBytes += 1;
   }

@@ -14,7 +14,7 @@ const STAT_OFFSET = COLUMNS * 4;
 const TWO_32 = 4294967296;
 
 /** Columns of a node. Each is an i32. */
-export const Column = {
+export const NodeColumn = {
   /** Id of the parent node; -1 for the root, FREE for an unused slot. */
   parent: 0,
   /** Id of the first child. That child's `previous` column points to the last child. */
@@ -27,7 +27,7 @@ export const Column = {
   name: 6,
   data: 7,
 } as const;
-export type Column = (typeof Column)[keyof typeof Column];
+export type NodeColumn = (typeof NodeColumn)[keyof typeof NodeColumn];
 
 /**
  * Offsets in a node's 68-byte Stat. The layout is the wire format, but cversion and ephemeralOwner hold the values of
@@ -71,7 +71,7 @@ export class NodeTable {
       node = this.limit++;
       if (node >>> CHUNK_BITS === this.words.length) this.addChunks();
     } else {
-      this.firstFree = this.get(node, Column.next);
+      this.firstFree = this.get(node, NodeColumn.next);
     }
     const row = this.row(node);
     const at = this.rowOffset(node);
@@ -82,14 +82,14 @@ export class NodeTable {
   }
 
   release(node: NodeId): void {
-    this.set(node, Column.parent, FREE);
-    this.set(node, Column.next, this.firstFree);
+    this.set(node, NodeColumn.parent, FREE);
+    this.set(node, NodeColumn.next, this.firstFree);
     this.firstFree = node;
     this.live--;
   }
 
   isLive(node: NodeId): boolean {
-    return node < this.limit && this.get(node, Column.parent) !== FREE;
+    return node < this.limit && this.get(node, NodeColumn.parent) !== FREE;
   }
 
   /**
@@ -104,11 +104,11 @@ export class NodeTable {
     return (node & CHUNK_MASK) * RECORD_WORDS;
   }
 
-  get(node: NodeId, column: Column): number {
+  get(node: NodeId, column: NodeColumn): number {
     return this.row(node)[this.rowOffset(node) + column] as number;
   }
 
-  set(node: NodeId, column: Column, value: number): void {
+  set(node: NodeId, column: NodeColumn, value: number): void {
     this.row(node)[this.rowOffset(node) + column] = value;
   }
 

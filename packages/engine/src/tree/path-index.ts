@@ -1,6 +1,6 @@
 import type { NodeId } from './node-id.ts';
 import type { NodeNames } from './node-names.ts';
-import { Column, type NodeTable } from './node-table.ts';
+import { NodeColumn, type NodeTable } from './node-table.ts';
 
 const SEGMENTS = 256;
 const SEGMENT_SHIFT = 24;
@@ -62,9 +62,9 @@ export class PathIndex {
     return -1;
   }
 
-  /** Adds a node. Its `Column.hash` must already be set, and its path must not be in the index yet. */
+  /** Adds a node. Its `NodeColumn.hash` must already be set, and its path must not be in the index yet. */
   add(node: NodeId): void {
-    const hash = this.table.get(node, Column.hash);
+    const hash = this.table.get(node, NodeColumn.hash);
     const number = hash >>> SEGMENT_SHIFT;
     let segment = this.segments[number] as Int32Array;
     const count = (this.counts[number] as number) + 1;
@@ -74,7 +74,7 @@ export class PathIndex {
   }
 
   remove(node: NodeId): void {
-    const hash = this.table.get(node, Column.hash);
+    const hash = this.table.get(node, NodeColumn.hash);
     const number = hash >>> SEGMENT_SHIFT;
     const segment = this.segments[number] as Int32Array;
     const mask = segment.length - 1;
