@@ -14,7 +14,7 @@ const HELD_MIN_MS = 4_000;
 const SEQUENTIAL = /\d{10}$/;
 
 /** The creation of an ephemeral znode at a path where one was deleted. */
-export interface Comeback {
+export interface EphemeralRecreation {
   readonly atMs: number;
   /** How long the path was missing before, ms. */
   readonly vacantMs: number;
@@ -23,15 +23,15 @@ export interface Comeback {
 interface Track {
   deletedMs: number | null;
   /** The last comeback, until its owner has been read. */
-  unread: Comeback | null;
-  comebacks: readonly (Comeback & { readonly owner: bigint })[];
+  unread: EphemeralRecreation | null;
+  comebacks: readonly (EphemeralRecreation & { readonly owner: bigint })[];
 }
 
 /**
  * By path, the comebacks of the last 10 minutes, each with another session. Whatever looks like a lock starts the count
  * again: a short hold, a prompt successor, or an owner that returns.
  */
-export const ownerChanges: Collector<ReadonlyMap<string, readonly Comeback[]>> = {
+export const ownerChanges: Collector<ReadonlyMap<string, readonly EphemeralRecreation[]>> = {
   name: 'owners of paths',
   cost: 'reads',
   open({ hub, index, source }) {
@@ -67,7 +67,7 @@ export const ownerChanges: Collector<ReadonlyMap<string, readonly Comeback[]>> =
         if (demandAt(round, index) === null) return BACKGROUND_OFF;
         const due = [...tracks].filter(([, { unread }]) => unread !== null);
         await Promise.all(due.slice(0, STATS_PER_READ).map(readOwner));
-        const value = new Map<string, readonly Comeback[]>();
+        const value = new Map<string, readonly EphemeralRecreation[]>();
         for (const [path, track] of tracks) {
           track.comebacks = track.comebacks.filter(({ atMs }) => round.nowMs - atMs < KEPT_MS);
           if (track.comebacks.length > 0) value.set(path, track.comebacks);

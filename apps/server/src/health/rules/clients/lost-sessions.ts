@@ -2,7 +2,7 @@ import { grouped } from '@vivarium/base';
 import { inServerLog, lookAt } from '../../engine/look.ts';
 import type { FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
-import type { Comeback } from '../../facts/owner-changes.ts';
+import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
 import { distinct, hasLogs, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
 import { say } from './say.ts';
@@ -50,7 +50,7 @@ export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
 
 /** Finds registrations that keep vanishing and coming back. It cannot tell an expiry from a restart. */
 export function changingOwners(
-  byPath: ReadonlyMap<string, readonly Comeback[]>,
+  byPath: ReadonlyMap<string, readonly EphemeralRecreation[]>,
   facts: LogFacts,
   context: RuleContext,
 ): Required<Pick<Outcome, 'found' | 'gaps'>> {
@@ -80,14 +80,14 @@ export function changingOwners(
   return { found: [found], gaps: [] };
 }
 
-const spanOf = (all: readonly Comeback[]): number => (all.at(-1)?.atMs ?? 0) - (all[0]?.atMs ?? 0);
+const spanOf = (all: readonly EphemeralRecreation[]): number => (all.at(-1)?.atMs ?? 0) - (all[0]?.atMs ?? 0);
 
 /** A registration exists most of the time, unlike the lock of a job. */
-function isMostlyHeld(all: readonly Comeback[]): boolean {
+function isMostlyHeld(all: readonly EphemeralRecreation[]): boolean {
   return all.slice(1).reduce((sum, { vacantMs }) => sum + vacantMs, 0) <= spanOf(all) / 2;
 }
 
-function isScheduled([first, ...later]: readonly Comeback[]): boolean {
+function isScheduled([first, ...later]: readonly EphemeralRecreation[]): boolean {
   return later.every(
     ({ atMs }) => (atMs - (first?.atMs ?? 0) + ON_SCHEDULE_MS) % MINUTE_MS < 2 * ON_SCHEDULE_MS,
   );
