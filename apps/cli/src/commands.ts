@@ -8,14 +8,14 @@ import { OPEN_HELP } from './open-help.ts';
 import { LOG_HELP, SNAPSHOT_HELP } from './print-help.ts';
 import { REPAIR_HELP } from './repair-help.ts';
 import { RESTORE_HELP } from './restore-help.ts';
-import type { Command } from './run-command.ts';
+import type { CliCommand } from './run-command.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { STATUS_HELP } from './status-help.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
 import { UP_HELP } from './up-help.ts';
 
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
-export const COMMANDS: Readonly<Record<string, Command>> = {
+export const COMMANDS: Readonly<Record<string, CliCommand>> = {
   up: {
     summary: 'start an ensemble and its page, or only the page of a running ensemble',
     help: UP_HELP,

@@ -3,7 +3,7 @@ import { operatorMessage } from '@vivarium/host';
 import { UsageError } from './usage-error.ts';
 
 /** A command of `vivarium`. */
-export interface Command {
+export interface CliCommand {
   /** Summary in the list that `vivarium --help` prints. */
   readonly summary: string;
   /** Printed by `vivarium NAME --help`. Begins with "Usage: ". */
@@ -22,7 +22,7 @@ export function ignoreStderrErrors(): void {
 /** Runs a command or prints its help, and returns the exit code. */
 export async function runCommand(
   name: string,
-  command: Omit<Command, 'summary'>,
+  command: Omit<CliCommand, 'summary'>,
   args: readonly string[],
 ): Promise<number> {
   // For `vivarium cli`, only the first argument can ask for help: a later "--help" may be data of a zkCli.sh command.

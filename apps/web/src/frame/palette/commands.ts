@@ -1,5 +1,5 @@
 /** An entry of the command palette. Pressing Enter runs the selected entry. */
-export interface Command {
+export interface PaletteCommand {
   readonly id: string;
   readonly text: string;
   /** Secondary text: what the command does or what it acts on. */

@@ -6,7 +6,7 @@ import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import { type Command, recentCommands } from './commands.ts';
+import { type PaletteCommand, recentCommands } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 import css from './palette.module.css';
 import { isCloseFit, ranked } from './rank.ts';
@@ -50,7 +50,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
         found[0]?.id.startsWith('/') ? found : [...paths, ...found],
         typed.replace(/^>\s*/, ''),
       );
-  const run = (row: Command) => {
+  const run = (row: PaletteCommand) => {
     if (isBlocked(row)) return;
     recentCommands.used(row.id);
     onClose();
@@ -98,7 +98,11 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
 }
 
 /** Orders the results: commands that match closely, then znodes and sessions, then fuzzy matches of commands. */
-function withFound(all: readonly Command[], found: readonly Command[], typed: string): readonly Command[] {
+function withFound(
+  all: readonly PaletteCommand[],
+  found: readonly PaletteCommand[],
+  typed: string,
+): readonly PaletteCommand[] {
   const commands = ranked(all, typed, recentCommands.get()).slice(0, SHOWN_MAX);
   const close = commands.filter(({ text }) => isCloseFit(text, typed));
   // A bookmarked znode may also be found by its name.
@@ -106,4 +110,4 @@ function withFound(all: readonly Command[], found: readonly Command[], typed: st
   return [...close, ...others, ...commands.slice(close.length)];
 }
 
-const isBlocked = ({ block }: Command): boolean => block !== null && block !== undefined;
+const isBlocked = ({ block }: PaletteCommand): boolean => block !== null && block !== undefined;

@@ -1,9 +1,9 @@
 import { useIsDemoAbsent, usePauseDemo, usePresentDemo, useStartDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
-import type { Command } from './commands.ts';
+import type { PaletteCommand } from './commands.ts';
 
 /** Returns palette commands that pause or resume the demo, and start it if no demo client runs. */
-export function useDemoCommands(): readonly Command[] {
+export function useDemoCommands(): readonly PaletteCommand[] {
   const dt = useDemoTexts();
   const view = usePresentDemo();
   const isAbsent = useIsDemoAbsent();

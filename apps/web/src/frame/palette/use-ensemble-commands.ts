@@ -3,11 +3,11 @@ import { useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.t
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
 import { openThere, samePage } from '../switcher/same-page.ts';
-import type { Command } from './commands.ts';
+import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
 /** Returns palette commands that add or edit a connection, open this page in another ensemble, or list them all. */
-export function useEnsembleCommands(): readonly Command[] {
+export function useEnsembleCommands(): readonly PaletteCommand[] {
   const pt = usePaletteTexts();
   const t = useTranslate();
   const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
@@ -15,7 +15,7 @@ export function useEnsembleCommands(): readonly Command[] {
   const all = data?.ensembles ?? [];
   const current = isHome ? null : (all.find(({ name }) => name === here) ?? all[0]);
   const others = worstFirst(all).filter((card) => card !== current);
-  const toForm = (id: 'add' | 'edit', path: string): Command => ({
+  const toForm = (id: 'add' | 'edit', path: string): PaletteCommand => ({
     id: `connection ${id}`,
     text: t(`connection.${id}`),
     run: () => location.assign(pageAddress(path)),

@@ -10,7 +10,7 @@ import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
-import type { Command } from './commands.ts';
+import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
 const NODES_MAX = 50;
@@ -22,7 +22,7 @@ const SESSIONS_MAX = 4;
 const isSearchable = (text: string): boolean => /..|\P{ASCII}/u.test(text);
 
 interface FoundRows {
-  readonly found: readonly Command[];
+  readonly found: readonly PaletteCommand[];
   /** Says how many znodes match; null if none does. */
   readonly count: string | null;
 }

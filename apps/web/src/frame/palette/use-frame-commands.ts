@@ -17,11 +17,11 @@ import { here, isHome } from '../../shared/wire/address.ts';
 import { linkBack } from '../link-back.ts';
 import { MENU, PAGES } from '../pages.ts';
 import { chooseTheme, THEMES } from '../theme.ts';
-import type { Command } from './commands.ts';
+import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
 /** Commands that are available on every page: open a page, control a member, change the theme. */
-export function useFrameCommands(onHelp: () => void): readonly Command[] {
+export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] {
   const t = useTranslate();
   const pt = usePaletteTexts();
   const ct = useControlTexts();
@@ -51,7 +51,7 @@ export function useFrameCommands(onHelp: () => void): readonly Command[] {
       run: () =>
         void navigate({ to: '/c/$conn/ensemble', params: { conn: here }, search: { member: String(id) } }),
     }));
-    const looks: Command[] = [
+    const looks: PaletteCommand[] = [
       ...THEMES.map((theme) => ({
         id: `theme ${theme}`,
         text: pt('theme', { theme: t(`theme.${theme}`) }),
@@ -91,9 +91,9 @@ function memberCommands(
   ct: ControlTranslate,
   faultText: ReturnType<typeof useFaultText>,
   send: SendControls,
-): Command[] {
+): PaletteCommand[] {
   if (ensemble === null || !can(ensemble, 'controls')) return [];
-  const command = (control: ControlBody): Command => ({
+  const command = (control: ControlBody): PaletteCommand => ({
     id: JSON.stringify(control),
     text: controlText('act', ensemble, [control], ct),
     note: effectOf(ensemble, [control], ct).text,

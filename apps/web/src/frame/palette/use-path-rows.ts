@@ -6,12 +6,12 @@ import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
 import { joinPath, nameMatcher, nameOf, parentOf, readable } from '../../shared/path.ts';
 import { here } from '../../shared/wire/address.ts';
-import type { Command } from './commands.ts';
+import type { PaletteCommand } from './commands.ts';
 
 const SHOWN_MAX = 50;
 
 /** Completes a path with the names of matching children. For other text with a slash, offers the path in it. */
-export function usePathRows(typed: string): readonly Command[] {
+export function usePathRows(typed: string): readonly PaletteCommand[] {
   const navigate = useNavigate();
   const isPath = typed.startsWith('/');
   const folder = !isPath ? null : typed.endsWith('/') && typed !== '/' ? typed.slice(0, -1) : parentOf(typed);
@@ -35,7 +35,7 @@ export function usePathRows(typed: string): readonly Command[] {
     };
   }, [folder]);
   const go = (path: string) => navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
-  const open = (path: string): Command => ({
+  const open = (path: string): PaletteCommand => ({
     id: path,
     text: readable(path),
     run: () => void focusAfter(go(path)),
@@ -44,7 +44,7 @@ export function usePathRows(typed: string): readonly Command[] {
   if (pasted === null) return [];
   // A log line may contain a session id, which must not appear in the URL of a request.
   const exists = async (path: string) => isPublicSearch(path) && (await nodeExists(path, null));
-  const openPasted = (likeliest: string): Command => ({
+  const openPasted = (likeliest: string): PaletteCommand => ({
     ...open(likeliest),
     run: () => void focusAfter(resolvePath({ ...pasted, likeliest }, exists).then(go)),
   });
