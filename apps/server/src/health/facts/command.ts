@@ -17,7 +17,7 @@ import { isServing, unanswered } from './status.ts';
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
 
-export interface CommandOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
+export interface CommandCollectorOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
@@ -27,12 +27,12 @@ export interface CommandOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
 }
 
 /** Returns `word` and `ask` for a command that needs nothing but its parsers. */
-export function parsedBy<T>(reader: ListReader<T>): Pick<CommandOptions<T>, 'word' | 'ask'> {
+export function parsedBy<T>(reader: ListReader<T>): Pick<CommandCollectorOptions<T>, 'word' | 'ask'> {
   return { word: reader.word, ask: ({ sessions }, timing) => sessions.words.askAll(reader, timing) };
 }
 
 /** Returns a collector that sends a four-letter command to every member, or asks its AdminServer instead. */
-export function command<T>(options: CommandOptions<T>): Collector<readonly MemberAnswer<T>[]> {
+export function command<T>(options: CommandCollectorOptions<T>): Collector<readonly MemberAnswer<T>[]> {
   const { word, everyMs, kept = 1, apartMs = 0 } = options;
   return {
     name: word,

@@ -27,12 +27,12 @@ export interface LoginRequest {
 }
 
 /** What a command of kubectl needs so that its own run of the plugin is followed too. */
-export interface CommandOptions extends ProgramOptions {
+export interface KubectlCommandOptions extends ProgramOptions {
   /** The time that the plugin is expected to add, ms. Null if it may wait for a person, so that no timeout applies. */
   readonly pluginMs: number | null;
 }
 
-type Command<T> = (options: CommandOptions) => Promise<T>;
+type Command<T> = (options: KubectlCommandOptions) => Promise<T>;
 
 /** The login of one user in the kubeconfig. */
 interface Account {

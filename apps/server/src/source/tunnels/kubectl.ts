@@ -1,6 +1,6 @@
 import { tunnelFailure } from './faults.ts';
 import type { KubeContext } from './kube-config.ts';
-import { type CommandOptions, kubeLogins, type LoginRequest } from './kube-logins.ts';
+import { type KubectlCommandOptions, kubeLogins, type LoginRequest } from './kube-logins.ts';
 import { parseOutput, runKubectl } from './run-kubectl.ts';
 
 const REQUEST_MS = 8_000;
@@ -34,7 +34,7 @@ export class Kubectl implements LoginRequest {
     return (await this.get<{ readonly items: readonly T[] | null }>(path))?.items ?? [];
   }
 
-  async #get<T>(path: string, options: CommandOptions): Promise<T | null> {
+  async #get<T>(path: string, options: KubectlCommandOptions): Promise<T | null> {
     const args = [`--context=${this.context.name}`, 'get', `--raw=${path}`];
     if (options.pluginMs === null) return parseOutput(await runKubectl(args, options), this.at);
     const timeoutMs = Math.round(REQUEST_MS + options.pluginMs);

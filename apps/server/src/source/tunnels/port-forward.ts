@@ -1,6 +1,6 @@
 import { dial } from '@vivarium/client';
 import { isUnreachable, lastLine, serverError } from './faults.ts';
-import { type CommandOptions, kubeLogins } from './kube-logins.ts';
+import { type KubectlCommandOptions, kubeLogins } from './kube-logins.ts';
 import type { Kubectl } from './kubectl.ts';
 import { Program, sleep } from './program.ts';
 import { kubectlFailure, PLUGIN_FAILED } from './run-kubectl.ts';
@@ -57,7 +57,7 @@ export class PortForward {
     return forward;
   }
 
-  private constructor(options: ForwardOptions, { signal, onErrors, pluginMs }: CommandOptions) {
+  private constructor(options: ForwardOptions, { signal, onErrors, pluginMs }: KubectlCommandOptions) {
     this.#options = options;
     const { kubectl, namespace, pod, port, checkCluster } = options;
     const flags = [`--context=${kubectl.context.name}`, `--namespace=${namespace}`, `--address=${LOOPBACK}`];

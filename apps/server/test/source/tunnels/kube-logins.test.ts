@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { type CommandOptions, KubeLogins } from '../../../src/source/tunnels/kube-logins.ts';
+import { type KubectlCommandOptions, KubeLogins } from '../../../src/source/tunnels/kube-logins.ts';
 
 // The first login takes a person ten seconds.
 const kubeLogins = new KubeLogins(async () => {
@@ -20,7 +20,7 @@ afterEach(() => {
 async function startCommand(pluginUser: string) {
   const context = { name: 'test', namespace: 'shop', pluginUser };
   const abort = new AbortController();
-  const commands: (CommandOptions & { finish: () => void })[] = [];
+  const commands: (KubectlCommandOptions & { finish: () => void })[] = [];
   const result = kubeLogins.withLogin(
     { context, at: 'test', signal: abort.signal, onLoginWait: () => undefined },
     (options) =>
