@@ -18,7 +18,7 @@ import { type Logged, MemberLog, placeAfter } from './member-log.ts';
  * 4. A new leader must have the whole history (I13), and truncation must not remove any of it (I14). After any
  *    truncation or data loss, a quorum must still have the last entry of the history (I11).
  */
-export class CommittedLog {
+export class AgreedLog {
   readonly logs = new Map<number, MemberLog>();
   private readonly history: Logged[] = [];
   /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */

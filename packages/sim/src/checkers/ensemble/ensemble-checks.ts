@@ -2,7 +2,7 @@ import type { QuorumView } from '@vivarium/engine';
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { Judge } from '../judge.ts';
 import { Broadcasts } from './broadcasts.ts';
-import { CommittedLog } from './committed-log.ts';
+import { AgreedLog } from './committed-log.ts';
 import { Electorate, isMajority } from './electorate.ts';
 import { LinkWatch, type Surroundings } from './link-watch.ts';
 import { type Logged, readRecords } from './member-log.ts';
@@ -33,7 +33,7 @@ export interface Step {
  * is visible from outside a member: its reported quorum state, its disk commands and its network traffic.
  */
 export class EnsembleChecks {
-  readonly log: CommittedLog;
+  readonly log: AgreedLog;
   /** Number of elections that led to an established leader. */
   established = 0;
   private readonly judge: Judge;
@@ -67,7 +67,7 @@ export class EnsembleChecks {
     this.judge = judge;
     this.electorate = voters instanceof Electorate ? voters : new Electorate(voters, false);
     this.broadcasts = new Broadcasts(judge);
-    this.log = new CommittedLog(judge, this.broadcasts);
+    this.log = new AgreedLog(judge, this.broadcasts);
     this.around = {
       mayGreet: (sid, isObserver) =>
         this.electorate.isChanging || isObserver !== this.electorate.current.has(sid),
