@@ -14,7 +14,7 @@ export type Expected = {
     | 'numChildren']?: number;
 };
 
-interface Common {
+interface StepBase {
   readonly path: string;
   readonly warnings?: readonly PlanWarning[];
 }
@@ -28,7 +28,7 @@ export interface Parenthood {
 }
 
 /** Creates a znode that must still be absent. */
-export interface CreateStep extends Common, Parenthood {
+export interface CreateStep extends StepBase, Parenthood {
   readonly op: 'create';
   /** Base64, or null for no data. */
   readonly data: string | null;
@@ -57,7 +57,7 @@ export interface OldValue {
 }
 
 /** Sets the data, the ACL or both of an existing znode. */
-export interface ChangeStep extends Common, Parenthood {
+export interface ChangeStep extends StepBase, Parenthood {
   readonly op: 'change';
   readonly expects: Expected;
   readonly data?: { readonly before: OldValue | null; readonly after: string | null };
@@ -74,7 +74,7 @@ export interface ChangeStep extends Common, Parenthood {
   readonly isAtomic?: true | undefined;
 }
 
-export interface DeleteStep extends Common {
+export interface DeleteStep extends StepBase {
   readonly op: 'delete';
   readonly expects: Expected;
   /** Size of the value when the plan was made, if it is known. It only decides how the job groups its requests. */
@@ -95,7 +95,7 @@ export interface DeleteStep extends Common {
 }
 
 /** Raises a znode's sequence counter. */
-export interface CounterStep extends Common {
+export interface CounterStep extends StepBase {
   readonly op: 'counter';
   readonly wanted: number;
   /** See `Shortfall`. Servers delete an empty container as soon as its counter is above 0. */
@@ -103,7 +103,7 @@ export interface CounterStep extends Common {
 }
 
 /** Something that the plan leaves out. `what` is the name of its count. */
-export interface LeftOut extends Common {
+export interface LeftOut extends StepBase {
   readonly op: 'none';
   readonly what: 'failed' | 'hidden' | 'skipped' | 'conflict' | 'kept' | 'countersLost';
   readonly detail: string | null;
