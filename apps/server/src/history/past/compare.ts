@@ -25,7 +25,7 @@ export interface TreePair {
   readonly later: Later;
 }
 
-interface Compared {
+interface PastComparison {
   readonly tree: PastTree['tree'];
   readonly zxid: number;
   readonly difference: Promise<TreeDifference>;
@@ -36,7 +36,7 @@ interface Compared {
 export class Comparisons {
   readonly #transactions: Pick<Transactions, 'tree' | 'reader'>;
   readonly #hides: Hides;
-  readonly #compared = new WeakMap<PastTree, Compared>();
+  readonly #compared = new WeakMap<PastTree, PastComparison>();
 
   constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, hides: Hides) {
     this.#transactions = transactions;

@@ -10,12 +10,12 @@ import { visible } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { here } from '../../../shared/wire/address.ts';
-import type { Compared } from './compare-form.tsx';
+import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 
 interface ApplyDialogProps {
   readonly job: string;
-  readonly compared: Compared;
+  readonly compared: ComparisonSides;
   readonly paths: string[];
   readonly onClose: (shouldCompareAgain: boolean) => void;
 }

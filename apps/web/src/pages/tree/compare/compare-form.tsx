@@ -13,7 +13,7 @@ import css from './compare.module.css';
 import { useCompareTexts } from './en.ts';
 
 /** The two sides of a comparison, as the URL names them. */
-export interface Compared {
+export interface ComparisonSides {
   readonly path: string;
   readonly other: string;
   readonly ensemble?: string;
@@ -21,7 +21,7 @@ export interface Compared {
 
 interface CompareFormProps {
   readonly search: CompareSearch;
-  readonly onStart: (sides: Compared) => void;
+  readonly onStart: (sides: ComparisonSides) => void;
 }
 
 /** A bare name lies in `folder`. The other side's is a sibling, as the target of a copy is. */

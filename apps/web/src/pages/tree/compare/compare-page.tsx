@@ -14,7 +14,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { ApplyDialog } from './apply-dialog.tsx';
 import css from './compare.module.css';
-import { type Compared, CompareForm } from './compare-form.tsx';
+import { CompareForm, type ComparisonSides } from './compare-form.tsx';
 import { DifferenceDetail } from './difference-detail.tsx';
 import { DifferenceList } from './difference-list.tsx';
 import { useCompareTexts } from './en.ts';
@@ -28,7 +28,7 @@ export function ComparePage() {
   const job = useJob(search.job ?? null);
   const { path = '/', other, ensemble } = search;
   const compared = other === undefined ? null : { path, other, ...(ensemble && { ensemble }) };
-  const start = (sides: Compared, replace = false, node?: string): void => {
+  const start = (sides: ComparisonSides, replace = false, node?: string): void => {
     const { other: otherPath, ...rest } = sides;
     void submit(
       { ...rest, otherPath },
@@ -72,7 +72,7 @@ export function ComparePage() {
 
 interface ResultProps {
   readonly job: JobView;
-  readonly compared: Compared;
+  readonly compared: ComparisonSides;
   readonly node: string | undefined;
   readonly onOpen: (path: string | undefined) => void;
   readonly onWritten: () => void;

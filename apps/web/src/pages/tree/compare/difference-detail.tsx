@@ -15,12 +15,12 @@ import { here } from '../../../shared/wire/address.ts';
 import { DeleteDialog } from '../node/delete-dialog.tsx';
 import { nullChange } from '../past/now-part.tsx';
 import css from './compare.module.css';
-import type { Compared } from './compare-form.tsx';
+import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 
 interface DifferenceDetailProps {
   readonly job: string;
-  readonly compared: Compared;
+  readonly compared: ComparisonSides;
   readonly item: JobItem;
   readonly onDeleted: () => void;
 }
