@@ -29,7 +29,7 @@ export interface Difference {
   readonly odd: readonly MemberName[];
 }
 
-export interface Comparison {
+export interface MemberComparison {
   readonly members: readonly MemberName[];
   readonly differences: readonly Difference[];
   readonly znodes: number;
@@ -51,7 +51,10 @@ const REFUSED = 'NOAUTH';
  * Compares up to `budget` znodes at several members, top levels first. Writes may continue meanwhile. ACLs are compared
  * only by their version.
  */
-export async function compareMembers(trees: readonly MemberTree[], budget: number): Promise<Comparison> {
+export async function compareMembers(
+  trees: readonly MemberTree[],
+  budget: number,
+): Promise<MemberComparison> {
   const endMs = performance.now() + TIME_MAX_MS;
   const differences: Difference[] = [];
   let [left, znodes, bytes, isWhole] = [budget - 1, 0, 0, true];

@@ -7,7 +7,7 @@ import { inBulk } from '../../tree/tree-reader.ts';
 import type { Collector, Pace } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { hash } from './commands.ts';
-import { type Comparison, compareMembers } from './compare-members.ts';
+import { compareMembers, type MemberComparison } from './compare-members.ts';
 import { CountWatch, compareDigests, mismatchSign, type Sign } from './data-signs.ts';
 import { mntr } from './mntr.ts';
 import { isAwaited, isServing } from './status.ts';
@@ -25,7 +25,7 @@ export interface Differences {
   readonly signs: readonly Sign[];
   /** Names of the members whose digests are equal. */
   readonly agreeing: readonly string[];
-  readonly comparison: Comparison | null;
+  readonly comparison: MemberComparison | null;
   readonly isComparing: boolean;
   /** Why the last comparison failed. */
   readonly error: string | null;
@@ -80,7 +80,7 @@ interface Occasion {
 
 /** Runs comparisons in the background, one at a time, each through a short session at every member. */
 class Comparer {
-  comparison: Comparison | null = null;
+  comparison: MemberComparison | null = null;
   error: string | null = null;
   isComparing = false;
   readonly #source: LiveSource;

@@ -1,5 +1,5 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
-import type { Comparison, Difference } from '../../facts/compare-members.ts';
+import type { Difference, MemberComparison } from '../../facts/compare-members.ts';
 import type { Sign } from '../../facts/data-signs.ts';
 
 type Differing = {
@@ -8,7 +8,7 @@ type Differing = {
   readonly sign: Sign | undefined;
   readonly named: readonly Difference[];
   readonly n: number;
-  readonly comparison: Comparison | null;
+  readonly comparison: MemberComparison | null;
   readonly isSure: boolean;
 };
 
