@@ -9,7 +9,7 @@ type StoreOrder = Extract<DiskOrder, { type: 'storeConfiguration' }>;
  * Holds the committed ensemble configuration and, during a reconfig, the proposed one. While both exist, every decision
  * needs a quorum of each, because the next leader may be elected under either.
  */
-export class Configuration implements QuorumVerifier {
+export class QuorumConfiguration implements QuorumVerifier {
   current: Membership;
   /** Text of the committed configuration. */
   text: string;

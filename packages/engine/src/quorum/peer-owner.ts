@@ -2,7 +2,7 @@ import type { Zxid } from '@vivarium/jute';
 import type { EnsembleEventBody, Reason } from '@vivarium/timeline';
 import type { RecoveredState } from '../ports/recovered-state.ts';
 import type { Turn } from '../ports/turn.ts';
-import type { Configuration } from './configuration.ts';
+import type { QuorumConfiguration } from './configuration.ts';
 import type { Candidate } from './election/election.ts';
 import type { PeerState } from './election/notification.ts';
 import type { Membership } from './membership.ts';
@@ -26,7 +26,7 @@ export interface PeerConfig {
 }
 
 /** Returns a member's identity as a live view: it reflects later changes of `configuration`. */
-export function identityOf({ sid, times }: PeerConfig, configuration: Configuration): QuorumIdentity {
+export function identityOf({ sid, times }: PeerConfig, configuration: QuorumConfiguration): QuorumIdentity {
   return {
     sid,
     verifier: configuration,

@@ -5,7 +5,7 @@ import type { LoggedEntry } from '../ports/logged-entry.ts';
 import { reasonOf } from '../ports/reason-of.ts';
 import type { ForwardedRequest, Replica } from '../ports/replica.ts';
 import type { Turn } from '../ports/turn.ts';
-import { Configuration } from './configuration.ts';
+import { QuorumConfiguration } from './configuration.ts';
 import { Dissent } from './election/dissent.ts';
 import { type Candidate, Election, type ElectionOutcome } from './election/election.ts';
 import type { Notification, PeerState } from './election/notification.ts';
@@ -34,7 +34,7 @@ const ELECTION_DIAL_TIMEOUT_MS = 1500;
 /** Runs a member's part in its ensemble: it joins an election, then leads or follows until the next election. */
 export class Peer {
   readonly identity: QuorumIdentity;
-  private readonly configuration: Configuration;
+  private readonly configuration: QuorumConfiguration;
   readonly reconfiguration: Reconfiguration;
   private readonly succession: Succession;
   private readonly config: PeerConfig;
@@ -66,7 +66,7 @@ export class Peer {
     this.replica = replica;
     this.owner = owner;
     const { sid, membership } = config;
-    this.configuration = new Configuration(sid, membership, config.proposed ?? null, (order) =>
+    this.configuration = new QuorumConfiguration(sid, membership, config.proposed ?? null, (order) =>
       this.running().outbox.diskOrders.push(order),
     );
     const { configuration } = this;

@@ -1,6 +1,6 @@
 import { ErrorCode, makeZxid, type Zxid } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
-import { type Configuration, haveSameMembers } from './configuration.ts';
+import { haveSameMembers, type QuorumConfiguration } from './configuration.ts';
 import type { PeerState } from './election/notification.ts';
 import { type Membership, membershipText } from './membership.ts';
 import type { PeerConfig } from './peer-owner.ts';
@@ -32,10 +32,10 @@ interface Callbacks {
 /** Applies configuration changes to this member, and stops it leading or following if its role or leader changes. */
 export class Reconfiguration implements ReconfigurationPorts {
   private readonly config: PeerConfig;
-  private readonly configuration: Configuration;
+  private readonly configuration: QuorumConfiguration;
   private readonly callbacks: Callbacks;
 
-  constructor(config: PeerConfig, configuration: Configuration, callbacks: Callbacks) {
+  constructor(config: PeerConfig, configuration: QuorumConfiguration, callbacks: Callbacks) {
     this.config = config;
     this.configuration = configuration;
     this.callbacks = callbacks;

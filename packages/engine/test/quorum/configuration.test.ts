@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Configuration } from '../../src/quorum/configuration.ts';
+import { QuorumConfiguration } from '../../src/quorum/configuration.ts';
 import type { Membership } from '../../src/quorum/membership.ts';
 import { laterConfiguration } from '../../src/quorum/read-reconfiguration.ts';
 
@@ -11,7 +11,7 @@ function membership(version: number, ...sids: number[]): Membership {
 
 function configuration(current: Membership, proposed: Membership | null = null) {
   const stored: string[] = [];
-  const made = new Configuration(1, current, proposed, ({ name, version }) =>
+  const made = new QuorumConfiguration(1, current, proposed, ({ name, version }) =>
     stored.push(`${name} ${version}`),
   );
   return { made, stored };

@@ -2,7 +2,7 @@ import { ErrorCode, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { readMembership } from '../../src/index.ts';
 import type { LinkId } from '../../src/ports/input.ts';
-import { Configuration } from '../../src/quorum/configuration.ts';
+import { QuorumConfiguration } from '../../src/quorum/configuration.ts';
 import type { PeerState } from '../../src/quorum/election/notification.ts';
 import { membershipText } from '../../src/quorum/membership.ts';
 import type { ReconfigRequest } from '../../src/quorum/plan-reconfiguration.ts';
@@ -23,7 +23,7 @@ const NOTHING: ReconfigRequest = {
 /** Creates a member in `state`. Whenever a reconfiguration makes it leave its role, `left` records the next leader. */
 function member(sid: number, state: PeerState = 'leading', isInSync = true) {
   const left: (number | null)[] = [];
-  const configuration = new Configuration(sid, current, null, () => undefined);
+  const configuration = new QuorumConfiguration(sid, current, null, () => undefined);
   const times = { tickTimeMs: 1000, initLimitTicks: 10, syncLimitTicks: 5 };
   const config = { sid, membership: current, times, packetBytesMax: 1, reconfigEnabled: true };
   const reconfiguration = new Reconfiguration(config, configuration, {

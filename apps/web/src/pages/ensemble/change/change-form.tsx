@@ -5,7 +5,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
-import type { Configuration, MemberSwap } from './plan.ts';
+import type { MemberSwap, ServerConfiguration } from './plan.ts';
 
 /** Host, quorum port and election port. */
 const AT = /^(\[.+\]|[^:\s,;]+):\d{1,5}:\d{1,5}$/;
@@ -14,7 +14,7 @@ const CLIENT = /^((\[.+\]|[^:\s,;]+):)?\d{1,5}$/;
 
 interface ChangeFormProps {
   readonly search: EnsembleSearch;
-  readonly configuration: Configuration;
+  readonly configuration: ServerConfiguration;
   readonly onGo: (next: EnsembleSearch) => void;
 }
 
@@ -89,12 +89,12 @@ function Typed({ value, onText, ...rest }: FieldProps) {
 }
 
 /** Whether membership changes need manual restarts, because `reconfigEnabled` is off. */
-export function isByHand({ version }: Configuration): boolean {
+export function isByHand({ version }: ServerConfiguration): boolean {
   return version === '0';
 }
 
 /** Returns the membership change that the form describes; null while a required field is missing or invalid. */
-export function changeOf(search: EnsembleSearch, configuration: Configuration): MemberSwap | null {
+export function changeOf(search: EnsembleSearch, configuration: ServerConfiguration): MemberSwap | null {
   const { change, server: at = '', client = '' } = search;
   const { servers } = configuration;
   const old = change === 'add' || search.old === undefined ? null : Number(search.old);

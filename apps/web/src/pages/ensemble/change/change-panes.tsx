@@ -12,7 +12,7 @@ import { useMembersTexts } from './en.ts';
 import { HandSteps } from './hand-steps.tsx';
 import { memberStates } from './member-states.ts';
 import css from './members.module.css';
-import { type Configuration, type MemberSwap, votersAfter } from './plan.ts';
+import { type MemberSwap, type ServerConfiguration, votersAfter } from './plan.ts';
 import { Steps } from './steps.tsx';
 
 const READ_EVERY_MS = 4_000;
@@ -95,7 +95,7 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
 }
 
 interface EvenVotersProps {
-  readonly configuration: Configuration;
+  readonly configuration: ServerConfiguration;
   readonly change: MemberSwap;
 }
 

@@ -1,11 +1,11 @@
 import type { EnsembleView, MembersView, MemberView } from '@vivarium/contract';
 import { isInSync, isUnreachable } from '@vivarium/timeline';
 import { isInQuorum } from '../../../shared/member/appearance.ts';
-import { type Configuration, readConfiguration, votersOf } from './plan.ts';
+import { readConfiguration, type ServerConfiguration, votersOf } from './plan.ts';
 
 /** The configured members with their observed state, by server id. */
 export interface MemberStates {
-  readonly configuration: Configuration;
+  readonly configuration: ServerConfiguration;
   /** Live state by server id; members that Vivarium does not monitor or cannot reach are missing. */
   readonly views: ReadonlyMap<number, MemberView>;
   /** Whether Vivarium monitors every configured voter. Only then can it compute how many voters may fail. */

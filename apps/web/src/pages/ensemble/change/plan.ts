@@ -11,7 +11,7 @@ export interface Server {
   readonly client: string | null;
 }
 
-export interface Configuration {
+export interface ServerConfiguration {
   /** Configuration version in hexadecimal; `0` if `reconfigEnabled` is off. */
   readonly version: string;
   /** Whether the configuration uses groups or weights, in which case counting voters does not determine the quorum. */
@@ -42,7 +42,7 @@ export interface Step extends QuorumMargins {
 
 const LINE = /^server\.(\d+)=(.+?)(?::(participant|observer))?(?:;(.+))?$/;
 
-export function readConfiguration({ config }: Pick<MembersView, 'config'>): Configuration {
+export function readConfiguration({ config }: Pick<MembersView, 'config'>): ServerConfiguration {
   const lines = config.split(/\r?\n/).map((line) => line.trim());
   const version = lines.find((line) => line.startsWith('version='))?.slice('version='.length) ?? '0';
   const servers = lines.flatMap((line): Server[] => {
@@ -78,7 +78,7 @@ export function votersAfter(servers: readonly Server[], { old, next }: MemberSwa
  * for the new server to catch up.
  */
 export function planOf(
-  { servers }: Configuration,
+  { servers }: ServerConfiguration,
   { old, next }: MemberSwap,
   inSync: ReadonlySet<number>,
 ): Step[] {
