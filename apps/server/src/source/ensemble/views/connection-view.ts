@@ -10,7 +10,7 @@ import {
 } from '@vivarium/timeline';
 import type { QuorumObserver } from '../quorum/quorum-observer.ts';
 
-export interface Connected {
+export interface ConnectionFacts {
   readonly label: string;
   readonly embedded: boolean;
   readonly pollIntervalMs: number;
@@ -33,7 +33,7 @@ const FEED_RESOLUTION_MS = { idle: 1, busy: 1 };
 /** Returns the state of each data source. A tap that is behind counts as waiting, because its copy is not used. */
 export function dataSourcesOf(
   view: EnsembleView,
-  connected: Connected,
+  connected: ConnectionFacts,
   lag: TapLag | null,
 ): DataSourceView[] {
   const states = { ...view.means };
@@ -59,7 +59,7 @@ export function dataSourcesOf(
 
 function resolutionOf(
   name: DataSourceName,
-  { pollIntervalMs, busyPollMs = pollIntervalMs }: Connected,
+  { pollIntervalMs, busyPollMs = pollIntervalMs }: ConnectionFacts,
 ): DataSourceView['resolutionMs'] {
   if (name === 'member-feed') return FEED_RESOLUTION_MS;
   if (name === 'election-probe') return { idle: PROBE_IDLE_MS, busy: PROBE_BUSY_MS };
@@ -93,7 +93,7 @@ function pollOf({ failure, asOfMs }: MemberView): DataSourceState | undefined {
 /** Returns everything that is known about the connection to an ensemble. */
 export async function connectionView(
   view: EnsembleView,
-  connected: Connected,
+  connected: ConnectionFacts,
   quorumObserver: QuorumObserver | null,
   mntr: (id: number) => Answer | null,
 ): Promise<ConnectionView> {

@@ -3,10 +3,10 @@ import type { TapLag } from '@vivarium/observe';
 import type { EnsembleView, Reason } from '@vivarium/timeline';
 import type { Hub } from '../../../stream/hub.ts';
 import type { WatchedEnsemble } from '../settings/watched-ensemble.ts';
-import { type Connected, dataSourcesOf } from './connection-view.ts';
+import { type ConnectionFacts, dataSourcesOf } from './connection-view.ts';
 
 /** Returns a description of the connection, including which data sources are turned off and why. */
-export function connectedBy(watched: WatchedEnsemble): Connected {
+export function connectedBy(watched: WatchedEnsemble): ConnectionFacts {
   const { label, embedded, pollIntervalMs, busyPollMs, quorumObserver, ensemble, members, clients } = watched;
   const off: Partial<Record<DataSourceName, Reason>> = {};
   if (ensemble === undefined) off['member-feed'] = { code: 'membersElsewhere' };
@@ -21,11 +21,11 @@ export function connectedBy(watched: WatchedEnsemble): Connected {
 /** Sends the state of the data sources to the connected browsers whenever that state changes. */
 export class DataSourceNews {
   readonly #hub: Hub;
-  readonly #connected: Connected;
+  readonly #connected: ConnectionFacts;
   #published: EnsembleView | null = null;
   #text = '';
 
-  constructor(hub: Hub, connected: Connected) {
+  constructor(hub: Hub, connected: ConnectionFacts) {
     this.#hub = hub;
     this.#connected = connected;
   }
