@@ -2,7 +2,7 @@ import { ByteReader, ByteWriter, connectResponse, ErrorCode, hex64, JuteError } 
 import { FrameSplitter } from './machine/frame-splitter.ts';
 import { type Greeting, writeClose, writeGreeting } from './machine/frames.ts';
 import type { Endpoint } from './machine/host-list.ts';
-import type { Connection, ConnectionListener } from './socket.ts';
+import type { ConnectionListener, ServerConnection } from './socket.ts';
 
 /** The two replies that are awaited have about 40 bytes. */
 const REPLY_MAX_BYTES = 1_024;
@@ -10,7 +10,7 @@ const REPLY_MAX_BYTES = 1_024;
 /** `closed`: no session is left. `expires`: it has expired, or cannot be closed. `failed`: try another server. */
 export type CloseOutcome = 'closed' | 'expires' | 'failed';
 
-export type Dial = (server: Endpoint, listener: ConnectionListener) => Connection;
+export type Dial = (server: Endpoint, listener: ConnectionListener) => ServerConnection;
 
 /**
  * A session that its client could not close, because it had no connection or had given up waiting for the handshake.
@@ -20,9 +20,9 @@ export class AbandonedSession {
   private readonly dial: Dial;
   private greeting: Greeting;
   /** The connection on which a new session was requested and not granted yet. */
-  private pending: Connection | null;
+  private pending: ServerConnection | null;
 
-  constructor(greeting: Greeting, dial: Dial, pending: Connection | null = null) {
+  constructor(greeting: Greeting, dial: Dial, pending: ServerConnection | null = null) {
     this.greeting = greeting;
     this.dial = dial;
     this.pending = pending;

@@ -1,6 +1,6 @@
 import type { Route } from './dial.ts';
 import type { Endpoint } from './machine/host-list.ts';
-import { Connection, type TlsSource } from './socket.ts';
+import { ServerConnection, type TlsSource } from './socket.ts';
 
 const DEADLINE_MS = 2_000;
 const LONGEST_ANSWER = 64 * 1024;
@@ -20,7 +20,7 @@ export function askServer(
       resolve(answer === '' ? null : answer);
     };
     const timer = setTimeout(end, DEADLINE_MS);
-    const connection = new Connection(server, tls, route, {
+    const connection = new ServerConnection(server, tls, route, {
       up: () => connection.send(new TextEncoder().encode(command)),
       received: (bytes) => {
         answer += new TextDecoder('latin1').decode(bytes);

@@ -18,7 +18,7 @@ import { reportReads } from './report-reads.ts';
 import type { ServerChoice } from './server-choice.ts';
 import { ServerMemory } from './server-memory.ts';
 import { SessionConfirmation } from './session-confirmation.ts';
-import { Connection, type TlsSource } from './socket.ts';
+import { ServerConnection, type TlsSource } from './socket.ts';
 import type { SocksProxy } from './socks-tunnel.ts';
 import { SrvRecords } from './srv-records.ts';
 import { proxyName } from './tunnel.ts';
@@ -76,9 +76,9 @@ export class SessionDriver {
   private readonly login: Login;
   private readonly outbox = new MachineOutbox<Call>();
   private records: SrvRecords | null = null;
-  private connection: Connection | null = null;
+  private connection: ServerConnection | null = null;
   private abilities = new ServerAbilities();
-  private probing: Connection | null = null;
+  private probing: ServerConnection | null = null;
   private ticking: NodeJS.Timeout | null = null;
   private tickMs = 0;
   private isConnected = false;
@@ -250,7 +250,7 @@ export class SessionDriver {
     onAbandon(
       new AbandonedSession(
         greeting,
-        (server, listener) => new Connection(server, tls, this.route, listener),
+        (server, listener) => new ServerConnection(server, tls, this.route, listener),
         pending,
       ),
     );
@@ -259,7 +259,7 @@ export class SessionDriver {
   private dial(server: Endpoint): void {
     this.records?.refresh();
     this.connection?.hangUp();
-    this.connection = new Connection(server, this.options.tls, this.route, {
+    this.connection = new ServerConnection(server, this.options.tls, this.route, {
       up: () => this.admit(server),
       received: (bytes) => this.step({ type: 'received', bytes }),
       down: (cause) => {
@@ -346,7 +346,7 @@ export class SessionDriver {
   private probe(server: Endpoint): void {
     this.probing?.hangUp();
     let answer = '';
-    const connection = new Connection(server, this.options.tls, this.route, {
+    const connection = new ServerConnection(server, this.options.tls, this.route, {
       up: () => connection.send(IS_READ_ONLY),
       received: (bytes) => {
         answer += String.fromCharCode(...bytes.subarray(0, 2));

@@ -19,7 +19,7 @@ export interface ConnectionListener {
 /**
  * One TCP or TLS connection. After a call of `hangUp` or of the listener's `down`, the listener is not called again.
  */
-export class Connection {
+export class ServerConnection {
   private readonly server: Endpoint;
   private readonly isTls: boolean;
   /** Null if the TLS options are invalid. */
