@@ -15,7 +15,10 @@ const HEAP_FLAG = /^--max[-_]old[-_]space[-_]size=/;
 const ABORTED = 134;
 
 /** The one message that the process sends. */
-export type Converted = { readonly head: Conversion } | { readonly fault: Fault } | { readonly bug: string };
+export type ConversionResult =
+  | { readonly head: Conversion }
+  | { readonly fault: Fault }
+  | { readonly bug: string };
 
 /** Conversions run one at a time, so that their memory does not add up. */
 const turns = new Turns();
@@ -38,12 +41,12 @@ function run(from: string, to: string, choice: UploadChoice): Promise<Conversion
   // Do not delay the server's exit. The child ends when it loses its channel.
   child.unref();
   return new Promise((resolve, reject) => {
-    let result: Converted | null = null;
+    let result: ConversionResult | null = null;
     const timer = setTimeout(() => {
       result = { fault: tooLarge('TIME').fault };
       child.kill('SIGKILL');
     }, TIMEOUT_MS).unref();
-    child.once('message', (message: Converted) => {
+    child.once('message', (message: ConversionResult) => {
       result = message;
     });
     child.channel?.unref();

@@ -2,10 +2,10 @@
 // user's choice as JSON.
 import { FaultError } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
-import type { Converted } from './convert-apart.ts';
+import type { ConversionResult } from './convert-apart.ts';
 import { convertUpload } from './upload-file.ts';
 
-async function convert([from = '', to = '', choice = '{}']: readonly string[]): Promise<Converted> {
+async function convert([from = '', to = '', choice = '{}']: readonly string[]): Promise<ConversionResult> {
   try {
     return { head: await convertUpload(from, to, JSON.parse(choice)) };
   } catch (error) {
