@@ -17,7 +17,7 @@ const REST = 10;
 /** Longest wait for a newer copy while an older one exists, ms. */
 const WAIT_MS = 2_000;
 
-interface Copied {
+interface CopiedNode {
   readonly path: string;
   readonly data: Uint8Array | null;
   readonly acl: readonly Acl[];
@@ -112,7 +112,7 @@ export class LiveCopies {
   }
 
   /** Reads one znode. That takes a single request if it was not written since the backup. */
-  async #visit(tree: TreeReader, backup: PastTree, path: string): ReturnType<Visit<Copied>> {
+  async #visit(tree: TreeReader, backup: PastTree, path: string): ReturnType<Visit<CopiedNode>> {
     const { reader } = backup;
     const listed = await tree.children(path);
     if (listed === 'NONODE') return null;
@@ -148,7 +148,7 @@ export class LiveCopies {
   }
 
   /** Hides an unreadable znode in the backup. Its children in the backup are visited, since each has its own ACL. */
-  async #denied(backup: PastTree, path: string): Promise<{ found: Copied; next: string[] }> {
+  async #denied(backup: PastTree, path: string): Promise<{ found: CopiedNode; next: string[] }> {
     if (hideIn(backup, path)) this.#onHidden(backup);
     const node = backup.tree.find(path);
     const stat = orNull(await this.#writer.tree.stat(path)) ?? (node < 0 ? null : backup.tree.stat(node));
