@@ -1,4 +1,10 @@
-import { type Copy, type LocateOptions, locateFiles, type MemberFiles, Repair } from '@vivarium/backups';
+import {
+  type LocateOptions,
+  locateFiles,
+  type MemberData,
+  type MemberFiles,
+  Repair,
+} from '@vivarium/backups';
 import { CloseStack } from '@vivarium/base';
 import type { FilesView, LocalText } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
@@ -50,7 +56,7 @@ export function repairFiles(options: RepairOptions): Promise<void> {
   return withCheck(options, choose, async (check, [member]) => {
     const early = to === null ? null : check.refusalOf(to);
     if (early !== null) throw new StartError(early.en);
-    const run = async (repair: Repair | LocalText, copy: Copy): Promise<void> => {
+    const run = async (repair: Repair | LocalText, copy: MemberData): Promise<void> => {
       if (!(repair instanceof Repair)) throw new StartError(repair.en);
       const { summary, changes, lostCount, unreadable } = await repair.plan();
       if (lostCount + unreadable.length > 0) {

@@ -45,7 +45,7 @@ export interface Leadership {
   readonly level?: FindingLevel | null;
 }
 
-export interface Copy {
+export interface UnitReplica {
   readonly process: string;
   /** The stored state. Whatever it says, the copy counts as down if its process is not live; see `stateOfCopy`. */
   readonly state: CopyState;
@@ -58,7 +58,7 @@ export interface Unit {
   /** Such as the shard or partition; unique together with `name`. */
   readonly part?: string;
   readonly path: string;
-  readonly copies: readonly Copy[];
+  readonly copies: readonly UnitReplica[];
   /**
    * `leader`: one copy must lead. `copy`: one copy must work. `provider`: one copy must work if it has `consumers`.
    * `nothing`: it is switched off, or is being created or deleted. `unknown`: its znodes could not be read.

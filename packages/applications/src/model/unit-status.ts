@@ -1,5 +1,5 @@
 import type { CopyState, ProcessState, UnitStatus } from '@vivarium/contract';
-import type { Copy, Model, Unit } from './model.ts';
+import type { Model, Unit, UnitReplica } from './model.ts';
 
 /** The state of each process by its name; null if the processes are unknown. */
 export type Lives = ReadonlyMap<string, ProcessState> | null;
@@ -16,7 +16,7 @@ export function livesOf({ processes }: Pick<Model, 'processes'>): Lives {
 }
 
 /** Joins a copy's stored state with the life of its process, because the stored state outlives it. */
-export function stateOfCopy({ process, state }: Copy, lives: Lives): CopyState {
+export function stateOfCopy({ process, state }: UnitReplica, lives: Lives): CopyState {
   if (lives === null) return 'unknown';
   const life = lives.get(process) ?? 'gone';
   if (life === 'live') return state;

@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { FileCheck } from '@vivarium/contract';
 import type { ProblemKind } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
-import type { Copy, Examined } from './examine.ts';
+import type { Examined, MemberData } from './examine.ts';
 import { say } from './say.ts';
 import { isEnsembleMember } from './standing.ts';
 
@@ -12,7 +12,7 @@ type Outcome = readonly [boolean | null, string];
 
 const INCOMPLETE = /^log-(header|magic|torn|hole|length|short|malformed|path)$/;
 
-const countOf = ({ start }: Copy, ...kinds: ProblemKind[]): number =>
+const countOf = ({ start }: MemberData, ...kinds: ProblemKind[]): number =>
   start.problems.filter(({ kind }) => kinds.includes(kind)).length;
 
 const CHECKS = {
@@ -51,10 +51,10 @@ const CHECKS = {
     if (tree === null) return [null, t.noTree];
     return [tree.fitsDigest, tree.fitsDigest === null ? t.noDigest : tree.fitsDigest ? t.yes : t.no];
   },
-} satisfies Record<string, (copy: Copy, t: Texts) => Outcome>;
+} satisfies Record<string, (copy: MemberData, t: Texts) => Outcome>;
 
 export function checksOf({ copies, reference }: Examined): FileCheck[] {
-  const cellsOf = (check: (copy: Copy, t: Texts) => Outcome): FileCheck['cells'] =>
+  const cellsOf = (check: (copy: MemberData, t: Texts) => Outcome): FileCheck['cells'] =>
     copies.map((copy) => {
       const { en, zh } = say((t) => check(copy, t.checks));
       const state = en[0] === null ? 'unchecked' : en[0] ? 'passed' : 'failed';
@@ -64,7 +64,7 @@ export function checksOf({ copies, reference }: Examined): FileCheck[] {
     (id): FileCheck => ({ id, title: say((t) => t.checks[id]), cells: cellsOf(CHECKS[id]) }),
   );
   if (copies.length < 2 || reference === null) return checks;
-  const same = (copy: Copy, t: Texts): Outcome => {
+  const same = (copy: MemberData, t: Texts): Outcome => {
     const { tree, comparison } = copy;
     if (tree === null) return [null, t.noTree];
     if (copy === reference) return [true, t.yes];

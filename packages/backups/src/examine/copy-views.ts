@@ -1,13 +1,18 @@
 import type { CopyView, DataFileView } from '@vivarium/contract';
 import type { Problem } from '@vivarium/host';
-import type { Copy } from './examine.ts';
+import type { MemberData } from './examine.ts';
 import { worstFirst } from './findings.ts';
 import { say } from './say.ts';
 import { isLossy } from './standing.ts';
 import { countOf } from './wording.ts';
 import { runsOf, type ZxidAxis } from './zxid-axis.ts';
 
-export function copyView(copy: Copy, newest: Copy | null, isOnly: boolean, axis: ZxidAxis): CopyView {
+export function copyView(
+  copy: MemberData,
+  newest: MemberData | null,
+  isOnly: boolean,
+  axis: ZxidAxis,
+): CopyView {
   const { name, scan, start, tree } = copy;
   const state = !start.starts ? 'broken' : isLossy(copy) ? 'lossy' : 'intact';
   const label = scan.isLoneLog ? 'log' : state === 'intact' && copy === newest && !isOnly ? 'newest' : state;
@@ -24,7 +29,7 @@ export function copyView(copy: Copy, newest: Copy | null, isOnly: boolean, axis:
 }
 
 /** Counts across a change of epoch only if the newest copy's logs have all the transactions. */
-function behind(after: number, newest: Copy, upTo: number): number | null {
+function behind(after: number, newest: MemberData, upTo: number): number | null {
   const inEpoch = countOf({ after, upTo });
   if (inEpoch !== null) return inEpoch;
   const runs = newest.scan.logs.flatMap(runsOf).filter(({ last }) => last.zxid <= upTo);
@@ -35,7 +40,7 @@ function behind(after: number, newest: Copy, upTo: number): number | null {
   );
 }
 
-function filesOf({ scan, start }: Copy, axis: ZxidAxis): DataFileView[] {
+function filesOf({ scan, start }: MemberData, axis: ZxidAxis): DataFileView[] {
   const worst = new Map<string, Problem>(
     worstFirst(start.problems)
       .reverse()

@@ -19,7 +19,7 @@ import type { MemberFiles } from '../files/member-files.ts';
 type CountedTree = TreeFacts & { readonly znodes: number };
 
 /** The files of one member, and all that was learned about them. */
-export interface Copy {
+export interface MemberData {
   readonly name: string;
   readonly member: MemberFiles;
   readonly scan: FolderScan;
@@ -34,8 +34,8 @@ export interface Copy {
 }
 
 export interface Examined {
-  readonly copies: readonly Copy[];
-  readonly reference: Copy | null;
+  readonly copies: readonly MemberData[];
+  readonly reference: MemberData | null;
   readonly limit: number;
 }
 
@@ -92,7 +92,7 @@ export async function examine(members: readonly MemberFiles[], options: ExamineO
     scanned.reduce((sum, each) => sum + chainBytes(each.chains[0]) * (isStartable(each) ? 2 : 1), 0),
   );
   const trees: (CountedTree | null)[] = [];
-  const refusals: Copy['refusal'][] = [];
+  const refusals: MemberData['refusal'][] = [];
   for (const [at, each] of scanned.entries()) {
     const zxids = (each === reference ? common : [common[at]]).filter((zxid) => typeof zxid === 'number');
     trees.push(await treeFacts(each.chains, zxids, building));
@@ -103,7 +103,7 @@ export async function examine(members: readonly MemberFiles[], options: ExamineO
     refusals.push(isStartable(each) ? await serverRefusal(folders, building) : null);
   }
   onProgress(totalBytes, totalBytes);
-  const copies = scanned.map(({ member, scan, start, chains }, at): Copy => {
+  const copies = scanned.map(({ member, scan, start, chains }, at): MemberData => {
     const tree = trees[at] ?? null;
     const zxid = common[at] ?? -1;
     const [own, other] = [tree, trees[scanned.indexOf(reference)]].map((each) => each?.digests.get(zxid));

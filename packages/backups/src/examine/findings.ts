@@ -3,7 +3,7 @@ import { plain } from '@vivarium/base';
 import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import { type Effect, type Problem, type ProblemKind, setAsideIn } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
-import { type Copy, type Examined, shownPath } from './examine.ts';
+import { type Examined, type MemberData, shownPath } from './examine.ts';
 import { say } from './say.ts';
 import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
@@ -91,7 +91,7 @@ function fileRow(file: string): Row {
   return { label: say((t) => t.rows.file), value: plain(file), zxid: null };
 }
 
-function ofProblem(copy: Copy, problem: Problem, limit: number): Found {
+function ofProblem(copy: MemberData, problem: Problem, limit: number): Found {
   const { kind, effect, byte } = problem;
   const file = shownPath(copy.member, problem.file);
   const rule = RULES[kind] ?? kind;
@@ -142,7 +142,7 @@ type Labels = {
   [Key in keyof FileTexts['rows'] as FileTexts['rows'][Key] extends string ? Key : never]: string;
 };
 
-function ofRefusal(copy: Copy): Found[] {
+function ofRefusal(copy: MemberData): Found[] {
   const { name, member, refusal } = copy;
   if (refusal === null) return [];
   const file = shownPath(member, refusal.file);
@@ -167,7 +167,7 @@ function ofRefusal(copy: Copy): Found[] {
   ];
 }
 
-function ofTails(copy: Copy): Found[] {
+function ofTails(copy: MemberData): Found[] {
   const lacked = lackedOf(copy);
   return (copy.scan.tails ?? []).flatMap((tail) => {
     const { records } = setAsideIn(tail);
@@ -190,7 +190,7 @@ function ofTails(copy: Copy): Found[] {
   });
 }
 
-function ofTree(copy: Copy, { reference, limit }: Examined): Found[] {
+function ofTree(copy: MemberData, { reference, limit }: Examined): Found[] {
   const { name, member, chain, tree, comparison } = copy;
   if (tree === null) return [];
   const file = shownPath(member, chain?.links.at(-1)?.log.path ?? chain?.snapshot?.path ?? '');

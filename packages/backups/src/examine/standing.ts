@@ -7,27 +7,28 @@ import {
   type TailScan,
 } from '@vivarium/host';
 import { OpCode } from '@vivarium/jute';
-import type { Copy, Examined } from './examine.ts';
+import type { Examined, MemberData } from './examine.ts';
 
-export const stopsOf = ({ start }: Copy): Problem[] =>
+export const stopsOf = ({ start }: MemberData): Problem[] =>
   start.problems.filter(({ effect }) => effect === 'stops');
 
-export const isLossy = ({ start }: Copy): boolean => start.problems.some(({ effect }) => effect === 'loses');
+export const isLossy = ({ start }: MemberData): boolean =>
+  start.problems.some(({ effect }) => effect === 'loses');
 
 /** Whether it has a session whose end will stop the ensemble. */
-export const isHeavy = ({ tree }: Copy): boolean => tree !== null && tree.heavy.size > 0;
+export const isHeavy = ({ tree }: MemberData): boolean => tree !== null && tree.heavy.size > 0;
 
 export const isSessionEnd = ({ kind, txn }: Problem): boolean =>
   kind === 'log-oversized' && txn?.type === OpCode.closeSession;
 
-export const isEnsembleMember = ({ scan: { texts } }: Copy): boolean =>
+export const isEnsembleMember = ({ scan: { texts } }: MemberData): boolean =>
   (texts.currentEpoch ?? texts.acceptedEpoch) !== undefined;
 
 /** Returns the tails with transactions that the copy's tree may lack. */
-export const lackedOf = ({ scan }: Copy): TailScan[] => lackedTails(scan);
+export const lackedOf = ({ scan }: MemberData): TailScan[] => lackedTails(scan);
 
 /** Returns the names of the files that have readable transactions which the copy's tree lacks. */
-export function salvageableOf(copy: Copy): string[] {
+export function salvageableOf(copy: MemberData): string[] {
   const { scan, tree } = copy;
   const last = tree?.lastZxid ?? Number.POSITIVE_INFINITY;
   const skipped = (copy.chain?.skipped ?? []).filter(({ stranded }) => stranded.length > 0);
@@ -40,7 +41,7 @@ export function salvageableOf(copy: Copy): string[] {
 }
 
 /** Whether the digest, or a later log with the next zxid, proves that the server dropped what it had logged after `zxid`. */
-function hasGoneOnFrom({ tree, chain }: Copy, zxid: number): boolean {
+function hasGoneOnFrom({ tree, chain }: MemberData, zxid: number): boolean {
   return tree?.fitsDigest === true || (chain?.links ?? []).some(({ run }) => run.first.zxid === zxid + 1);
 }
 
@@ -55,12 +56,13 @@ export function mayHaveMore({ lastZxid, problems }: ApacheStart, zxid: number): 
 }
 
 /** Returns the copies whose tree differs from the others, as far as a majority or the digests in the logs show it. */
-export function outliersOf({ copies, reference }: Examined): Copy[] {
+export function outliersOf({ copies, reference }: Examined): MemberData[] {
   const differing = copies.filter(({ comparison }) => comparison?.isSame === false);
   if (reference === null || differing.length === 0) return [];
   const agreeing = copies.filter((copy) => copy === reference || copy.comparison?.isSame === true);
   if (agreeing.length > differing.length) return differing;
-  const fit = (these: readonly Copy[], fits: boolean) => these.every(({ tree }) => tree?.fitsDigest === fits);
+  const fit = (these: readonly MemberData[], fits: boolean) =>
+    these.every(({ tree }) => tree?.fitsDigest === fits);
   if (fit(agreeing, true) && fit(differing, false)) return differing;
   return fit(agreeing, false) && fit(differing, true) ? agreeing : [];
 }
@@ -69,7 +71,7 @@ export function outliersOf({ copies, reference }: Examined): Copy[] {
  * Returns the common zxid from which a copy goes on in another way than the reference; null if it does not. Joining
  * would cut off the rest.
  */
-export function forkOf({ tree, comparison }: Copy, reference: Copy | null): number | null {
+export function forkOf({ tree, comparison }: MemberData, reference: MemberData | null): number | null {
   if (comparison?.isSame !== true || tree === null || reference?.chain == null) return null;
   const isForked =
     tree.lastZxid > comparison.zxid &&
@@ -83,7 +85,7 @@ export function forkOf({ tree, comparison }: Copy, reference: Copy | null): numb
  * Whether the logs of a copy lead from `from` to beyond `to`. They do not after a purge, or if the member got that part
  * from its leader as a snapshot, which lies between two logged transactions.
  */
-function isLoggedWithoutGap(copy: Copy, from: number, to: number): boolean {
+function isLoggedWithoutGap(copy: MemberData, from: number, to: number): boolean {
   return chainsOf(copy.scan).some((chain) => {
     const next = chain.links.find(({ run }) => run.last.zxid > to)?.run.first.zxid;
     if (next === undefined || !passesThrough(chain, from)) return false;
@@ -91,14 +93,14 @@ function isLoggedWithoutGap(copy: Copy, from: number, to: number): boolean {
   });
 }
 
-function hasLogged({ scan }: Copy, zxid: number): boolean {
+function hasLogged({ scan }: MemberData, zxid: number): boolean {
   return scan.logs.some(({ parts }) =>
     parts.some((part) => part.kind === 'run' && part.first.zxid <= zxid && zxid <= part.last.zxid),
   );
 }
 
 /** Returns the copies that can be started as they are. */
-export function fitCopies(examined: Examined): Copy[] {
+export function fitCopies(examined: Examined): MemberData[] {
   const outliers = outliersOf(examined);
   return examined.copies.filter(
     (copy) => copy.start.starts && !isLossy(copy) && !isHeavy(copy) && !outliers.includes(copy),
@@ -106,8 +108,11 @@ export function fitCopies(examined: Examined): Copy[] {
 }
 
 /** Returns the copy with the highest readable zxid; among equals, the first of `preferred`. */
-export function newestOf(copies: readonly Copy[], preferred: readonly Copy[]): Copy | null {
+export function newestOf(copies: readonly MemberData[], preferred: readonly MemberData[]): MemberData | null {
   const readable = [...preferred.filter((copy) => copies.includes(copy)), ...copies];
-  const lastOf = (copy: Copy | null): number => copy?.tree?.lastZxid ?? -1;
-  return readable.reduce<Copy | null>((most, copy) => (lastOf(copy) > lastOf(most) ? copy : most), null);
+  const lastOf = (copy: MemberData | null): number => copy?.tree?.lastZxid ?? -1;
+  return readable.reduce<MemberData | null>(
+    (most, copy) => (lastOf(copy) > lastOf(most) ? copy : most),
+    null,
+  );
 }

@@ -2,7 +2,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import { shellWord } from '@vivarium/jute';
-import type { Copy } from '../examine/examine.ts';
+import type { MemberData } from '../examine/examine.ts';
 import type { MemberFiles } from '../files/member-files.ts';
 
 /** The arguments of `vivarium open` or `vivarium repair`, and the members that they name. */
@@ -13,7 +13,7 @@ export interface OpenedFiles {
   readonly maxBuffer?: number;
 }
 
-export type RepairCommand = (copy: Copy, without: readonly string[]) => { command: string; to: string };
+export type RepairCommand = (copy: MemberData, without: readonly string[]) => { command: string; to: string };
 
 /** Returns the command that repairs a copy into a folder that does not exist yet. It works in any directory. */
 export function repairCommand(opened: OpenedFiles): RepairCommand {

@@ -13,7 +13,7 @@ import {
   scanFolder,
 } from '@vivarium/host';
 import { writeNewFolder } from '@vivarium/platform';
-import { type Copy, shownPath } from '../examine/examine.ts';
+import { type MemberData, shownPath } from '../examine/examine.ts';
 import { say } from '../examine/say.ts';
 import { salvageableOf } from '../examine/standing.ts';
 import { clock, hex } from '../examine/wording.ts';
@@ -26,12 +26,17 @@ const BUFFERED_CHARS_MAX = 256 * 1024;
 
 /** The repair of one copy. It holds the repaired tree in memory. */
 export class Repair {
-  readonly #copy: Copy;
+  readonly #copy: MemberData;
   readonly #state: RepairedState;
   readonly #without: readonly number[];
   readonly #options: ScanOptions;
 
-  private constructor(copy: Copy, state: RepairedState, without: readonly number[], options: ScanOptions) {
+  private constructor(
+    copy: MemberData,
+    state: RepairedState,
+    without: readonly number[],
+    options: ScanOptions,
+  ) {
     this.#copy = copy;
     this.#state = state;
     this.#without = without;
@@ -43,7 +48,7 @@ export class Repair {
    * @param salvaged a log or a tail whose transactions behind the damage are kept
    */
   static async prepare(
-    copy: Copy,
+    copy: MemberData,
     leftOut: readonly string[],
     options: ScanOptions,
     salvaged?: string,
@@ -176,7 +181,7 @@ export class Repair {
   }
 }
 
-function oversizedIn({ start }: Copy): number[] {
+function oversizedIn({ start }: MemberData): number[] {
   return start.problems.flatMap(({ kind, txn }) =>
     kind === 'log-oversized' && txn !== undefined ? txn.zxid : [],
   );

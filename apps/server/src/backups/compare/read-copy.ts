@@ -6,14 +6,14 @@ import { listFolder, StartError, type StoredZnode, scanFolder, storedZnodes, zno
 /** The member's own jute.maxbuffer is unknown, so every record counts whose checksum is right. */
 const ANY_LENGTH = 2 ** 30;
 
-interface Copy {
+interface TreeCopy {
   readonly znodes: ReadonlyMap<string, StoredZnode>;
   /** Whether some of its files cannot be read to their end. */
   readonly isDamaged: boolean;
 }
 
 /** Reads a backup, the newest of several, or the files of one member. @throws StartError */
-export async function readCopy(source: string, signal: AbortSignal): Promise<Copy> {
+export async function readCopy(source: string, signal: AbortSignal): Promise<TreeCopy> {
   if ((await namesIn(source)).some((name) => name === MANIFEST || isBackupId(name))) {
     const { state } = await findPoint({ source, wanted: null, signal });
     return { znodes: znodesOf(state.tree), isDamaged: false };

@@ -38,7 +38,7 @@ export interface MemberComparison {
 }
 
 /** A znode at one member. Data is kept only as a digest. */
-interface Copy extends Readonly<Record<Difference['what'], string>> {
+interface ZnodeDigest extends Readonly<Record<Difference['what'], string>> {
   readonly member: MemberName;
   readonly numChildren: number;
   readonly bytes: number;
@@ -92,7 +92,11 @@ function syncAll(trees: readonly MemberTree[]): Promise<unknown> {
 }
 
 /** After a sync, each member has every write that any member showed before. So a copy that only lagged changes. */
-async function staysSo(trees: readonly MemberTree[], path: string, first: readonly Copy[]): Promise<boolean> {
+async function staysSo(
+  trees: readonly MemberTree[],
+  path: string,
+  first: readonly ZnodeDigest[],
+): Promise<boolean> {
   for (let round = 0; round < REREADS; round += 1) {
     await syncAll(trees);
     const again = await copiesOf(trees, path);
@@ -102,9 +106,9 @@ async function staysSo(trees: readonly MemberTree[], path: string, first: readon
   return true;
 }
 
-function copiesOf(trees: readonly MemberTree[], path: string): Promise<Copy[]> {
+function copiesOf(trees: readonly MemberTree[], path: string): Promise<ZnodeDigest[]> {
   return Promise.all(
-    trees.map(async ({ member, tree }): Promise<Copy> => {
+    trees.map(async ({ member, tree }): Promise<ZnodeDigest> => {
       const read = await dataOrStat(tree, path);
       const existence = read === 'NONODE' ? 'missing' : 'present';
       if (typeof read === 'string')

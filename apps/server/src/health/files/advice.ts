@@ -1,6 +1,5 @@
 import { basename } from 'node:path';
 import {
-  type Copy,
   countOf,
   type Examined,
   type FileTexts,
@@ -12,6 +11,7 @@ import {
   isLossy,
   isSessionEnd,
   lackedOf,
+  type MemberData,
   mayHaveMore,
   newestOf,
   outliersOf,
@@ -36,9 +36,9 @@ interface Route {
 }
 
 interface Situation {
-  readonly copies: readonly Copy[];
-  readonly fit: readonly Copy[];
-  readonly unfit: readonly Copy[];
+  readonly copies: readonly MemberData[];
+  readonly fit: readonly MemberData[];
+  readonly unfit: readonly MemberData[];
   readonly isEnsemble: boolean;
   readonly hasQuorum: boolean;
   readonly hasUnopened: boolean;
@@ -68,8 +68,8 @@ const note = (text: Text<'steps'>, command: string | null = null): AdviceStep =>
   command,
 });
 
-const hasHoarded = (copy: Copy): boolean => isHeavy(copy) || stopsOf(copy).some(isSessionEnd);
-const namesOf = (copies: readonly Copy[]): string[] => copies.map(({ name }) => name);
+const hasHoarded = (copy: MemberData): boolean => isHeavy(copy) || stopsOf(copy).some(isSessionEnd);
+const namesOf = (copies: readonly MemberData[]): string[] => copies.map(({ name }) => name);
 
 /** Judges which copies should stay and which should go. */
 export function adviceOf(examined: Examined, commandOf: RepairCommand): FilesAdvice {
@@ -118,7 +118,7 @@ export function adviceOf(examined: Examined, commandOf: RepairCommand): FilesAdv
 }
 
 /** Returns what to read before a repaired folder is put to use. */
-export function adviceAfterRepair(source: Copy): AdviceStep[] {
+export function adviceAfterRepair(source: MemberData): AdviceStep[] {
   const checks = isEnsembleMember(source) ? [note((t) => t.newest(source.name), OPEN_FILES)] : [];
   return [...checks, referenceTo('restore')];
 }
@@ -135,7 +135,7 @@ function forksIn({ copies, reference }: Examined): AdviceStep[] {
 }
 
 /** Whether the intact copies are so far behind the newest that they must have lost data, for example their disks. */
-function lackCommitted(fit: readonly Copy[], newest: Copy | null): boolean {
+function lackCommitted(fit: readonly MemberData[], newest: MemberData | null): boolean {
   const after = Math.max(...fit.map(({ start }) => start.lastZxid));
   const upTo = newest?.tree?.lastZxid ?? 0;
   if (upTo <= after) return false;
@@ -145,8 +145,8 @@ function lackCommitted(fit: readonly Copy[], newest: Copy | null): boolean {
 
 function routeOf(
   situation: Situation,
-  source: Copy | null,
-  repaired: Copy | null,
+  source: MemberData | null,
+  repaired: MemberData | null,
   commandOf: RepairCommand,
 ): Route {
   const { copies, fit, unfit, isEnsemble, hasQuorum, mayOthersServe } = situation;
@@ -172,14 +172,14 @@ function routeOf(
 }
 
 /** Returns the oversized transactions to leave out. A multi consists of small writes, so a snapshot can keep it. */
-function withoutOf(copy: Copy): string[] {
+function withoutOf(copy: MemberData): string[] {
   return stopsOf(copy).flatMap(({ kind, txn }) =>
     kind === 'log-oversized' && txn !== undefined && txn.type !== OpCode.multi ? hex(txn.zxid) : [],
   );
 }
 
 /** Returns a value of jute.maxbuffer with room for the largest transaction of these copies. */
-function bufferFor(copies: readonly Copy[]): number {
+function bufferFor(copies: readonly MemberData[]): number {
   const sizes = copies.flatMap((copy) => [
     ...stopsOf(copy).map(({ kind, length = 0 }) => (kind.endsWith('oversized') ? length : 0)),
     ...[...(copy.tree?.heavy.values() ?? [])].map(({ bytes }) => bytes),
@@ -193,7 +193,7 @@ function replacing({ copies, hasUnopened }: Situation, notes: readonly AdviceSte
   return [...notes, referenceTo('restore'), ...(copies.some(hasHoarded) ? [note((t) => t.client)] : [])];
 }
 
-function replacingBy(source: Copy, situation: Situation, commandOf: RepairCommand): AdviceStep[] {
+function replacingBy(source: MemberData, situation: Situation, commandOf: RepairCommand): AdviceStep[] {
   const { command } = commandOf(source, withoutOf(source));
   return replacing(situation, [note((t) => t.repair, `${command} --dry-run`)]);
 }
@@ -262,7 +262,8 @@ function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
   const sizes = copies.flatMap(({ scan }) => scan.snapshots.slice(-1).map(({ bytes }) => bytes));
   // The member stores the leader's snapshot, and sets aside 64 MiB for its first log.
   const room = note((t) => t.room(names, (64 + Math.ceil(Math.max(0, ...sizes) / MIB)) * MIB), 'df -h .');
-  const lastOf = (these: readonly Copy[]): number => Math.max(...these.map(({ start }) => start.lastZxid));
+  const lastOf = (these: readonly MemberData[]): number =>
+    Math.max(...these.map(({ start }) => start.lastZxid));
   // A transaction that a quorum lacks may still have been committed, if one of its members has lost a disk since.
   const isAhead = lastOf(unfit) > lastOf(fit);
   const differs = copies.some(({ comparison }) => comparison?.isSame === false);
@@ -274,7 +275,7 @@ function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
   };
 }
 
-function seeding(situation: Situation, source: Copy, commandOf: RepairCommand): Route {
+function seeding(situation: Situation, source: MemberData, commandOf: RepairCommand): Route {
   const last = source.tree?.lastZxid ?? 0;
   return {
     loss: (t) => (situation.copies.some((copy) => mayHaveMore(copy.start, last)) ? t.after(last) : t.none),
@@ -284,7 +285,7 @@ function seeding(situation: Situation, source: Copy, commandOf: RepairCommand): 
   };
 }
 
-function repairing(situation: Situation, source: Copy, commandOf: RepairCommand): Route {
+function repairing(situation: Situation, source: MemberData, commandOf: RepairCommand): Route {
   const { copies, isEnsemble } = situation;
   const last = source.tree?.lastZxid ?? 0;
   const endsSession = hasHoarded(source);

@@ -2,10 +2,10 @@ import { lstatSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import {
-  type Copy,
   type Examined,
   examine,
   isInOpened,
+  type MemberData,
   type OpenedFiles,
   Repair,
   repairCommand,
@@ -102,7 +102,7 @@ export class FilesCheck {
   withRepair<T>(
     name: string,
     without: readonly string[],
-    use: (repair: Repair | LocalText, copy: Copy) => Promise<T>,
+    use: (repair: Repair | LocalText, copy: MemberData) => Promise<T>,
     salvage?: string,
   ): Promise<T> {
     const result = this.#tail.then(async () => {
@@ -116,7 +116,7 @@ export class FilesCheck {
     return result;
   }
 
-  async write(repair: Repair | LocalText, copy: Copy, given: string): Promise<RepairResult> {
+  async write(repair: Repair | LocalText, copy: MemberData, given: string): Promise<RepairResult> {
     const to = absolute(given);
     const refused = (refusal: LocalText): RepairResult => ({ refusal, to, steps: [] });
     if (!(repair instanceof Repair)) return refused(repair);

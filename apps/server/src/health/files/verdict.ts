@@ -1,11 +1,11 @@
 import {
-  type Copy,
   checksOf,
   copyView,
   type Examined,
   type Found,
   findingsOf,
   fitCopies,
+  type MemberData,
   newestOf,
   REFUSAL_RULE,
   type RepairCommand,
@@ -40,9 +40,9 @@ export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVe
 }
 
 function headlineOf(
-  copies: readonly Copy[],
+  copies: readonly MemberData[],
   [worst]: readonly Found[],
-  newest: Copy | null,
+  newest: MemberData | null,
 ): FilesVerdict['headline'] {
   const broken = copies.filter(({ start }) => !start.starts).map(({ name }) => name);
   if (worst !== undefined && worst.level !== 'advice') {
@@ -61,7 +61,7 @@ function headlineOf(
   const log = copies.find(({ scan }) => scan.isLoneLog);
   if (log !== undefined)
     return { lead: say((t) => t.headline.log(log.name)), rest: say((t) => t.headline.logRest) };
-  const { name, start } = newest ?? (copies[0] as Copy);
+  const { name, start } = newest ?? (copies[0] as MemberData);
   if (copies.length === 1)
     return { lead: say((t) => t.headline.one(name)), rest: say((t) => t.headline.last(start.lastZxid)) };
   const areEqual = copies.every((copy) => copy.start.lastZxid === start.lastZxid);

@@ -1,7 +1,7 @@
 import { grouped, sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
-import type { Copy, Model, Process, Unit } from '../../model/model.ts';
+import type { Model, Process, Unit, UnitReplica } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import {
   type Child,
@@ -49,7 +49,7 @@ const JOB: PartReader<Job> = {
     ]);
     if (config === 'absent') return { unit: null, instances: [] };
     const setting = settingsIn(config);
-    const copyOn = async (server: string): Promise<Copy> => {
+    const copyOn = async (server: string): Promise<UnitReplica> => {
       const node = await tree.node(`${path}/servers/${server}`);
       const status = node === 'absent' ? '' : textIn(node);
       const role: CopyState = serverOf(textIn(leader) ?? '') === server ? 'leader' : 'working';
@@ -62,7 +62,7 @@ const JOB: PartReader<Job> = {
     const former = instances?.length === 0 ? ((await namesBelow(tree, `${path}/servers`)) ?? []) : [];
     const copies = [
       ...(await Promise.all([...servers].map(copyOn))),
-      ...former.slice(0, FORMER_SERVERS_MAX).map((process): Copy => ({ process, state: 'down' })),
+      ...former.slice(0, FORMER_SERVERS_MAX).map((process): UnitReplica => ({ process, state: 'down' })),
     ];
     const cron = setting?.('cron') || null;
     const isOff = setting?.('disabled') === 'true';

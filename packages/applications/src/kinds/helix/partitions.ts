@@ -1,6 +1,6 @@
 import { sayIn } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
-import type { Copy, Unit } from '../../model/model.ts';
+import type { Unit, UnitReplica } from '../../model/model.ts';
 import { objectOf } from '../../model/reading.ts';
 import { en } from './en.ts';
 import { hasBuckets, textsOf, type ZnRecord } from './records.ts';
@@ -58,7 +58,7 @@ export function partitionsOf(resource: Resource, participants: Participants): Un
     const isOff = (process: string) => isSwitchedOff(participants.get(process), name, part);
     const assigned = assignedTo(ideal, part);
     const holders = [...states].filter(([, state]) => state !== 'DROPPED').map(([process]) => process);
-    const copies = [...new Set([...(assigned ?? []), ...holders])].map((process): Copy => {
+    const copies = [...new Set([...(assigned ?? []), ...holders])].map((process): UnitReplica => {
       const state = isOff(process) ? 'disabled' : stateOf(states.get(process));
       // An unreadable config may have switched the replica off.
       const isUnknown = state === 'recovering' && participants.get(process)?.config === null;

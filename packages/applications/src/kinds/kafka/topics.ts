@@ -1,7 +1,7 @@
 import { inParallel, sayIn } from '@vivarium/base';
 import type { CopyState, LocalText } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import type { Copy, Unit } from '../../model/model.ts';
+import type { Unit, UnitReplica } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
@@ -42,7 +42,7 @@ function sharing<T>(): (key: string, create: () => T) => T {
     return value;
   };
 }
-const sharedCopy = sharing<Copy>();
+const sharedCopy = sharing<UnitReplica>();
 const sharedShape = sharing<Shape>();
 
 function stateOfReplica(broker: number, state: PartitionState | null): CopyState {

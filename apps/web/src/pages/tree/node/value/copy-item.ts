@@ -4,10 +4,10 @@ import type { MenuItem } from '../../../../shared/ui/menu.tsx';
 import { base64OfBytes } from '../../../../shared/wire/bytes.ts';
 import { useValueTexts } from './en.ts';
 
-type Copy = readonly ['stored' | 'decoded' | 'base64', string];
+type CopyOption = readonly ['stored' | 'decoded' | 'base64', string];
 
 /** A clipboard holds only text, so other bytes are copied as the text that they decode to, or else as base64. */
-export function copyOf(stored: Bytes): Copy {
+export function copyOf(stored: Bytes): CopyOption {
   try {
     if (!stored.includes(0))
       return ['stored', new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(stored)];
