@@ -6,7 +6,7 @@ import { useStore } from '../shared/store.ts';
 import { lastTreePlace } from '../shared/stores/last-tree-place.ts';
 import { linkBack } from './link-back.ts';
 import css from './page-tabs.module.css';
-import { type Counted, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
+import { type BadgeSource, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
 
 const GROUPS: readonly { readonly group: MenuGroup; readonly name: Key | null }[] = [
   { group: 'main', name: null },
@@ -80,7 +80,13 @@ export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
 }
 
 /** The number beside an entry or a tab. `of` must not change, because it provides a hook. */
-export function Count({ of, className }: { readonly of: Counted; readonly className: string | undefined }) {
+export function Count({
+  of,
+  className,
+}: {
+  readonly of: BadgeSource;
+  readonly className: string | undefined;
+}) {
   const { useCount = () => undefined, countsProblems } = of;
   const count = useCount();
   if (count === undefined || (countsProblems && count === 0)) return null;

@@ -29,7 +29,7 @@ import {
 } from './page-counts.ts';
 
 /** Something that can show a number beside its name. */
-export interface Counted {
+export interface BadgeSource {
   /** A hook; returns undefined while the number is unknown. */
   readonly useCount?: () => number | undefined;
   /** Shows the number as a warning, and hides it at zero. Only such numbers appear in the bottom bar of phones. */
@@ -37,7 +37,7 @@ export interface Counted {
 }
 
 /** A page with an address of its own. */
-export interface Page extends Counted {
+export interface Page extends BadgeSource {
   readonly to: NonNullable<LinkProps['to']>;
   /** Route parameter of the recipe pages, which share one route. */
   readonly kind?: RecipePageName;
@@ -59,7 +59,7 @@ export interface Page extends Counted {
 export type MenuGroup = 'main' | 'diagnose' | 'tools';
 
 /** An entry of the menu. It opens its first page; several pages are shown as tabs. */
-export interface MenuEntry extends Counted {
+export interface MenuEntry extends BadgeSource {
   readonly group: MenuGroup;
   /** Defaults to the name of the first page. */
   readonly name?: Key;

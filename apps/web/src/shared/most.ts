@@ -1,13 +1,13 @@
 /** Maximum number of names that `most` returns. */
 const ROWS = 6;
 
-export interface Counted {
+export interface NamedCount {
   readonly name: string;
   readonly count: number;
 }
 
 /** Returns the names with the highest counts, the highest first. */
-export function most(counts: ReadonlyMap<string, number>): readonly Counted[] {
+export function most(counts: ReadonlyMap<string, number>): readonly NamedCount[] {
   return [...counts]
     .map(([name, count]) => ({ name, count }))
     .sort((a, b) => b.count - a.count || (a.name < b.name ? -1 : 1))

@@ -38,7 +38,7 @@ export interface SessionEnd extends Pick<SessionFact, 'id' | 'alias' | 'isOwn' |
 }
 
 type Period = Pick<SessionEnd, 'fromMs' | 'atMs'>;
-type Counted = Period & { readonly by: number };
+type CountedPeriod = Period & { readonly by: number };
 
 export interface ExpirySigns {
   /** Null unless a leader's `dump` is available. */
@@ -46,7 +46,7 @@ export interface ExpirySigns {
   /** Those of `ends` that have expired rather than been closed. */
   readonly confirmed: readonly SessionEnd[];
   /** Rises of `stale_sessions_expired`; null if no leader reports it. */
-  readonly expired: readonly Counted[] | null;
+  readonly expired: readonly CountedPeriod[] | null;
   /** Number of sessions of this process that have expired, or may have, and are not in `ends`. */
   readonly ownUnlisted: number;
 }
@@ -71,7 +71,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
     const counts = new Map<string, Timed<number>>();
     let before: SessionsFact | undefined;
     let ends: SessionEnd[] = [];
-    let expired: readonly Counted[] = [];
+    let expired: readonly CountedPeriod[] = [];
     return {
       everyMs: Number.POSITIVE_INFINITY,
       read({ nowMs }) {
@@ -126,12 +126,12 @@ function noteUnheard({ expiriesAtMs: atMs, sessions: all }: SessionsFact, record
 }
 
 /** Returns the ends for which the leader has counted enough expiries at the same time. */
-function counted(ends: readonly SessionEnd[], expired: readonly Counted[]): SessionEnd[] {
+function counted(ends: readonly SessionEnd[], expired: readonly CountedPeriod[]): SessionEnd[] {
   const together = grouped(ends, ({ atMs }) => atMs);
   return ends.filter((end) => expiriesDuring(end, expired) >= (together.get(end.atMs)?.length ?? 1));
 }
 
-function expiriesDuring(end: SessionEnd, expired: readonly Counted[]): number {
+function expiriesDuring(end: SessionEnd, expired: readonly CountedPeriod[]): number {
   return overlapping(end, expired).reduce((sum, { by }) => sum + by, 0);
 }
 

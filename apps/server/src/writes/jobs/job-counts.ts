@@ -3,15 +3,15 @@ import type { CountName, WritingJob } from '@vivarium/contract';
 export type WriteOp = 'create' | 'change' | 'delete';
 
 /** The view of a job or the summary of a plan. Their names are plain text, because other releases store them too. */
-interface Counted {
+interface CountHolder {
   readonly counts: readonly (readonly [string, number])[];
 }
 
-export function countsOf<Name extends CountName = CountName>({ counts }: Counted): Map<Name, number> {
+export function countsOf<Name extends CountName = CountName>({ counts }: CountHolder): Map<Name, number> {
   return new Map(counts) as Map<Name, number>;
 }
 
-export function countOf(counted: Counted, name: CountName): number {
+export function countOf(counted: CountHolder, name: CountName): number {
   return countsOf(counted).get(name) ?? 0;
 }
 

@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { WatchList } from '@vivarium/contract';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
-import type { Counted } from '../../shared/most.ts';
+import type { NamedCount } from '../../shared/most.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -15,7 +15,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
   const roles = useSessionRoles();
   const idOf = useSessionId();
   const navigate = useNavigate();
-  const rows = (counted: readonly Counted[], pick: (name: string) => void) =>
+  const rows = (counted: readonly NamedCount[], pick: (name: string) => void) =>
     counted.map(({ name, count }) => ({
       name: idOf(name),
       role: roles.get(name)?.text,
