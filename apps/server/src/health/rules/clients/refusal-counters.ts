@@ -1,6 +1,6 @@
 import type { FindingLevel } from '@vivarium/contract';
 
-export interface Counter {
+export interface RefusalCounter {
   readonly level: FindingLevel;
   /** The least rise in a minute that is a finding. */
   readonly least: number;
@@ -31,7 +31,7 @@ export const COUNTERS = {
   // FollowerRequestProcessor ends with "Socket closed" if it forwards a write at that moment.
   unrecoverable_error_count: { ...FAULT, risesInElection: true },
   quit_leading_due_to_disloyal_voter: FAULT,
-} satisfies Record<string, Counter>;
+} satisfies Record<string, RefusalCounter>;
 
 export type CounterName = keyof typeof COUNTERS;
 
@@ -45,7 +45,7 @@ const ELSEWHERE = /^(connection_rejected|auth_failed_count)$|_per_namespace|^(av
 const SOUNDS_BAD = /error|fail|reject|refus|denied|exceed/;
 
 /** Returns how to judge a metric, named without `zk_`; null if it counts no refusals or errors. */
-export function counterOf(name: string): Counter | null {
+export function counterOf(name: string): RefusalCounter | null {
   if (isKnown(name)) return COUNTERS[name];
   // Later versions and forks add counters.
   return SOUNDS_BAD.test(name) && !ELSEWHERE.test(name) ? HINT : null;

@@ -10,7 +10,7 @@ import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { aboutCrowd, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
-import { type Counter, counterOf, isKnown } from './refusal-counters.ts';
+import { counterOf, isKnown, type RefusalCounter } from './refusal-counters.ts';
 import { say } from './say.ts';
 
 const WINDOW_MS = 60_000;
@@ -20,7 +20,7 @@ const LOGGED = [['tls-failed', 'unsuccessful_handshake']] as const;
 const SEARCH = lookAt(LAST_ERRORS);
 
 interface Risen {
-  readonly counter: Counter;
+  readonly counter: RefusalCounter;
   readonly members: readonly MemberName[];
   readonly by: number;
   readonly spanMs: number;
