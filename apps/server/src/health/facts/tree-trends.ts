@@ -15,14 +15,14 @@ const FOLLOWED_MAX = 50;
 const COUNTER_MIN = 1_000_000;
 const CHILDREN_MIN = 500;
 
-export type CounterName = 'version' | 'aversion' | 'sequence';
+export type StatCounterName = 'version' | 'aversion' | 'sequence';
 
 export interface FollowedNode {
   readonly path: string;
   readonly stat: Stat;
   /** `value` is unsigned, so it is above 2^31 - 1 after an overflow. */
   readonly counters: readonly {
-    readonly name: CounterName;
+    readonly name: StatCounterName;
     readonly value: number;
     readonly trend: Trend | null;
   }[];
@@ -129,7 +129,7 @@ function timesOf({ nodes }: TreeWalk): ChangeTimes {
   return times;
 }
 
-function countersOf(stat: Stat): { name: CounterName; value: number }[] {
+function countersOf(stat: Stat): { name: StatCounterName; value: number }[] {
   return [
     { name: 'version', value: stat.version >>> 0 },
     { name: 'aversion', value: stat.aversion >>> 0 },

@@ -1,10 +1,10 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import { listing } from './listing.ts';
-import type { CounterName } from './refusal-counters.ts';
+import type { RefusalCounterName } from './refusal-counters.ts';
 
 export type Meaning = Pick<Wording, 'text' | 'consequence' | 'fix'>;
 
-const MEANINGS: Record<CounterName, Meaning> = {
+const MEANINGS: Record<RefusalCounterName, Meaning> = {
   ensemble_auth_fail: {
     text: 'Clients that expect another ensemble are refused',
     consequence: 'Those clients cannot work.',
@@ -91,7 +91,7 @@ export const limitsEn = {
     title: 'Counters of refusals and errors',
     found(v: {
       name: string;
-      known: CounterName | null;
+      known: RefusalCounterName | null;
       members: string;
       by: number;
       spanMs: number;
@@ -105,7 +105,7 @@ export const limitsEn = {
       };
     },
     logged: (v: {
-      known: CounterName;
+      known: RefusalCounterName;
       name: string;
       path: string;
       line: string;

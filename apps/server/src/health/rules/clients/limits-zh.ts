@@ -1,9 +1,9 @@
 import { bytes, count, span } from '@vivarium/base';
 import type { limitsEn, Meaning } from './limits-en.ts';
 import { listing } from './listing.ts';
-import type { CounterName } from './refusal-counters.ts';
+import type { RefusalCounterName } from './refusal-counters.ts';
 
-const MEANINGS: Record<CounterName, Meaning> = {
+const MEANINGS: Record<RefusalCounterName, Meaning> = {
   ensemble_auth_fail: {
     text: '想连接其他集群的客户端被拒绝',
     consequence: '这些客户端无法工作。',

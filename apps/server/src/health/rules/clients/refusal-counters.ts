@@ -33,7 +33,7 @@ export const COUNTERS = {
   quit_leading_due_to_disloyal_voter: FAULT,
 } satisfies Record<string, RefusalCounter>;
 
-export type CounterName = keyof typeof COUNTERS;
+export type RefusalCounterName = keyof typeof COUNTERS;
 
 /**
  * Other rules report `connection_rejected`, `stale_sessions_expired`, `digest_mismatches_count` and the counters by
@@ -51,6 +51,6 @@ export function counterOf(name: string): RefusalCounter | null {
   return SOUNDS_BAD.test(name) && !ELSEWHERE.test(name) ? HINT : null;
 }
 
-export function isKnown(name: string): name is CounterName {
+export function isKnown(name: string): name is RefusalCounterName {
   return Object.hasOwn(COUNTERS, name);
 }

@@ -1,6 +1,6 @@
 import type { Owner } from '@vivarium/applications';
 import { bytes, count, many, type Wording } from '@vivarium/base';
-import type { CounterName } from '../../facts/tree-trends.ts';
+import type { StatCounterName } from '../../facts/tree-trends.ts';
 
 export interface Size {
   readonly path: string;
@@ -17,7 +17,7 @@ const over = ({ size, limit }: Size): string => (size > limit ? ', over the limi
 const belongs = ({ name, isKnown }: Owner): string =>
   `${isKnown ? 'belongs' : 'may belong'} to ${name ?? 'an application that Vivarium could not identify'}`;
 
-const COUNTERS: Record<CounterName, { name: string; consequence: string; fix: string }> = {
+const COUNTERS: Record<StatCounterName, { name: string; consequence: string; fix: string }> = {
   version: {
     name: 'data version',
     consequence: 'Past the end the version is negative, which breaks clients that compare versions.',
@@ -77,7 +77,7 @@ export const en = {
     title: '32-bit counters of znodes',
     found: (v: {
       path: string;
-      name: CounterName;
+      name: StatCounterName;
       left: number;
       perSecond: number | null;
       owner: Owner | null;
