@@ -8,7 +8,7 @@ import { catchUp, upToDate } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { type Live, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
-import { Counts, PlanDraft, type Planning } from '../plans/plan-draft.ts';
+import { PlanDraft, type Planning, PlanTally } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type Step } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
@@ -71,7 +71,7 @@ export async function countRestore(restore: Restore): Promise<RestorePlan> {
     if (op === 'none' && step.what === 'countersLost' && lostPaths.length < PATHS_LISTED)
       lostPaths.push(path);
   };
-  const counts = new Counts();
+  const counts = new PlanTally();
   const digest = await addSteps(new PlanDraft(counts, (steps) => steps.forEach(note)), restore, null);
   const counters = { due: counts.counted('countersDue'), lost: counts.counted('countersLost'), lostPaths };
   return {

@@ -18,7 +18,7 @@ export interface Planning<Kind extends JobKind = JobKind> {
 /** Adds the steps of one kind of job to a draft. It writes nothing to the ensemble. */
 export type Planner<Kind extends JobKind = JobKind> = (planning: Planning<Kind>) => Promise<void>;
 
-/** The receiver of a draft's counts and items: a preview job, or a `Counts` that nobody sees. */
+/** The receiver of a draft's counts and items: a preview job, or a `PlanTally` that nobody sees. */
 export type Report = Pick<Job<'importPlan'>, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
 
 /** Collects the steps of a plan, and counts them. */
@@ -90,7 +90,7 @@ export function isAboutZnode(step: Step): boolean {
 }
 
 /** The counts of a plan that has no preview job. */
-export class Counts implements Report {
+export class PlanTally implements Report {
   readonly #counts = new Map<string, number>();
 
   get counts(): [string, number][] {

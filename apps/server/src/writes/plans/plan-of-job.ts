@@ -7,7 +7,7 @@ import { readsPast } from '../jobs/job-moment.ts';
 import { type JobRunner, timeOfId } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import type { Tools } from '../jobs/tools.ts';
-import { Counts, PlanDraft, type Planner } from './plan-draft.ts';
+import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
 import type { Step } from './step.ts';
 import { StepSizes, withSizeWarnings } from './step-sizes.ts';
@@ -24,7 +24,7 @@ export interface JobSteps {
 /** Runs a planner, and stores its plan in the job's folder. A preview job also shows the plan's counts and items. */
 export async function makePlan(job: Job, tools: Tools, planner: Planner): Promise<StoredPlan> {
   const { jobs } = tools;
-  const report = isReadOnlyJob(job.spec.kind) ? job : new Counts();
+  const report = isReadOnlyJob(job.spec.kind) ? job : new PlanTally();
   const writer = await PlanWriter.open(jobs.folder(job.id));
   try {
     const sizes = new StepSizes(tools.chroot);
