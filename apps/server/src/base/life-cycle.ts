@@ -11,7 +11,7 @@ export interface Timing {
 }
 
 /** A subject that was found broken, and has not ended. */
-export interface Course<T> {
+export interface ProblemState<T> {
   /** The details of the last reading that found it broken. */
   value: T;
   phase: 'pending' | 'firing';
@@ -28,20 +28,20 @@ export interface Course<T> {
  * rules. Only a fine reading ends a course. In each round, call `broken` for the broken subjects, and then `settle`.
  */
 export class LifeCycle<T> {
-  readonly #timingOf: (course: Course<T>) => Timing;
-  readonly #courses = new Map<string, Course<T>>();
+  readonly #timingOf: (course: ProblemState<T>) => Timing;
+  readonly #courses = new Map<string, ProblemState<T>>();
   readonly #brokenInRound = new Set<string>();
 
-  constructor(timingOf: (course: Course<T>) => Timing) {
+  constructor(timingOf: (course: ProblemState<T>) => Timing) {
     this.#timingOf = timingOf;
   }
 
-  get courses(): ReadonlyMap<string, Readonly<Course<T>>> {
+  get courses(): ReadonlyMap<string, Readonly<ProblemState<T>>> {
     return this.#courses;
   }
 
   /** Records that a subject is broken. Its first reading in a round counts. */
-  broken(key: string, value: T, nowMs: number): Readonly<Course<T>> {
+  broken(key: string, value: T, nowMs: number): Readonly<ProblemState<T>> {
     const course = this.#courses.get(key) ?? begun(value, nowMs);
     if (this.#brokenInRound.has(key)) return course;
     this.#brokenInRound.add(key);
@@ -58,8 +58,8 @@ export class LifeCycle<T> {
   }
 
   /** Ends a round, in which all other subjects were fine or unknown. Returns the courses that have ended. */
-  settle(nowMs: number, isUnknown: (course: Course<T>) => boolean = () => false): Course<T>[] {
-    const ended: Course<T>[] = [];
+  settle(nowMs: number, isUnknown: (course: ProblemState<T>) => boolean = () => false): ProblemState<T>[] {
+    const ended: ProblemState<T>[] = [];
     for (const [key, course] of this.#courses) {
       if (this.#brokenInRound.has(key)) continue;
       setReading(course, isUnknown(course) ? 'unknown' : 'fine', nowMs);
@@ -78,12 +78,12 @@ export class LifeCycle<T> {
   }
 }
 
-function begun<T>(value: T, nowMs: number): Course<T> {
+function begun<T>(value: T, nowMs: number): ProblemState<T> {
   const times = { readingSinceMs: nowMs, sinceMs: nowMs, lastSeenMs: nowMs, observedMs: 0 };
   return { value, phase: 'pending', reading: 'broken', ...times };
 }
 
-function setReading<T>(course: Course<T>, reading: Course<T>['reading'], nowMs: number): void {
+function setReading<T>(course: ProblemState<T>, reading: ProblemState<T>['reading'], nowMs: number): void {
   if (course.reading !== reading) course.readingSinceMs = nowMs;
   course.reading = reading;
 }

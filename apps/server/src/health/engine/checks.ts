@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import { type FindingLevel, type MuteView, type PartialMute, UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS, isSilent } from '@vivarium/timeline';
-import { type Course, LifeCycle } from '../../base/life-cycle.ts';
+import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, Gap, Reading } from './collector.ts';
@@ -34,7 +34,8 @@ export function sendsAlerts({ alertAfterMs, alertsAdvice }: RuleSetting, level: 
 }
 
 /** A failed check of one subject, or of a group of units. Once it fires, it is a finding. */
-export interface HealthCheck extends Readonly<Pick<Course<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
+export interface HealthCheck
+  extends Readonly<Pick<ProblemState<unknown>, 'phase' | 'sinceMs' | 'lastSeenMs'>> {
   readonly id: string;
   /** The subject and the key; null for the whole ensemble. Members appear by name, which outlasts their port. */
   readonly about: string | null;
@@ -65,7 +66,7 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
 }
 
 export type Latest = <T>(collector: Collector<T>) => Reading<T>;
-type Group = [Course<UnitCheck>, ...Course<UnitCheck>[]];
+type Group = [ProblemState<UnitCheck>, ...ProblemState<UnitCheck>[]];
 type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
 /** The memory of one rule. */
@@ -153,7 +154,7 @@ export class Checks {
     ];
     const broken = all.map((each) => cycle.broken(each.key, each, context.nowMs));
     if (cycle.courses.size + ended.size === 0) return { ...setting, ...rest, checks: [], ended: [], gaps };
-    const isHidden = ({ value, phase, lastSeenMs }: Course<UnitCheck>): boolean =>
+    const isHidden = ({ value, phase, lastSeenMs }: ProblemState<UnitCheck>): boolean =>
       context.nowMs - lastSeenMs < HIDDEN_MAX_MS[phase] && isOutOfSight(value.about, gaps, value.gaps);
     cycle.settle(context.nowMs, (each) => lacksWitness(each, latest) || (isUnknown ?? isHidden)(each));
     const unknown = [...cycle.courses.values()].filter(({ reading }) => reading === 'unknown');
@@ -210,7 +211,7 @@ function unitChecksOf(
 }
 
 /** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
-function lacksWitness({ value: { witness }, phase }: Course<UnitCheck>, latest: Latest): boolean {
+function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, latest: Latest): boolean {
   if (witness === undefined || phase !== 'firing') return false;
   return latest(status).value?.members.some((each) => each.name === witness && isSilent(each)) === true;
 }
@@ -250,7 +251,7 @@ function checkOf(
   };
 }
 
-function unitsOf(courses: readonly Course<UnitCheck>[]): string[] {
+function unitsOf(courses: readonly ProblemState<UnitCheck>[]): string[] {
   return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 

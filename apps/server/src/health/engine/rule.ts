@@ -7,7 +7,7 @@ import type {
   LocalText,
   Procedure,
 } from '@vivarium/contract';
-import type { Course, Timing } from '../../base/life-cycle.ts';
+import type { ProblemState, Timing } from '../../base/life-cycle.ts';
 import type { Collector, Gap } from './collector.ts';
 import type { Look } from './look.ts';
 
@@ -70,7 +70,7 @@ export interface Outcome {
   /** Replaces `found` in a rule whose findings consist of units. */
   readonly failures?: readonly UnitCheck[];
   /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
-  isUnknown?(course: Course<UnitCheck>): boolean;
+  isUnknown?(course: ProblemState<UnitCheck>): boolean;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
   readonly gaps?: readonly Gap[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */

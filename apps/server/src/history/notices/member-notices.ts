@@ -10,7 +10,7 @@ import {
   startBoundsOf,
   stateName,
 } from '@vivarium/timeline';
-import { type Course, LifeCycle } from '../../base/life-cycle.ts';
+import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { Hub } from '../../stream/hub.ts';
 import {
@@ -241,7 +241,7 @@ export class MemberNotices {
     for (const outage of this.#outages.settle(nowMs)) this.#ended(outage);
   }
 
-  #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: Course<Fault>): void {
+  #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: ProblemState<Fault>): void {
     if (phase !== 'firing') return;
     const open = {
       fault,

@@ -8,7 +8,7 @@ import {
   unitName,
 } from '@vivarium/applications';
 import { parentOf } from '@vivarium/jute';
-import type { Course } from '../../../base/life-cycle.ts';
+import type { ProblemState } from '../../../base/life-cycle.ts';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
@@ -101,7 +101,7 @@ export function checkApplications(
         return units?.map((unit) => ({ ...failure, key: `${failure.key} ${unit}`, unit })) ?? failure;
       });
     });
-  const isUnknown = ({ value: { check, state: before }, phase }: Course<ApplicationCheck>): boolean =>
+  const isUnknown = ({ value: { check, state: before }, phase }: ProblemState<ApplicationCheck>): boolean =>
     all.some((now) => now.id === before.id && isHidden(check, { before, now, isFiring: phase === 'firing' }));
   return { failures, isUnknown, gaps: gapsOf(states), isUnused: states.length === 0 };
 }
