@@ -7,8 +7,8 @@ import { hasCode, MISSING, nullIf } from '@vivarium/platform';
 import { type FileKind, isKeeperFile } from './file-kind.ts';
 import { DENIED, type FoundFolder, ofKeeper, unreadable, VERSION_FOLDER } from './find-folders.ts';
 import {
-  type DataFile,
   LOST_FILE,
+  type MemberDataFile,
   type MemberFile,
   type MemberFiles,
   type MemberFolder,
@@ -46,8 +46,8 @@ async function readableIn(folder: MemberFolder, name: string): Promise<MemberFil
 
 /** Lists the files of a member whose folders are known. */
 export async function describeFolders({ data, logs }: FolderPair): Promise<UnnamedMember> {
-  const listed = async (folder: FoundFolder, kind: 'snapshots' | 'logs'): Promise<DataFile[]> => {
-    const files: DataFile[] = [];
+  const listed = async (folder: FoundFolder, kind: 'snapshots' | 'logs'): Promise<MemberDataFile[]> => {
+    const files: MemberDataFile[] = [];
     for (const file of historyFilesAmong(folder.path, folder.names)[kind])
       files.push({ ...file, ...(await readableIn(folder, file.name)) });
     return files;
@@ -108,7 +108,7 @@ export async function describeFile({ path, shown }: MemberFolder, found: FileKin
   const hex = /(?:snapshot|log)\.([0-9a-f]{1,13})(?![0-9a-z])/i.exec(file.name)?.[1];
   const name = [prefix, hex ?? '0', ...packing].join('.');
   const { snapshots, logs } = historyFilesAmong(folder.path, [name]);
-  const whole = (stored: StoredFile): DataFile => ({
+  const whole = (stored: StoredFile): MemberDataFile => ({
     ...stored,
     ...file,
     name,

@@ -14,7 +14,7 @@ export interface MemberFile {
 }
 
 /** A snapshot or a transaction log. */
-export type DataFile = MemberFile & StoredFile;
+export type MemberDataFile = MemberFile & StoredFile;
 
 /** A folder that holds the files directly, usually one named `version-2`. */
 export type MemberFolder = Pick<MemberFile, 'path' | 'shown'>;
@@ -23,7 +23,7 @@ export type MemberFolder = Pick<MemberFile, 'path' | 'shown'>;
 export const LOST_FILE = 'lost-transactions.txt';
 
 /** The files of one member, or of one backup. Plain data, so that it can be sent to a worker. */
-export interface MemberFiles extends HistoryFiles<DataFile> {
+export interface MemberFiles extends HistoryFiles<MemberDataFile> {
   /** Short name, such as `zk-1`; unique among the members that were located together. */
   readonly name: string;
   /** `snapshot` and `log` are single files, which no server would start from as they lie. */
