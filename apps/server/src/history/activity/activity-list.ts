@@ -2,7 +2,7 @@ import type { ActivityKind, ActivityReason } from '@vivarium/contract';
 import { CANARY_PATH, INDEXED_OPS, NO_PATH, RowFlag, type TxnSegment } from '@vivarium/observe';
 import { ActionFinder, QUOTAS } from './find-action.ts';
 import { FoldMaker } from './fold-maker.ts';
-import { type Dated, listedWrite, type Told } from './list-parts.ts';
+import { listedWrite, type TimedEntry, type Told } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
 
@@ -27,7 +27,7 @@ export interface ActivityListQuery extends Filters {
 
 export interface ActivityListDeps extends FilterDeps {
   /** Events in the order of their times. */
-  readonly events: readonly Dated[];
+  readonly events: readonly TimedEntry[];
   readonly actions: readonly PersonAction[];
   /**
    * Writes by a client that had not written to the same subtree for 24 hours, as positions in the transaction index.

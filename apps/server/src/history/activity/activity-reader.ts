@@ -28,7 +28,7 @@ import { barsOf } from './fold-maker.ts';
 import { droppedUntil, type Gap, gapEntries, gapsOf, recordedFrom } from './gaps.ts';
 import { joinEntries } from './join-entries.ts';
 import { latestEvents } from './latest-events.ts';
-import { type Dated, type ListedWrite, listedWrite, type Told } from './list-parts.ts';
+import { type ListedWrite, listedWrite, type TimedEntry, type Told } from './list-parts.ts';
 import { listedEvents } from './listed-events.ts';
 import type { PersonAction, PersonActions } from './person-actions.ts';
 import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
@@ -106,10 +106,10 @@ export class ActivityReader {
     // Hide the entries of sessions that were closed normally, unless the query has a filter or a `kind`. These entries
     // are marked with `reason: 'filter'`.
     const isPlain = Object.values(filters).every((filter) => filter === undefined);
-    const isQuiet = ({ told }: Dated): boolean =>
+    const isQuiet = ({ told }: TimedEntry): boolean =>
       isPlain && kind === undefined && told.kind === 'write' && told.reason === 'filter';
     const countsOwn = query.countOwn === 'true' && !isTapped;
-    const isOwn = ({ told }: Dated): boolean =>
+    const isOwn = ({ told }: TimedEntry): boolean =>
       countsOwn && told.kind === 'event' && told.facts.what === 'written';
     const listed = events.filter((event) => isListed(event.about) && !isQuiet(event) && !isOwn(event));
     const firsts = isOnlyChanges ? new Set<number>() : firstWrites(index, clients, fromMs, toMs);
@@ -170,7 +170,7 @@ export class ActivityReader {
     };
     const inRange = log.events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
     const listed = listedEvents({ ...this.#deps, ...names, actions, isTapped: false, fromMs, toMs, filters });
-    const isAudited = ({ told }: Dated): boolean => told.kind === 'event' && told.who !== null;
+    const isAudited = ({ told }: TimedEntry): boolean => told.kind === 'event' && told.who !== null;
     const events = [
       ...listed.filter((each) => query.others !== 'true' || !isAudited(each)),
       ...applicationEntries(inRange, { filters, masks, ...names }),
@@ -205,7 +205,7 @@ export class ActivityReader {
   }
 
   /** A watch knows no authors, so filters by author find none of its changes. */
-  #seen(fromMs: number, toMs: number, filters: Filters, actions: readonly PersonAction[]): Dated[] {
+  #seen(fromMs: number, toMs: number, filters: Filters, actions: readonly PersonAction[]): TimedEntry[] {
     const { log, unlogged, masks = NO_MASKS } = this.#deps;
     const { path, session, client, who } = filters;
     if ((session ?? client ?? who) !== undefined || toMs < fromMs) return [];
@@ -324,6 +324,6 @@ export class ActivityReader {
   }
 }
 
-function weightOf({ told }: Dated): number {
+function weightOf({ told }: TimedEntry): number {
   return told.kind === 'znode' ? told.count : Number(told.kind !== 'gap');
 }

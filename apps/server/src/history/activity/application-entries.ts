@@ -6,7 +6,7 @@ import { describeEnsembleAt } from '../../source/ensemble/past/ensemble-at.ts';
 import { isAt } from './client-registry.ts';
 import { costOf } from './election-cost.ts';
 import type { LoggedChange, LoggedEvent } from './event-log.ts';
-import type { Dated } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 import type { Filters } from './row-filter.ts';
 
 /** Similar changes that follow each other within this time are one burst, ms. */
@@ -40,7 +40,7 @@ const say = sayIn({
 });
 
 /** Returns the activity entries for the changes of applications among `events`, oldest first. */
-export function applicationEntries(events: readonly LoggedEvent[], asked: ChangesAsked): Dated[] {
+export function applicationEntries(events: readonly LoggedEvent[], asked: ChangesAsked): TimedEntry[] {
   const all = events.flatMap((event) => (event.kind === 'application' ? [event] : []));
   const changes = (asked.failover === undefined ? all : costOf(Number(asked.failover), all))
     .filter((change) => isWanted(change, asked))

@@ -1,5 +1,5 @@
 import { txnsBetween } from '../../source/ensemble/txns/txns-between.ts';
-import type { Dated, Fold, Told } from './list-parts.ts';
+import type { Fold, TimedEntry, Told } from './list-parts.ts';
 
 /** A sample of the newest zxid, with the time at which it was seen. */
 export interface ZxidMark {
@@ -14,7 +14,7 @@ export interface ZxidMark {
  */
 export function countFolds(
   marks: readonly ZxidMark[],
-  events: readonly Dated[],
+  events: readonly TimedEntry[],
   fromMs: number,
   toMs: number,
 ): Told[] {

@@ -1,5 +1,5 @@
 import type { LoggedEvent } from './event-log.ts';
-import type { Dated } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
 /** A time in which the tree was not watched. */
@@ -32,8 +32,8 @@ export function gapsOf(events: readonly LoggedEvent[], open: Gap | null = null):
 }
 
 /** Returns the entries for the gaps that overlap a range. */
-export function gapEntries(gaps: readonly Gap[], fromMs: number, toMs: number): Dated[] {
-  return gaps.flatMap((gap): Dated[] => {
+export function gapEntries(gaps: readonly Gap[], fromMs: number, toMs: number): TimedEntry[] {
+  return gaps.flatMap((gap): TimedEntry[] => {
     if (gap.atMs < fromMs || gap.fromMs > toMs) return [];
     const level = gap.atMs - gap.fromMs < WINDOW_MS ? 'routine' : 'notable';
     return [{ atMs: Math.min(gap.atMs, toMs), about: 'writes', level, told: { kind: 'gap', ...gap } }];

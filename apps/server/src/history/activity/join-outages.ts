@@ -1,6 +1,6 @@
 import type { AlertView, NoticeFacts } from '@vivarium/contract';
 import { stateName } from '@vivarium/timeline';
-import type { Dated } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 
 /** If a member is down for at most this many ms, its `memberDown` and `memberBack` events become one entry. */
 const ONE_ENTRY_MS = 60_000;
@@ -21,13 +21,16 @@ type MemberBackFacts = Extract<NoticeFacts, { readonly what: 'memberBack' }>;
  * Merges the activity entries of one outage: the user's action in Vivarium, members going down and coming back, and the
  * alerts about it.
  */
-export function joinOutages(events: readonly Dated[]): Dated[] {
-  const joined: (Dated | null)[] = [];
+export function joinOutages(events: readonly TimedEntry[]): TimedEntry[] {
+  const joined: (TimedEntry | null)[] = [];
   /** Position of the entry which says that a member answers without serving. */
   const starting = new Map<string, number>();
   /** Time at which a user last killed, restarted or paused each member. */
   const touched = new Map<string, number>();
-  const outages = new Map<string, { readonly at: number; readonly event: Dated; readonly facts: Down }>();
+  const outages = new Map<
+    string,
+    { readonly at: number; readonly event: TimedEntry; readonly facts: Down }
+  >();
   const wasTouched = (name: string, atMs: number, withinMs: number): boolean =>
     atMs - (touched.get(name) ?? Number.NEGATIVE_INFINITY) <= withinMs;
   for (const event of withoutCompleted(events)) {
@@ -60,15 +63,15 @@ export function joinOutages(events: readonly Dated[]): Dated[] {
 }
 
 /** The event of an election is logged again, with the same time, when its winner becomes known. */
-function withoutCompleted(events: readonly Dated[]): Dated[] {
-  const winnerOf = ({ told }: Dated): string | null =>
+function withoutCompleted(events: readonly TimedEntry[]): TimedEntry[] {
+  const winnerOf = ({ told }: TimedEntry): string | null =>
     told.kind === 'event' && told.facts.what === 'elected' ? told.facts.name : null;
   const completed = new Set(events.filter(winnerOf).map(({ atMs }) => atMs));
   return events.filter((event) => winnerOf(event) !== '' || !completed.has(event.atMs));
 }
 
 /** Whether a member served again soon after `down`, which was the first event of its outage. */
-function isShortOutage(down: Dated, back: MemberBackFacts, atMs: number): boolean {
+function isShortOutage(down: TimedEntry, back: MemberBackFacts, atMs: number): boolean {
   const { awayMs, isNotServing, isUnobserved } = back;
   return (
     !isNotServing && !isUnobserved && awayMs <= ONE_ENTRY_MS && down.atMs - (atMs - awayMs) <= CORRECTED_MS
@@ -76,14 +79,14 @@ function isShortOutage(down: Dated, back: MemberBackFacts, atMs: number): boolea
 }
 
 /** Lists a resolved alert once, at the time at which it ended. */
-function joinAlerts(events: readonly Dated[]): Dated[] {
+function joinAlerts(events: readonly TimedEntry[]): TimedEntry[] {
   const keyOf = ({ rule, about, sinceMs }: AlertView): string => `${rule} ${about} ${sinceMs}`;
   const resolved = new Set(
     events.flatMap(({ told }) =>
       told.kind === 'alert' && told.alert.endedMs !== null ? keyOf(told.alert) : [],
     ),
   );
-  const joined = events.flatMap((event): Dated[] => {
+  const joined = events.flatMap((event): TimedEntry[] => {
     const { told } = event;
     if (told.kind !== 'alert') return [event];
     const atMs = told.alert.endedMs;
@@ -94,8 +97,8 @@ function joinAlerts(events: readonly Dated[]): Dated[] {
 }
 
 /** Merges the entries of members that go down or come back together, for example because their machine is overloaded. */
-function joinMembers(events: readonly Dated[]): Dated[] {
-  const joined: Dated[] = [];
+function joinMembers(events: readonly TimedEntry[]): TimedEntry[] {
+  const joined: TimedEntry[] = [];
   for (const event of events) {
     const last = joined.at(-1);
     const facts = last === undefined ? null : sumOf(last, event);
@@ -106,7 +109,7 @@ function joinMembers(events: readonly Dated[]): Dated[] {
 }
 
 /** Adds the member of `next` to an entry that says the same of other members; null if it does not. */
-function sumOf(entry: Dated, next: Dated): NoticeFacts | null {
+function sumOf(entry: TimedEntry, next: TimedEntry): NoticeFacts | null {
   const [one, other] = [outageOf(entry), outageOf(next)];
   if (one === null || other === null || wordsOf(one) !== wordsOf(other)) return null;
   const limitMs = one.isUnobserved ? ONE_LINK_MS : TOGETHER_MS;
@@ -114,7 +117,7 @@ function sumOf(entry: Dated, next: Dated): NoticeFacts | null {
   return apartMs > limitMs ? null : { ...one, name: `${one.name}, ${other.name}` };
 }
 
-function outageOf({ told }: Dated): Down | MemberBackFacts | null {
+function outageOf({ told }: TimedEntry): Down | MemberBackFacts | null {
   const facts = told.kind === 'event' ? told.facts : null;
   return facts?.what === 'memberDown' || facts?.what === 'memberBack' ? facts : null;
 }
@@ -128,6 +131,6 @@ function wordsOf(facts: Down | MemberBackFacts): string {
   return [facts.what, state, facts.isUnobserved, facts.awayMs === undefined].join();
 }
 
-function withFacts(event: Dated, facts: NoticeFacts): Dated {
+function withFacts(event: TimedEntry, facts: NoticeFacts): TimedEntry {
   return event.told.kind === 'event' ? { ...event, told: { ...event.told, facts } } : event;
 }

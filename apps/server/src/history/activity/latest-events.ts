@@ -2,18 +2,18 @@ import { ACTIVITY_PAGE, type EventLevel, type ZnodeEntry } from '@vivarium/contr
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import { keyOfNotice } from '../notices/notice-list.ts';
 import { isConfigPath } from './change-levels.ts';
-import type { Dated } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
 const RANKS: Record<EventLevel, number> = { routine: 0, notable: 1, important: 2 };
 /** Changes below one top-level znode are a burst if there are `BURST_MIN`, each within `BURST_MS` of the next. */
 const [BURST_MIN, BURST_MS] = [4, 15_000];
 
-type Told = Dated['told'];
+type Told = TimedEntry['told'];
 
 /** Returns the newest entries from a level on, newest first. Repeats, and bursts above `routine`, are one entry. */
 export function latestEvents(
-  events: readonly Dated[],
+  events: readonly TimedEntry[],
   least: EventLevel,
 ): { entries: Told[]; more: boolean } {
   const wanted = events
@@ -31,7 +31,7 @@ function isNoFurtherBreak(told: Told, at: number, all: readonly Told[]): boolean
   return told.kind !== 'gap' || all[at - 1]?.kind !== 'gap' || told.atMs - told.fromMs >= WINDOW_MS;
 }
 
-function levelOf({ level, about, told }: Dated): EventLevel {
+function levelOf({ level, about, told }: TimedEntry): EventLevel {
   if (level !== undefined) return level;
   switch (told.kind) {
     case 'application':

@@ -70,7 +70,7 @@ export interface Gap {
 }
 
 /** An entry of the activity list that does not come from the transaction index. */
-export interface Dated {
+export interface TimedEntry {
   readonly atMs: number;
   readonly about: ActivityKind;
   /** Absent if it follows from `told`. */
@@ -85,7 +85,7 @@ export interface Unseen {
   readonly writes: number;
 }
 
-export type Told = Dated['told'] | Fold | Unseen;
+export type Told = TimedEntry['told'] | Fold | Unseen;
 
 /** Converts a row of the transaction index to an activity entry. */
 export function listedWrite(

@@ -4,7 +4,7 @@ import { isWithin } from '@vivarium/jute';
 import { isAt } from './client-registry.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
 import { joinOutages } from './join-outages.ts';
-import type { Dated, ListedWrite } from './list-parts.ts';
+import type { ListedWrite, TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import type { Filters } from './row-filter.ts';
 
@@ -22,7 +22,7 @@ export interface EventsAsked {
 }
 
 /** Returns the activity entries for member events and for users' actions in Vivarium, oldest first. */
-export function listedEvents(asked: EventsAsked): Dated[] {
+export function listedEvents(asked: EventsAsked): TimedEntry[] {
   const { log, actions, fromMs, toMs } = asked;
   const isWanted = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;
   const events = [
@@ -32,7 +32,7 @@ export function listedEvents(asked: EventsAsked): Dated[] {
   return joinOutages(events.sort((a, b) => a.atMs - b.atMs));
 }
 
-function loggedOf(event: LoggedEvent, { filters, isTapped, aliasOf, addressOf }: EventsAsked): Dated[] {
+function loggedOf(event: LoggedEvent, { filters, isTapped, aliasOf, addressOf }: EventsAsked): TimedEntry[] {
   const { path, session, client, who } = filters;
   if (path !== undefined || who !== undefined) return [];
   const { atMs } = event;
@@ -79,7 +79,7 @@ function endOf(session: bigint, atMs: number, isUnasked: boolean): ListedWrite {
   };
 }
 
-function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsAsked): Dated[] {
+function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsAsked): TimedEntry[] {
   const { path, session, client, who } = filters;
   const facts = factsOf(action, nameOf, isTapped);
   if (facts === null || session !== undefined || client !== undefined) return [];

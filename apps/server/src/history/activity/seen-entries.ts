@@ -1,7 +1,7 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { LoggedEvent } from './event-log.ts';
-import type { Dated } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
@@ -25,7 +25,7 @@ type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
 };
 
 /** Returns the entries for what other clients did to the tree. Each change is told once, in the best words for it. */
-export function seenEntries(asked: SeenAsked): Dated[] {
+export function seenEntries(asked: SeenAsked): TimedEntry[] {
   const { events, actions, path = '/', hidesBelow, maySee = () => true } = asked;
   const lines = events.filter((event) => event.kind === 'znode');
   const highlights = events
@@ -48,22 +48,24 @@ export function seenEntries(asked: SeenAsked): Dated[] {
   const subtrees = told.filter(({ facts }) => facts.what === 'subtreeDeleted');
   /** The number of changes whose paths may not be shown, by time. */
   const hidden = new Map<number, number>();
-  const znodes = lines.flatMap(({ kind, op, path: at, isBelow, count, firstAtMs, atMs, level }): Dated[] => {
-    // A stored line has further fields, which the API does not allow.
-    const line = { kind, op, path: at, isBelow, count, firstAtMs, atMs };
-    // A folded line may hold changes of any path below it.
-    if (at !== null && !isWithin(at, path) && !(isBelow && isWithin(path, at))) return [];
-    if (at !== null && !maySee(at)) {
-      if (path === '/') hidden.set(atMs, (hidden.get(atMs) ?? 0) + count);
-      return [];
-    }
-    const isInSubtree = ({ facts, atMs }: Highlight): boolean =>
-      at !== null && isWithin(at, facts.path) && isNear([atMs], line.atMs);
-    if (line.op === 'delete' && subtrees.some(isInSubtree)) return [];
-    return [{ atMs: line.atMs, about: 'writes', level, told: line }];
-  });
+  const znodes = lines.flatMap(
+    ({ kind, op, path: at, isBelow, count, firstAtMs, atMs, level }): TimedEntry[] => {
+      // A stored line has further fields, which the API does not allow.
+      const line = { kind, op, path: at, isBelow, count, firstAtMs, atMs };
+      // A folded line may hold changes of any path below it.
+      if (at !== null && !isWithin(at, path) && !(isBelow && isWithin(path, at))) return [];
+      if (at !== null && !maySee(at)) {
+        if (path === '/') hidden.set(atMs, (hidden.get(atMs) ?? 0) + count);
+        return [];
+      }
+      const isInSubtree = ({ facts, atMs }: Highlight): boolean =>
+        at !== null && isWithin(at, facts.path) && isNear([atMs], line.atMs);
+      if (line.op === 'delete' && subtrees.some(isInSubtree)) return [];
+      return [{ atMs: line.atMs, about: 'writes', level, told: line }];
+    },
+  );
   const unnamed = [...hidden].map(
-    ([atMs, count]): Dated => ({
+    ([atMs, count]): TimedEntry => ({
       ...{ atMs, about: 'writes', level: 'routine' },
       told: { kind: 'znode', op: null, path: null, isBelow: true, count, firstAtMs: atMs, atMs },
     }),
@@ -79,7 +81,7 @@ function isOfOthers(event: LoggedEvent): event is Highlight {
 function highlightOf(
   { facts: stored, atMs, count = 1, firstAtMs = atMs }: Highlight,
   hidesBelow: SeenAsked['hidesBelow'],
-): Dated {
+): TimedEntry {
   // The name of an election's winner is a znode's data, and may have been stored before the mask was set.
   const isHidden = stored.what === 'roleTaken' && hidesBelow(stored.path);
   const facts = isHidden ? { ...stored, name: '', isMasked: true as const } : stored;

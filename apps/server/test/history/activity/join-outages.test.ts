@@ -5,9 +5,9 @@ import { expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import { joinOutages } from '../../../src/history/activity/join-outages.ts';
 import { latestEvents } from '../../../src/history/activity/latest-events.ts';
-import type { Dated } from '../../../src/history/activity/list-parts.ts';
+import type { TimedEntry } from '../../../src/history/activity/list-parts.ts';
 
-function event(atMs: number, facts: object): Dated {
+function event(atMs: number, facts: object): TimedEntry {
   const about = 'members';
   const rest = { who: null, failover: null, job: null, writes: null };
   return { atMs, about, told: { kind: 'event', atMs, about, facts: facts as NoticeFacts, ...rest } };
@@ -16,11 +16,11 @@ const down = (atMs: number, name: string) =>
   event(atMs, { what: 'memberDown', name, cause: '', reason: null });
 const back = (atMs: number, name: string, awayMs: number) =>
   event(atMs, { what: 'memberBack', name, awayMs });
-const alert = (atMs: number, about: string, endedMs: number | null): Dated => {
+const alert = (atMs: number, about: string, endedMs: number | null): TimedEntry => {
   const view = { rule: 'member-silent', about, value: null, sinceMs: 0, endedMs } as AlertView;
   return { atMs, about: 'alerts', told: { kind: 'alert', atMs, alert: view } };
 };
-const textOf = ({ atMs, told }: Dated) => {
+const textOf = ({ atMs, told }: TimedEntry) => {
   if (told.kind === 'alert') return `${atMs} alert ${told.alert.about} until ${told.alert.endedMs}`;
   const facts = told.kind === 'event' ? told.facts : null;
   if (facts?.what !== 'memberDown' && facts?.what !== 'memberBack') return facts?.what;
@@ -99,7 +99,7 @@ it('joins the long names of pods into an entry that the API can send', () => {
   const pod = (n: number): string =>
     `orders-zookeeper-${n}.orders-zookeeper-headless.shop.svc.cluster.local:2181`;
   const joined = joinOutages([0, 1, 2].map((n) => down(1_000, pod(n))));
-  const isValid = ({ told }: Dated): boolean =>
+  const isValid = ({ told }: TimedEntry): boolean =>
     told.kind === 'event' && Value.Check(noticeView.properties.facts, told.facts);
   expect(joined.map(isValid)).toEqual([true]);
 });
