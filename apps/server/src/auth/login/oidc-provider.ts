@@ -4,7 +4,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import type { ClientAuth, Configuration } from 'openid-client';
 import type { TeamSettings } from '../../base/team-settings.ts';
 
-type Declared = NonNullable<DeclaredSignIn['oidc']>;
+type OidcSettings = NonNullable<DeclaredSignIn['oidc']>;
 
 /** State of one sign-in attempt, kept until the provider redirects the user back. */
 export interface SignInAttempt {
@@ -42,7 +42,7 @@ export class OidcProvider {
     this.#nowMs = nowMs;
   }
 
-  get declared(): Declared | null {
+  get declared(): OidcSettings | null {
     return this.#team.current().signIn.oidc;
   }
 
