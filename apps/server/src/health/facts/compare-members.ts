@@ -22,7 +22,7 @@ export interface MemberTree {
   sync(): Promise<void>;
 }
 
-export interface Difference {
+export interface MemberDifference {
   readonly path: string;
   readonly what: 'existence' | 'data' | 'stat';
   /** The members that disagree with the majority; empty if there is no majority. */
@@ -31,14 +31,14 @@ export interface Difference {
 
 export interface MemberComparison {
   readonly members: readonly MemberName[];
-  readonly differences: readonly Difference[];
+  readonly differences: readonly MemberDifference[];
   readonly znodes: number;
   /** Whether the data of every znode was compared. */
   readonly isWhole: boolean;
 }
 
 /** A znode at one member. Data is kept only as a digest. */
-interface ZnodeDigest extends Readonly<Record<Difference['what'], string>> {
+interface ZnodeDigest extends Readonly<Record<MemberDifference['what'], string>> {
   readonly member: MemberName;
   readonly numChildren: number;
   readonly bytes: number;
@@ -56,7 +56,7 @@ export async function compareMembers(
   budget: number,
 ): Promise<MemberComparison> {
   const endMs = performance.now() + TIME_MAX_MS;
-  const differences: Difference[] = [];
+  const differences: MemberDifference[] = [];
   let [left, znodes, bytes, isWhole] = [budget - 1, 0, 0, true];
   const visit = async (path: string) => {
     if (bytes > BYTES_MAX || performance.now() > endMs || differences.length >= DIFFERENCES_MAX) {

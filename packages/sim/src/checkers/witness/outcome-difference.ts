@@ -2,7 +2,7 @@ import type { Outcome, Result } from '../../history/call.ts';
 import type { InvariantId } from '../../run/violation.ts';
 import { statDifference } from '../reference/reference-tree.ts';
 
-export interface Difference {
+export interface OutcomeDifference {
   readonly invariant: InvariantId;
   readonly message: string;
 }
@@ -11,7 +11,7 @@ export interface Difference {
  * Compares a reply with the expected reply. Returns the difference and the violated invariant, or null if the replies
  * are equal.
  */
-export function outcomeDifference(expected: Outcome, found: Outcome): Difference | null {
+export function outcomeDifference(expected: Outcome, found: Outcome): OutcomeDifference | null {
   if (expected.err !== found.err) {
     // If either error is -102 (NOAUTH), report the invariant about ACLs (I30) instead of the general one (I17).
     const invariant = expected.err === -102 || found.err === -102 ? 'I30' : 'I17';
@@ -20,7 +20,7 @@ export function outcomeDifference(expected: Outcome, found: Outcome): Difference
   return resultDifference(expected.result, found.result);
 }
 
-function resultDifference(expected: Result, found: Result): Difference | null {
+function resultDifference(expected: Result, found: Result): OutcomeDifference | null {
   if (expected.type !== found.type) {
     return { invariant: 'I17', message: `a result ${found.type} instead of ${expected.type}` };
   }
@@ -49,13 +49,13 @@ function resultDifference(expected: Result, found: Result): Difference | null {
   }
 }
 
-function differentStat(expected: Result, found: Result): Difference | null {
+function differentStat(expected: Result, found: Result): OutcomeDifference | null {
   if (!('stat' in expected && 'stat' in found) || expected.stat === null || found.stat === null) return null;
   const message = statDifference(expected.stat, found.stat);
   return message === null ? null : { invariant: 'I26', message };
 }
 
-function differentMulti(expected: readonly Outcome[], found: readonly Outcome[]): Difference | null {
+function differentMulti(expected: readonly Outcome[], found: readonly Outcome[]): OutcomeDifference | null {
   if (expected.length !== found.length)
     return { invariant: 'I25', message: `${found.length} results in a multi` };
   for (const [at, outcome] of found.entries()) {

@@ -1,12 +1,12 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
-import type { Difference, MemberComparison } from '../../facts/compare-members.ts';
+import type { MemberComparison, MemberDifference } from '../../facts/compare-members.ts';
 import type { Sign } from '../../facts/data-signs.ts';
 
 type Differing = {
   /** Null if no majority shows which member is wrong. */
   readonly name: string | null;
   readonly sign: Sign | undefined;
-  readonly named: readonly Difference[];
+  readonly named: readonly MemberDifference[];
   readonly n: number;
   readonly comparison: MemberComparison | null;
   readonly isSure: boolean;
