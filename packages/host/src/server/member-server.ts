@@ -24,7 +24,7 @@ import { ClientConnections } from '../net/client-connections.ts';
 import type { SocketSteps } from '../quorum/member-socket.ts';
 import type { ConfigurationFiles } from '../storage/configuration-files.ts';
 import { storageFolders } from '../storage/data-directory.ts';
-import type { DiskReport } from '../storage/log-store.ts';
+import type { DiskResult } from '../storage/log-store.ts';
 import type { Storage } from '../storage/open-storage.ts';
 import { now } from './clock.ts';
 import { directorySizes } from './directory-sizes.ts';
@@ -158,12 +158,12 @@ export abstract class MemberServer {
   }
 
   /** Passes the result of a disk operation to the member. */
-  readonly report = (done: DiskReport): void => {
+  readonly report = (done: DiskResult): void => {
     const { logger } = this.parts;
     // A member that is not serving yet only stores snapshots that it received from the leader. If storing one fails,
     // treat it as a disk failure, because the member has no usable data without that snapshot.
     const isLost = done.type === 'snapshotFailed' && !this.member.view().serving;
-    const report: DiskReport = isLost ? { ...done, type: 'diskFailed' } : done;
+    const report: DiskResult = isLost ? { ...done, type: 'diskFailed' } : done;
     if (report.type === 'snapshotStored') {
       this.snapshots.add(now().monotonicMs - this.snapshotSinceMs);
       logger.info(`stored a snapshot at zxid ${hex64(report.zxid)}: ${report.bytes} bytes`);

@@ -5,7 +5,7 @@ import { memberLogin } from '../quorum/member-login.ts';
 import { type SocketSteps, socketSteps } from '../quorum/member-socket.ts';
 import { memberTls } from '../quorum/member-tls.ts';
 import { ConfigurationFiles } from '../storage/configuration-files.ts';
-import type { DiskReport } from '../storage/log-store.ts';
+import type { DiskResult } from '../storage/log-store.ts';
 import { openStorage } from '../storage/open-storage.ts';
 import { now } from './clock.ts';
 import { EnsembleServer } from './ensemble-server.ts';
@@ -80,7 +80,7 @@ async function startMemberServer(
   logger.info(foldersLine(config));
   const startedMs = now().monotonicMs;
   const fsyncs = new LatencyMeter(config.storage.fsyncWarningMs);
-  let deliver: (report: DiskReport) => void = () => {};
+  let deliver: (report: DiskResult) => void = () => {};
   const storage = await openStorage({
     ...config.storage,
     dataDir: config.dataDir,

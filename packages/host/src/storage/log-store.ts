@@ -26,7 +26,7 @@ import { type Rebuild, truncateDirectory } from './truncate-directory.ts';
 type Failure = Extract<MemberReport, { readonly type: 'diskFailed' | 'snapshotFailed' }>;
 
 /** Result of a disk operation. `isFull` is true if it failed because the disk is full, which may be temporary. */
-export type DiskReport = Exclude<MemberReport, Failure> | (Failure & Caused & { readonly isFull: boolean });
+export type DiskResult = Exclude<MemberReport, Failure> | (Failure & Caused & { readonly isFull: boolean });
 
 export interface LogStoreOptions extends LogFileOptions {
   /** The `version-2` folders for snapshots and for logs; the same folder unless dataLogDir is set. */
@@ -44,7 +44,7 @@ export interface LogStoreOptions extends LogFileOptions {
   /** Stores the configuration of the ensemble. Must not reject. */
   readonly storeConfiguration?: ((order: StoreConfiguration) => Promise<void>) | undefined;
   /** Receives the results of disk operations. Never called synchronously from `execute`. */
-  readonly report: (report: DiskReport) => void;
+  readonly report: (report: DiskResult) => void;
   /** Called after each group commit with its duration in ms and its size. */
   readonly synced?: ((elapsedMs: number, bytes: number) => void) | undefined;
 }

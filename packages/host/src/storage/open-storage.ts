@@ -4,7 +4,7 @@ import { ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { nullIfSystemError } from '@vivarium/platform';
 import { openDataDirectory } from './data-directory.ts';
 import { settleEpochs } from './epoch-files.ts';
-import { type DiskReport, LogStore, type LogStoreOptions } from './log-store.ts';
+import { type DiskResult, LogStore, type LogStoreOptions } from './log-store.ts';
 import type { SavedTail } from './log-tails.ts';
 import { heldZxid, type Recovered, recoverDirectory } from './recover-directory.ts';
 import { setReplacedAside } from './restored-tree.ts';
@@ -28,7 +28,7 @@ export interface StorageOptions {
   /** Stores the configuration of the ensemble. Must not reject. */
   readonly storeConfiguration?: LogStoreOptions['storeConfiguration'];
   /** Receives the results of disk operations. Never called before `openStorage` returns, nor from within `execute`. */
-  readonly report: (report: DiskReport) => void;
+  readonly report: (report: DiskResult) => void;
   /** Called with the time that each group of records took to become durable, ms. */
   readonly synced?: (elapsedMs: number, bytes: number) => void;
 }

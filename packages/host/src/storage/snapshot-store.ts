@@ -3,7 +3,7 @@ import path from 'node:path';
 import { because, type DiskOrder, SNAPSHOT_TEMPORARY_PREFIX, snapshotName } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import { rename, syncDirectory } from '@vivarium/platform';
-import type { DiskReport } from './log-store.ts';
+import type { DiskResult } from './log-store.ts';
 import { noteReplacement } from './replacement-note.ts';
 import { pageAligned, SnapshotDraft } from './snapshot-draft.ts';
 import { diskReason, isDiskFull } from './storage-error.ts';
@@ -16,7 +16,7 @@ type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
  */
 export class SnapshotStore {
   private readonly directory: string;
-  private readonly report: (report: DiskReport) => void;
+  private readonly report: (report: DiskResult) => void;
   private readonly beforeNaming: (zxid: Zxid) => Promise<void>;
   private draft: SnapshotDraft | null = null;
   /** The buffer of the last written chunk, for the next one. */
@@ -26,7 +26,7 @@ export class SnapshotStore {
   /** `beforeNaming` is awaited before a snapshot is renamed to its final name. */
   constructor(
     directory: string,
-    report: (report: DiskReport) => void,
+    report: (report: DiskResult) => void,
     beforeNaming: (zxid: Zxid) => Promise<void> = async () => {},
   ) {
     this.directory = directory;

@@ -7,7 +7,7 @@ import { makeZxid, type Zxid } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
 import { storageFolders } from '../../src/storage/data-directory.ts';
 import { LOCK_NAME } from '../../src/storage/directory-lock.ts';
-import type { DiskReport } from '../../src/storage/log-store.ts';
+import type { DiskResult } from '../../src/storage/log-store.ts';
 import { purgeDirectory } from '../../src/storage/purge-directory.ts';
 import { adoptRestored, storeRestored } from '../../src/storage/restored-tree.ts';
 import { crashPoints } from './crash-points.ts';
@@ -27,7 +27,7 @@ async function store(session: Session, tree: DataTree, zxid: Zxid, inPlaceOf?: Z
 
 async function cut(session: Session, zxid: Zxid): Promise<void> {
   session.storage.store.execute([{ type: 'truncate', ticket: 1, zxid }]);
-  await session.reports.until((each: DiskReport) => each.type === 'logTruncated');
+  await session.reports.until((each: DiskResult) => each.type === 'logTruncated');
 }
 
 async function snapshotNow(directory: string): Promise<void> {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { type QuorumDiskOrder, zxidOfEntry } from '@vivarium/engine';
 import { makeZxid, type Zxid } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
-import type { DiskReport } from '../../src/storage/log-store.ts';
+import type { DiskResult } from '../../src/storage/log-store.ts';
 import {
   dataFiles,
   entryOf,
@@ -14,19 +14,19 @@ import {
   zxidsIn,
 } from './storage-fixture.ts';
 
-type Report<T extends DiskReport['type']> = Extract<DiskReport, { readonly type: T }>;
+type Report<T extends DiskResult['type']> = Extract<DiskResult, { readonly type: T }>;
 
 const PLENTY = 1 << 24;
 let tickets = 0;
 
-async function carriedOut<T extends DiskReport['type']>(
+async function carriedOut<T extends DiskResult['type']>(
   session: Session,
   type: T,
   order: QuorumDiskOrder,
 ): Promise<Report<T>> {
   session.outbox.diskOrders.push(order);
   session.execute();
-  const isIt = (report: DiskReport) =>
+  const isIt = (report: DiskResult) =>
     report.type === type && 'ticket' in report && report.ticket === order.ticket;
   return (await session.reports.until(isIt)) as Report<T>;
 }

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Zxid } from '@vivarium/jute';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { DiskReport } from '../../src/storage/log-store.ts';
+import type { DiskResult } from '../../src/storage/log-store.ts';
 import { SnapshotStore } from '../../src/storage/snapshot-store.ts';
 import { temporaryDirectory } from './storage-fixture.ts';
 
@@ -14,7 +14,7 @@ const { O_DIRECT } = fs.constants;
 /** Queues chunks of these sizes at once, all from one buffer. Returns what was sent, stored and reported last. */
 async function store(sizes: readonly number[]) {
   const directory = temporaryDirectory();
-  const reports: DiskReport[] = [];
+  const reports: DiskResult[] = [];
   const snapshots = new SnapshotStore(directory, (report) => reports.push(report));
   const chunks = sizes.map((size) => randomBytes(size));
   const reused = new Uint8Array(CHUNK_BYTES);

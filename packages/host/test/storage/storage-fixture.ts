@@ -12,7 +12,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { afterEach } from 'vitest';
-import type { DiskReport } from '../../src/storage/log-store.ts';
+import type { DiskResult } from '../../src/storage/log-store.ts';
 import { openStorage, type Storage, type StorageOptions } from '../../src/storage/open-storage.ts';
 
 const made: string[] = [];
@@ -50,15 +50,15 @@ export function entryOf(zxid: number, bytes = 10): Uint8Array {
 
 /** Collects the results of disk operations and lets a test wait for one of them. */
 export class Reports {
-  readonly all: DiskReport[] = [];
+  readonly all: DiskResult[] = [];
   private waiting: (() => void)[] = [];
 
-  readonly take = (report: DiskReport): void => {
+  readonly take = (report: DiskResult): void => {
     this.all.push(report);
     for (const wake of this.waiting.splice(0)) wake();
   };
 
-  async until(isIt: (report: DiskReport) => boolean): Promise<DiskReport> {
+  async until(isIt: (report: DiskResult) => boolean): Promise<DiskResult> {
     for (;;) {
       const found = this.all.find(isIt);
       if (found !== undefined) return found;
