@@ -6,7 +6,7 @@ import { reasonOf } from '../ports/reason-of.ts';
 import type { ForwardedRequest, Replica } from '../ports/replica.ts';
 import type { Turn } from '../ports/turn.ts';
 import { QuorumConfiguration } from './configuration.ts';
-import { Dissent } from './election/dissent.ts';
+import { DissentTracker } from './election/dissent-tracker.ts';
 import { type Candidate, Election, type ElectionOutcome } from './election/election.ts';
 import type { Notification, PeerState } from './election/notification.ts';
 import { StandingFaults } from './faults/standing-faults.ts';
@@ -42,7 +42,7 @@ export class Peer {
   private readonly owner: PeerOwner;
   private readonly links: ElectionLinks;
   private readonly election: Election;
-  private readonly dissent: Dissent;
+  private readonly dissent: DissentTracker;
   private readonly faults: StandingFaults;
   private readonly history = new CommittedLog();
   private readonly packets: PacketLinks;
@@ -103,7 +103,7 @@ export class Peer {
       seek: (sid) => this.links.seek(sid),
       isUnreachable: (sid) => this.links.isUnreachable(sid),
     });
-    this.dissent = new Dissent(sid, this.identity.verifier, this.links, this.election);
+    this.dissent = new DissentTracker(sid, this.identity.verifier, this.links, this.election);
   }
 
   get state(): PeerState {

@@ -11,7 +11,7 @@ const GRACE_MS = 1000;
 /** Interval for polling the votes of voters that have not connected to this leader, ms. */
 const ASK_EVERY_MS = 500;
 
-/** The parts of the local leader that `Dissent` uses. */
+/** The parts of the local leader that `DissentTracker` uses. */
 interface Leading {
   readonly phase: LeaderPhase;
   readonly handlers: ReadonlyMap<LinkId, Pick<LearnerHandler, 'sid' | 'phase'>>;
@@ -44,7 +44,7 @@ interface Ended {
  *
  * Giving up is safe: a leader without a quorum in its epoch has not promised anything to anyone.
  */
-export class Dissent {
+export class DissentTracker {
   private readonly supported = new Map<number, number>();
   private readonly self: number;
   private readonly verifier: QuorumVerifier;
