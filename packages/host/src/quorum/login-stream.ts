@@ -1,6 +1,6 @@
 import { Duplex } from 'node:stream';
 
-type Done = (error?: Error | null) => void;
+type LoginCallback = (error?: Error | null) => void;
 /**
  * Called on the first write to a `LoginStream`. It must send the written bytes (`first`) and perform the login, in the
  * order that the protocol requires. Later writes wait until it resolves.
@@ -87,7 +87,7 @@ export class LoginStream extends Duplex {
     if (this.isPassing) this.inner.resume();
   }
 
-  override _write(bytes: Buffer, _encoding: string, done: Done): void {
+  override _write(bytes: Buffer, _encoding: string, done: LoginCallback): void {
     if (this.loginAfter === null) {
       this.inner.write(bytes, done);
       return;
@@ -98,11 +98,11 @@ export class LoginStream extends Duplex {
     login(this, bytes).then(() => done(), done);
   }
 
-  override _final(done: Done): void {
+  override _final(done: LoginCallback): void {
     this.inner.end(() => done());
   }
 
-  override _destroy(error: Error | null, done: Done): void {
+  override _destroy(error: Error | null, done: LoginCallback): void {
     this.inner.destroy();
     done(error);
   }

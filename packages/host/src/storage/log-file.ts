@@ -16,7 +16,7 @@ const ZEROS = new Uint8Array(ZERO_PIECE_BYTES);
 /** File name of the next log while it is prepared ahead of use. Apache does not recognise this name as a log. */
 export const NEXT_LOG_NAME = 'vivarium-next-log';
 
-export type Done = (error: Error | null) => void;
+export type WriteCallback = (error: Error | null) => void;
 
 /** Options for writing log files. */
 export interface LogFileOptions {
@@ -90,7 +90,7 @@ export class LogFile {
    * Appends bytes and makes them durable. Do not append again until `done` is called. If the system writes only part of
    * the bytes, writes the rest; a failed write is not retried.
    */
-  append(bytes: Uint8Array, done: Done): void {
+  append(bytes: Uint8Array, done: WriteCallback): void {
     const failure = this.zeroFailure;
     if (failure !== null) {
       // Always call back asynchronously, so that results are reported in order.
@@ -114,7 +114,7 @@ export class LogFile {
   }
 
   /** Removes the zeros after the last record and closes the file. */
-  close(done: Done): void {
+  close(done: WriteCallback): void {
     this.cutAndClose(() => this.end, done);
   }
 
@@ -123,12 +123,12 @@ export class LogFile {
    * were never acknowledged. If they stayed, a recovery before the next reboot could read them from the page cache
    * although they are not on the disk.
    */
-  closeAtDurable(done: Done): void {
+  closeAtDurable(done: WriteCallback): void {
     this.cutAndClose(() => this.durableEnd, done);
   }
 
   /** Closes the file without any change, because after a failure the content of the disk is unknown. */
-  abandon(done: Done): void {
+  abandon(done: WriteCallback): void {
     if (this.zeroing) {
       this.whenZeroed.push(() => this.abandon(done));
       return;
@@ -137,7 +137,7 @@ export class LogFile {
     this.closeBoth(done);
   }
 
-  private cutAndClose(end: () => number, done: Done): void {
+  private cutAndClose(end: () => number, done: WriteCallback): void {
     if (this.zeroing) {
       this.whenZeroed.push(() => this.cutAndClose(end, done));
       return;
@@ -146,11 +146,11 @@ export class LogFile {
     fs.ftruncate(this.zeroFd, end(), (cut) => this.closeBoth((error) => done(cut ?? error)));
   }
 
-  private closeBoth(done: Done): void {
+  private closeBoth(done: WriteCallback): void {
     fs.close(this.zeroFd, (first) => fs.close(this.fd, (second) => done(first ?? second)));
   }
 
-  private writeFrom(bytes: Uint8Array, from: number, done: Done): void {
+  private writeFrom(bytes: Uint8Array, from: number, done: WriteCallback): void {
     fs.write(this.fd, bytes, from, bytes.length - from, this.end, (error, written) => {
       if (error !== null) {
         done(error);
