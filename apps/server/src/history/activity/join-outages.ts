@@ -14,7 +14,7 @@ const ONE_LINK_MS = 5_000;
 const CORRECTED_MS = 2_000;
 const STOPPING = ['kill', 'restart', 'pause'];
 
-type Down = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
+type MemberDownFacts = Extract<NoticeFacts, { readonly what: 'memberDown' }>;
 type MemberBackFacts = Extract<NoticeFacts, { readonly what: 'memberBack' }>;
 
 /**
@@ -29,7 +29,7 @@ export function joinOutages(events: readonly TimedEntry[]): TimedEntry[] {
   const touched = new Map<string, number>();
   const outages = new Map<
     string,
-    { readonly at: number; readonly event: TimedEntry; readonly facts: Down }
+    { readonly at: number; readonly event: TimedEntry; readonly facts: MemberDownFacts }
   >();
   const wasTouched = (name: string, atMs: number, withinMs: number): boolean =>
     atMs - (touched.get(name) ?? Number.NEGATIVE_INFINITY) <= withinMs;
@@ -117,13 +117,13 @@ function sumOf(entry: TimedEntry, next: TimedEntry): NoticeFacts | null {
   return apartMs > limitMs ? null : { ...one, name: `${one.name}, ${other.name}` };
 }
 
-function outageOf({ told }: TimedEntry): Down | MemberBackFacts | null {
+function outageOf({ told }: TimedEntry): MemberDownFacts | MemberBackFacts | null {
   const facts = told.kind === 'event' ? told.facts : null;
   return facts?.what === 'memberDown' || facts?.what === 'memberBack' ? facts : null;
 }
 
 /** Returns a key that two events share if they differ only in the member, its failure and their times. */
-function wordsOf(facts: Down | MemberBackFacts): string {
+function wordsOf(facts: MemberDownFacts | MemberBackFacts): string {
   const state =
     facts.what === 'memberBack'
       ? [facts.isNotServing, facts.wasUnreachable]
