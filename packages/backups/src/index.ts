@@ -71,7 +71,7 @@ export {
   startOf,
   storePiece,
 } from './store/pieces.ts';
-export { type Draft, ignorePlaceError, type Place } from './store/place.ts';
+export { type BackupDraft, ignorePlaceError, type Place } from './store/place.ts';
 export { addRecord, removeRecords } from './store/records.ts';
 export { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
 export { S3Place } from './store/s3-place.ts';

@@ -70,7 +70,7 @@ export interface Entry {
 }
 
 /** A backup that is being made. Nobody lists it before `commit`. */
-export interface Draft {
+export interface BackupDraft {
   /** Local folder for its files. */
   readonly dir: string;
   /** Stores the file at `path` in `dir`. */
@@ -89,7 +89,7 @@ export interface Place {
   readonly label: string;
   /** Returns the folders that have a manifest: all, or only the one with this id. */
   entries(id?: string): Promise<Entry[]>;
-  begin(id: string, signal: AbortSignal): Promise<Draft>;
+  begin(id: string, signal: AbortSignal): Promise<BackupDraft>;
   /** Returns a local folder with the manifest and the file at `path`. @throws ArchivedError */
   local(entry: Entry, path: string, signal?: AbortSignal): Promise<Scratch>;
   mark(id: string, marker: Marker, isSet: boolean): Promise<void>;

@@ -14,7 +14,7 @@ import {
 import { isBackupId, MANIFEST } from '../files/manifest.ts';
 import {
   ArchivedError,
-  type Draft,
+  type BackupDraft,
   type Entry,
   ignorePlaceError,
   type Marker,
@@ -82,7 +82,7 @@ export class S3Place implements Place {
     return entries;
   }
 
-  async begin(id: string, signal: AbortSignal): Promise<Draft> {
+  async begin(id: string, signal: AbortSignal): Promise<BackupDraft> {
     const scratch = await this.#scratch();
     const end = await this.#claim(id).catch(async (error: unknown) => {
       await scratch.release();

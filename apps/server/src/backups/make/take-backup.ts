@@ -3,7 +3,7 @@ import { mkdir, open, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import {
   asBackupError,
-  type Draft,
+  type BackupDraft,
   type EnsembleMark,
   encrypt,
   encryptBytes,
@@ -79,7 +79,7 @@ export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<Stor
   const client = clients.open();
   const stop = () => void client.close();
   signal.addEventListener('abort', stop);
-  let draft: Draft | undefined;
+  let draft: BackupDraft | undefined;
   try {
     await client
       .connect({ signal, deadlineMs: CONNECT_MS[trigger] })
@@ -105,7 +105,7 @@ export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<Stor
   }
 }
 
-async function fromBest(deps: BackupDeps, run: BackupRun, client: ZooKeeper, draft: Draft) {
+async function fromBest(deps: BackupDeps, run: BackupRun, client: ZooKeeper, draft: BackupDraft) {
   const { signal } = run;
   const reasons = new Map<BackupSource, LocalText>();
   for (const { name: source, read } of run.sources) {
@@ -130,7 +130,7 @@ async function fromBest(deps: BackupDeps, run: BackupRun, client: ZooKeeper, dra
 
 async function writeAndVerify(
   { ensemble, wallMs, encryptTo = [] }: BackupDeps,
-  draft: Draft,
+  draft: BackupDraft,
   capture: Capture,
   signal: AbortSignal,
   report: (step: Progress['step'], bytes?: number) => void,
