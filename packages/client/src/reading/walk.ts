@@ -50,7 +50,7 @@ interface Held<T> {
   readonly bytes: number;
 }
 
-interface Due<P> {
+interface PendingVisit<P> {
   readonly place: P;
   readonly family: Family<P>;
 }
@@ -111,7 +111,7 @@ class Frontier<T, P> {
     const due = taken.filter((each) => 'place' in each);
     const { attempt } = this.options;
     const run = () => this.visitAll(due);
-    const { visits, sizes } = await (attempt?.(run, (due[0] as Due<P>).place) ?? run());
+    const { visits, sizes } = await (attempt?.(run, (due[0] as PendingVisit<P>).place) ?? run());
     const ordered: (Family<P> | Held<T>)[] = [];
     let [at, total] = [-1, 0];
     for (const each of taken) {
@@ -142,8 +142,8 @@ class Frontier<T, P> {
   }
 
   /** Removes the znodes of a round from the front, with the results that lie between them. */
-  private take(): (Due<P> | Held<T>)[] {
-    const taken: (Due<P> | Held<T>)[] = [];
+  private take(): (PendingVisit<P> | Held<T>)[] {
+    const taken: (PendingVisit<P> | Held<T>)[] = [];
     let left = this.options.isStepwise === true ? 1 : (this.options.size ?? ROUND_SIZE);
     for (let bytes = 0; left > 0 && bytes < ROUND_BYTES; ) {
       if (this.front.length === 0) [this.front, this.below] = [this.below.reverse(), []];
@@ -163,7 +163,7 @@ class Frontier<T, P> {
   }
 
   /** Runs the visits, and samples the size of the values in each large family that they find. */
-  private async visitAll(due: readonly Due<P>[]) {
+  private async visitAll(due: readonly PendingVisit<P>[]) {
     const visits = await Promise.all(due.map(({ place }) => this.visit(place)));
     const sizes = new Map<Visited<T, P>, number>();
     const { sizeOf } = this.options;

@@ -42,7 +42,7 @@ interface Judged<Step extends WriteStep = WriteStep> {
 }
 
 /** A change or a delete that is due. */
-interface Due<Step extends WriteStep> {
+interface DueStep<Step extends WriteStep> {
   readonly step: Step;
   readonly now: LiveNode;
   readonly data?: boolean;
@@ -139,9 +139,9 @@ export class StepRunner {
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
   async #write(batch: readonly Judged[]): Promise<void> {
-    const changes: Due<ChangeStep>[] = [];
+    const changes: DueStep<ChangeStep>[] = [];
     const creates: CreateStep[] = [];
-    const deletes: Due<DeleteStep>[] = [];
+    const deletes: DueStep<DeleteStep>[] = [];
     const isRefused = batch.some(({ step, verdict }) => isAtomic(step) && 'code' in verdict);
     for (const { step, now, verdict: found } of batch) {
       const verdict = (step.op === 'create' ? this.#closed.get(parentOf(step.path)) : undefined) ?? found;
@@ -173,9 +173,9 @@ export class StepRunner {
     return isAccepted || !isIrreversible(step, now) ? verdict : failed('NOAUTH');
   }
 
-  async #change(all: readonly Due<ChangeStep>[]): Promise<void> {
+  async #change(all: readonly DueStep<ChangeStep>[]): Promise<void> {
     const refused = new Map<ChangeStep, Obstacle>();
-    const note = (due: readonly Due<ChangeStep>[], results: readonly JobWritten<Stat>[]): void => {
+    const note = (due: readonly DueStep<ChangeStep>[], results: readonly JobWritten<Stat>[]): void => {
       for (const [at, { step, now }] of due.entries()) {
         const result = results[at] ?? { code: 'INTERNAL' };
         if ('code' in result) refused.set(step, obstacleOf(result.code));
@@ -187,7 +187,7 @@ export class StepRunner {
     const writes = withData.map(({ step, now }) => dataWrite(step, now));
     note(withData, await this.#maker.send(writes));
     const withAcl = all.filter(({ acl, step }) => acl && !refused.has(step));
-    const conclude = (due: readonly Due<ChangeStep>[]): void => {
+    const conclude = (due: readonly DueStep<ChangeStep>[]): void => {
       for (const { step, now } of due) this.#conclude(step, now, refused.get(step) ?? 'written');
     };
     // A cancel can end the job before the ACLs are sent.
@@ -226,7 +226,7 @@ export class StepRunner {
     }
   }
 
-  async #delete(all: readonly Due<DeleteStep>[]): Promise<void> {
+  async #delete(all: readonly DueStep<DeleteStep>[]): Promise<void> {
     const writes = all.map(({ step, now }) =>
       this.#busy?.isRewritten(step.path)
         ? racingDelete(step.path, now)
