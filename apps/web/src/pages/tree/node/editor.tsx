@@ -79,7 +79,7 @@ function useEditing(props: EditorProps) {
   };
 }
 
-type Editing = ReturnType<typeof useEditing>;
+type EditorModel = ReturnType<typeof useEditing>;
 
 /**
  * Editor for a znode's data. A save is conditional on the version that the user saw. If the node changes during
@@ -167,7 +167,7 @@ function tabOnBehind(editor: HTMLElement): void {
 }
 
 interface PartProps {
-  readonly editing: Editing;
+  readonly editing: EditorModel;
   readonly props: EditorProps;
 }
 
