@@ -3,7 +3,7 @@ import { type Consequence, type CutLink, consequenceOf, cutsAfter, judgeStop } f
 import { nameOfMember } from '../member/appearance.ts';
 import type { ControlTranslate } from './en.ts';
 
-export interface Effect {
+export interface ControlEffect {
   /** The effect in a few sentences. */
   readonly text: string;
   /** True if the ensemble accepts writes now, but would not after the action. */
@@ -29,7 +29,7 @@ export function effectOf(
   ensemble: EnsembleView,
   controls: readonly ControlBody[],
   ct: ControlTranslate,
-): Effect {
+): ControlEffect {
   const ids = ensemble.members.map(({ id }) => id);
   let cuts: readonly CutLink[] = ensemble.standing.cuts;
   let gravest: Outcome = 'nothing';

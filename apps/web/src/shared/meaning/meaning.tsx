@@ -10,7 +10,7 @@ import { usePastMoment } from '../url/past-moment.ts';
 import { here } from '../wire/address.ts';
 import { useMeaningTexts } from './en.ts';
 import css from './meaning.module.css';
-import type { Effect, MeaningCheck, MeaningGuard } from './use-meaning.ts';
+import type { ApplicationImpact, MeaningCheck, MeaningGuard } from './use-meaning.ts';
 
 /** Further effects are only counted, so that the dialog's buttons stay in reach. */
 const EFFECTS_MAX = 3;
@@ -69,7 +69,7 @@ export function MeaningNote({ check: { effects, isPending, hasFailed } }: Meanin
   );
 }
 
-function EffectNote({ of: { text, name, effect, command, below } }: { readonly of: Effect }) {
+function EffectNote({ of: { text, name, effect, command, below } }: { readonly of: ApplicationImpact }) {
   const t = useMeaningTexts();
   const local = useLocalText();
   const isHarmful = effect.risk === 'harmful';

@@ -8,7 +8,7 @@ import { decodedName, nameOf } from '../path.ts';
 export type ProposedChange = 'delete' | 'save' | 'acl' | 'aclBelow';
 
 /** What an application would do after a change. */
-export interface Effect extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
+export interface ApplicationImpact extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
   readonly effect: ZnodeMeaning['ifDeleted'];
   /** The application's root, if it lies below the changed znode. */
   readonly below: string | null;
@@ -16,7 +16,7 @@ export interface Effect extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> 
 
 export interface MeaningCheck {
   /** Worst first. */
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ApplicationImpact[];
   readonly isPending: boolean;
   readonly hasFailed: boolean;
   /** Whether the change is harmful, or may be. */
@@ -31,7 +31,7 @@ const EFFECT_OF = {
 } as const;
 const RISKS = ['harmful', 'rebuilt', 'safe'];
 
-function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): Effect[] {
+function effectsOf({ own, below }: ZnodeMeanings, change: ProposedChange): ApplicationImpact[] {
   const reached = change === 'delete' || change === 'aclBelow' ? below : [];
   return [...(own === null ? [] : [own]), ...reached].map((meaning) => ({
     text: meaning.text,

@@ -1,7 +1,7 @@
 import { EventType, type Zxid } from '@vivarium/jute';
 import { parentOf, type WatchedChange } from '../reference/reference-tree.ts';
 
-export interface Effect {
+export interface TxnEffect {
   readonly zxid: Zxid;
   readonly type: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged';
   /** If the znode's ACL lets only one client receive the watch event, that client's number; otherwise null. */
@@ -25,9 +25,9 @@ const EVENTS = {
 
 /** Records all znode changes that can trigger a watch. They are indexed by path, oldest first. */
 export class Effects {
-  private readonly data = new Map<string, Effect[]>();
-  private readonly children = new Map<string, Effect[]>();
-  private readonly owners = new Map<string, Pick<Effect, 'zxid' | 'ownedBy'>[]>();
+  private readonly data = new Map<string, TxnEffect[]>();
+  private readonly children = new Map<string, TxnEffect[]>();
+  private readonly owners = new Map<string, Pick<TxnEffect, 'zxid' | 'ownedBy'>[]>();
   private readonly all: Told[] = [];
 
   note(changes: readonly WatchedChange[], zxid: Zxid): void {
@@ -47,7 +47,7 @@ export class Effects {
   }
 
   /** Returns the first change after `zxid` that would trigger a watch of this kind on `path`. */
-  next(kind: 'data' | 'children', path: string, zxid: Zxid): Effect | null {
+  next(kind: 'data' | 'children', path: string, zxid: Zxid): TxnEffect | null {
     const effects = this[kind].get(path) ?? [];
     return effects[placeAfter(effects, zxid)] ?? null;
   }
@@ -64,7 +64,7 @@ export class Effects {
   }
 
   /** Returns the last change of a path up to `zxid`. One multi may change a path several times. */
-  lastData(path: string, zxid: Zxid): Effect | null {
+  lastData(path: string, zxid: Zxid): TxnEffect | null {
     const effects = this.data.get(path) ?? [];
     return effects[placeAfter(effects, zxid) - 1] ?? null;
   }

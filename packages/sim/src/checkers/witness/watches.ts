@@ -2,7 +2,7 @@ import { ErrorCode, EventType, hex64, NO_ZXID, type Zxid } from '@vivarium/jute'
 import { isRead } from '../../history/call.ts';
 import type { SessionRecord, StreamItem } from '../../history/history.ts';
 import type { Judge } from '../judge.ts';
-import type { Effect, Effects } from './effects.ts';
+import type { Effects, TxnEffect } from './effects.ts';
 import { StandingWatches } from './standing-watches.ts';
 
 interface ArmedWatch {
@@ -21,7 +21,7 @@ interface ArmedWatch {
   /** The watch reports only changes after this zxid. */
   since: Zxid;
   /** The first change that the watch must report; null if there is none. */
-  due: Effect | null;
+  due: TxnEffect | null;
   /** True if the watch was set or restored on the current connection. */
   isCurrent: boolean;
   /**
