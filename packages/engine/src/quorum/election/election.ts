@@ -39,7 +39,7 @@ export interface Candidate {
 }
 
 /** Network operations that an election needs to reach the other members. */
-export interface ElectionLinks {
+export interface ElectionNetwork {
   send(sid: number, notification: Notification): void;
   /** False if notifications are queued and none has been sent. The election then reconnects instead of resending. */
   haveDelivered(): boolean;
@@ -73,7 +73,7 @@ export class Election {
   private readonly failedLeaders = new FailedLeaders();
   private candidate: Candidate;
   private favourite: number | null = null;
-  private readonly links: ElectionLinks;
+  private readonly links: ElectionNetwork;
   private readonly times: ElectionTimes;
   private readonly thisRound = new Ballot();
   private readonly settled = new Ballot();
@@ -87,7 +87,7 @@ export class Election {
   /** Our final vote in the last election, sent in reply to members that are still electing. */
   private standing: CastVote;
 
-  constructor(candidate: Candidate, links: ElectionLinks, times: ElectionTimes = ELECTION_TIMES) {
+  constructor(candidate: Candidate, links: ElectionNetwork, times: ElectionTimes = ELECTION_TIMES) {
     this.candidate = candidate;
     this.links = links;
     this.times = times;
