@@ -25,7 +25,7 @@ interface Links {
 }
 
 /** The election that made us leader. */
-interface Ended {
+interface WonElection {
   repeatVote(to: number): void;
 }
 
@@ -49,11 +49,11 @@ export class DissentTracker {
   private readonly self: number;
   private readonly verifier: QuorumVerifier;
   private readonly links: Links;
-  private readonly election: Ended;
+  private readonly election: WonElection;
   private sinceMs: number | null = null;
   private askAtMs: number | null = null;
 
-  constructor(self: number, verifier: QuorumVerifier, links: Links, election: Ended) {
+  constructor(self: number, verifier: QuorumVerifier, links: Links, election: WonElection) {
     this.self = self;
     this.verifier = verifier;
     this.links = links;
