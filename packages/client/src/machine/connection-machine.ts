@@ -11,7 +11,7 @@ import {
 import type { ClientState } from '../client-state.ts';
 import { formatEndpoint } from '../connect-string.ts';
 import type { Confirmation } from './confirmation.ts';
-import { Conversation, type Ending } from './conversation.ts';
+import { Conversation, type DisconnectCause } from './conversation.ts';
 import type { MachineInput, MachineOutbox } from './dialogue.ts';
 import { FrameSplitter } from './frame-splitter.ts';
 import { writeGreeting } from './frames.ts';
@@ -433,7 +433,7 @@ export class ConnectionMachine<R extends Request> {
     this.talk.begin(this.serverName);
   }
 
-  private endWith(ending: Ending | null): void {
+  private endWith(ending: DisconnectCause | null): void {
     if (ending === null) return;
     const { serverName } = this;
     if (ending === 'closed') this.finish('closed', 'the session is closed');

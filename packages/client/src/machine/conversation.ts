@@ -24,7 +24,7 @@ import { WatchTable } from './watch-table.ts';
 const MAX_XID = 0x7fff_ffff;
 
 /** Why the connection must be closed after something has arrived on it. */
-export type Ending = 'closed' | 'auth-refused' | 'too-old' | 'login-required' | 'behind';
+export type DisconnectCause = 'closed' | 'auth-refused' | 'too-old' | 'login-required' | 'behind';
 
 /**
  * Requests and replies of a session, across connections. Replies are delivered in the order of the requests, and watch
@@ -68,7 +68,7 @@ export class Conversation<R extends Request> {
    * Gives up the persistent watches if the connection is behind. Call it after `bytes` received bytes were handled, not
    * from a timer: after a pause of this process, the awaited answer may be in the socket already.
    */
-  checkLag(bytes: number, timeoutMs: number): Ending | null {
+  checkLag(bytes: number, timeoutMs: number): DisconnectCause | null {
     if (this.limits.dropWatchesWhenBehind !== true || !this.watches.hasLasting) return null;
     this.lag.received(bytes);
     if (this.lag.isPingDue(this.nowMs)) this.ping();
@@ -189,7 +189,7 @@ export class Conversation<R extends Request> {
    *
    * @throws JuteError when the frame is malformed
    */
-  hear(reader: ByteReader): Ending | null {
+  hear(reader: ByteReader): DisconnectCause | null {
     const bytes = reader.remaining();
     const xid = reader.i32();
     const zxid = reader.i64() as Zxid;
@@ -217,7 +217,7 @@ export class Conversation<R extends Request> {
     return null;
   }
 
-  private answered(reader: ByteReader, xid: number, zxid: Zxid, err: number): Ending | null {
+  private answered(reader: ByteReader, xid: number, zxid: Zxid, err: number): DisconnectCause | null {
     const request = this.queues.inFlight.peek();
     if (request === undefined || request.xid !== xid) {
       const expected = request === undefined ? 'none' : `xid ${request.xid}`;

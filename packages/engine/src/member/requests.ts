@@ -19,7 +19,7 @@ import { type AuthId, authenticate } from '../tree/acl.ts';
 const NOTHING = new Uint8Array();
 
 /** Reason for closing the connection after the reply; null if the connection stays open. */
-export type Ending = Reason | null;
+export type CloseAfterReply = Reason | null;
 
 /**
  * Handles an auth request: adds its identities to the connection. Replies ahead of queued requests, like Apache. Throws
@@ -31,7 +31,7 @@ export function answerAuth(
   xid: number,
   reader: ByteReader,
   outbox: Outbox,
-): Ending {
+): CloseAfterReply {
   const { scheme, auth } = authPacket.read(reader);
   const { ensembleNames = null } = state.config;
   if (scheme === 'ensemble' && ensembleNames !== null) {
@@ -76,7 +76,7 @@ export function answerSasl(
   xid: number,
   reader: ByteReader,
   outbox: Outbox,
-): Ending {
+): CloseAfterReply {
   const { token } = saslToken.read(reader);
   const { sasl = null, enforceAuthEnabled, enforceAuthSchemes } = state.config;
   if (sasl === null) {

@@ -10,7 +10,7 @@ export interface Place {
 }
 
 /** How an action ended. `path` is the sequential znode that it made; null for all other actions. */
-export interface Ending {
+export interface ActionOutcome {
   readonly outcome: string;
   readonly path: string | null;
 }
@@ -32,8 +32,8 @@ const MARKS =
 export async function findOutcomes(
   files: readonly string[],
   places: readonly Place[],
-): Promise<Map<number, Ending>> {
-  const found = new Map<number, Ending>();
+): Promise<Map<number, ActionOutcome>> {
+  const found = new Map<number, ActionOutcome>();
   const wanted = new Set(places.map(({ seq }) => seq));
   for (const place of places) {
     if (!wanted.has(place.seq)) continue;
@@ -53,7 +53,7 @@ async function follow(
   files: readonly string[],
   place: Place,
   wanted: Set<number>,
-  found: Map<number, Ending>,
+  found: Map<number, ActionOutcome>,
 ): Promise<number> {
   for (let file = place.file; file < files.length; file += 1) {
     for await (const { bytes } of readOn(files[file] as string, file === place.file ? place.from : 0)) {

@@ -13,7 +13,7 @@ import { readBack, readOn } from '../files/whole-lines.ts';
 import { actionFilter, isNoAction } from './action-filter.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
-import { type Ending, findOutcomes, type Place } from './audit-outcomes.ts';
+import { type ActionOutcome, findOutcomes, type Place } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck, type ChainLink } from './chain-check.ts';
 
@@ -166,7 +166,7 @@ function filterOf({ who, connection, path: typed, op, kind, from, to, of, shows 
 
 function recordOf(
   line: Line,
-  outcomes: ReadonlyMap<number, Ending>,
+  outcomes: ReadonlyMap<number, ActionOutcome>,
   canUndo: (id: string) => boolean,
 ): AuditRecord {
   const seq = line.seq as number;
