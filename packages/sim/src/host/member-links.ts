@@ -1,6 +1,6 @@
 import type { LinkId, LinkOrder, Outbox } from '@vivarium/engine';
 import type { Network } from '../links/network.ts';
-import type { Endpoint, Side, Wire } from '../links/wire.ts';
+import type { Side, Wire, WireEndpoint } from '../links/wire.ts';
 import type { Unstamped } from './member-host.ts';
 
 const ELECTION_PORT = 3888;
@@ -88,7 +88,7 @@ export class MemberLinks {
     });
   }
 
-  private endpoint(link: LinkId): Endpoint {
+  private endpoint(link: LinkId): WireEndpoint {
     const hear = (input: Unstamped): void => {
       if (!this.isOver && this.links.has(link)) this.step(input);
     };

@@ -1,9 +1,9 @@
 import type { Schedule } from '../clock/schedule.ts';
 import type { Prng } from '../prng/prng.ts';
-import { type Endpoint, type Medium, type Tap, Wire } from './wire.ts';
+import { type Medium, type Tap, Wire, type WireEndpoint } from './wire.ts';
 
 /** Accepts a connection, or returns null if nobody listens. */
-export type ConnectionAcceptor = (wire: Wire, from: string) => Endpoint | null;
+export type ConnectionAcceptor = (wire: Wire, from: string) => WireEndpoint | null;
 
 /** An attempt to connect to a port of another node. */
 export interface Route {
@@ -54,7 +54,7 @@ export class Network implements Medium {
    * Opens a connection to a node. Calls `dialler.opened` on success, or `dialler.closed` if the connection is refused
    * or `timeoutUs` has passed.
    */
-  dial(from: string, to: string, port: string, timeoutUs: number, dialler: Endpoint): Wire {
+  dial(from: string, to: string, port: string, timeoutUs: number, dialler: WireEndpoint): Wire {
     const wire = new Wire(this, from, to, dialler);
     if (port === 'quorum') wire.tap = this.tapFor?.(from, to) ?? null;
     this.wires.add(wire);

@@ -2,7 +2,7 @@ import type { Schedule } from '../clock/schedule.ts';
 import type { Prng } from '../prng/prng.ts';
 
 /** Callbacks for one end of a wire. */
-export interface Endpoint {
+export interface WireEndpoint {
   opened(): void;
   received(bytes: Uint8Array): void;
   /** Called at most once, as the last call. `refused`: nobody listens at the other end. */
@@ -48,10 +48,10 @@ export class Wire {
   readonly nodes: readonly [string, string];
   tap: Tap | null = null;
   private readonly medium: Medium;
-  private readonly ends: [Endpoint | null, Endpoint | null];
+  private readonly ends: [WireEndpoint | null, WireEndpoint | null];
   private readonly directions: readonly [Direction, Direction];
 
-  constructor(medium: Medium, from: string, to: string, dialler: Endpoint) {
+  constructor(medium: Medium, from: string, to: string, dialler: WireEndpoint) {
     this.medium = medium;
     this.nodes = [from, to];
     this.ends = [dialler, null];
@@ -65,7 +65,7 @@ export class Wire {
     return this.ends[0] !== null || this.ends[1] !== null;
   }
 
-  accept(endpoint: Endpoint): void {
+  accept(endpoint: WireEndpoint): void {
     this.ends[1] = endpoint;
     this.medium.schedule.after(this.medium.latencyUs(this.nodes[1], this.nodes[0]), () =>
       this.ends[0]?.opened(),
