@@ -8,7 +8,7 @@ import {
   plainConnection,
   withOverrides,
 } from '../../source/connection/connection-description.ts';
-import type { EnsembleConnection } from '../../source/connection/ensemble-clients.ts';
+import type { EnsembleClientOptions } from '../../source/connection/ensemble-clients.ts';
 import type { ConnectionSettings } from './stored-connection.ts';
 
 /**
@@ -66,7 +66,7 @@ function tlsOptions(
 async function proxyOption(
   { options, proxyPassword = '' }: ConnectionSettings,
   ownPorts: readonly number[],
-): Promise<Pick<EnsembleConnection['options'], 'proxy'>> {
+): Promise<Pick<EnsembleClientOptions['options'], 'proxy'>> {
   if (options?.proxy === undefined) return {};
   const proxy = proxyAddress(options.proxy);
   const checked = await checkedAddress(proxy.host, proxy.port, ownPorts);

@@ -12,7 +12,7 @@ import { isLoginPending, type TunnelFailure } from '../tunnels/faults.ts';
 import { acceptingPods } from '../tunnels/pod-certificates.ts';
 import { openTunnel, type TunnelCaller } from '../tunnels/tunnels.ts';
 import { type ConnectionDescription, type ConnectionFlags, describeFlags } from './connection-description.ts';
-import { EnsembleClients, type EnsembleConnection } from './ensemble-clients.ts';
+import { type EnsembleClientOptions, EnsembleClients } from './ensemble-clients.ts';
 import { readBudget } from './read-budget.ts';
 
 /** Settings of an external ensemble: its clients, its names, how it is observed, and how its writes are protected. */
@@ -78,7 +78,7 @@ export async function declaredEnsemble(
   });
   const { maxReadsPerSecond } = watch;
   const pace = maxReadsPerSecond === null ? {} : { beforeRead: readBudget(maxReadsPerSecond) };
-  const merged = withOptions<EnsembleConnection['options']>(options, clientOptions);
+  const merged = withOptions<EnsembleClientOptions['options']>(options, clientOptions);
   const routed =
     tunnel && (await openTunnel(tunnel, { connectString, isTls: merged.tls !== undefined, asker, signal }));
   const isUnlisted = routed?.tunnel.kind === 'kube' && routed.tunnel.servers === undefined;

@@ -16,7 +16,7 @@ import {
 import type { SafeMode } from '@vivarium/contract';
 import { loadClientConnection } from '@vivarium/host';
 import { strictest } from '../../base/strictest-mode.ts';
-import type { EnsembleConnection } from './ensemble-clients.ts';
+import type { EnsembleClientOptions } from './ensemble-clients.ts';
 
 /** A connection as an entry of vivarium.yaml describes it. Flags and the page produce the same description. */
 export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name' | 'chroot' | 'tunnel'> {
@@ -24,7 +24,7 @@ export interface ConnectionDescription extends Omit<DeclaredEnsemble, 'name' | '
   /** Null if the ensemble is recognised by its hosts and its tree. */
   readonly name: string | null;
   /** Settings that vivarium.yaml cannot hold, such as a typed password or a JAAS file's login. They have priority. */
-  readonly clientOptions?: EnsembleConnection['options'];
+  readonly clientOptions?: EnsembleClientOptions['options'];
   /** The dashboard's own ports, at which it never looks for a member. */
   readonly ownPorts?: readonly number[];
   /** The networks in which it may look for members. Default: all. */

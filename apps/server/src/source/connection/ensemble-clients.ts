@@ -31,7 +31,7 @@ const REPORT_AGAIN_MS = HOUR_MS;
  * Connection settings of an ensemble. For an ensemble in the configuration file, `connectionOf` of `@vivarium/config`
  * returns these settings.
  */
-export interface EnsembleConnection {
+export interface EnsembleClientOptions {
   readonly connectString: string;
   readonly options: Pick<
     ZooKeeperOptions,
@@ -51,7 +51,7 @@ export class EnsembleClients {
   /** Chroot path from the connect string; "" if there is no chroot. */
   readonly chroot: string;
   readonly connectString: string;
-  readonly login: EnsembleConnection['options'];
+  readonly login: EnsembleClientOptions['options'];
   /** Route for every connection to a member, whichever port it goes to. */
   readonly route: Route;
   /** Sends a four-letter command over `route`. */
@@ -76,7 +76,7 @@ export class EnsembleClients {
 
   /** @throws TypeError for an invalid connect string */
   constructor(
-    { connectString, options, ownPorts, networks, trustFoundMembers = false }: EnsembleConnection,
+    { connectString, options, ownPorts, networks, trustFoundMembers = false }: EnsembleClientOptions,
     own = { sessions: new OwnSessions(), reads: new OwnReads(), connections: new OwnConnections() },
     resolver?: MemberResolver,
   ) {

@@ -2,7 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { EnsembleClients, type EnsembleConnection } from '../../../src/source/connection/ensemble-clients.ts';
+import {
+  type EnsembleClientOptions,
+  EnsembleClients,
+} from '../../../src/source/connection/ensemble-clients.ts';
 import { type MemberList, MembersFile } from '../../../src/source/connection/members-file.ts';
 import { ProvenMembers } from '../../../src/source/connection/proven-members.ts';
 import { kindByRecord } from '../../../src/source/connection/same-ensemble.ts';
@@ -20,7 +23,7 @@ const LIST: MemberList = {
     origin: sid === 1 ? 'given' : 'line',
   })),
 };
-const CONNECTION: EnsembleConnection = { connectString: '192.0.2.1:2181', options: {} };
+const CONNECTION: EnsembleClientOptions = { connectString: '192.0.2.1:2181', options: {} };
 
 async function savedFolder(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'vivarium-members-'));
@@ -31,13 +34,16 @@ async function savedFolder(): Promise<string> {
   return directory;
 }
 
-async function loaded(directory: string, change: Partial<EnsembleConnection> = {}): Promise<ProvenMembers> {
+async function loaded(
+  directory: string,
+  change: Partial<EnsembleClientOptions> = {},
+): Promise<ProvenMembers> {
   const proven = new ProvenMembers(new EnsembleClients({ ...CONNECTION, ...change }));
   await proven.load(new MembersFile(directory));
   return proven;
 }
 
-it.each<[Partial<EnsembleConnection>, string[]]>([
+it.each<[Partial<EnsembleClientOptions>, string[]]>([
   [{}, ['192.0.2.2', '192.0.2.3']],
   [{ networks: ['192.0.2.3/32'] }, ['192.0.2.3']],
   [{ connectString: '192.0.2.9:2181' }, []],

@@ -2,7 +2,10 @@
 import { createServer } from 'node:net';
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { EnsembleClients, type EnsembleConnection } from '../../../src/source/connection/ensemble-clients.ts';
+import {
+  type EnsembleClientOptions,
+  EnsembleClients,
+} from '../../../src/source/connection/ensemble-clients.ts';
 import { checkServer } from '../../../src/source/connection/server-check.ts';
 import { closedPort, type SecureMember, startSecureMember } from './secure-member.ts';
 
@@ -24,7 +27,7 @@ afterAll(() => Promise.all([member.stop(), strict.stop()]));
 /** Runs the connection check. Returns the name of each step; a failed step is followed by its problem. */
 async function check(
   connectString: string,
-  options: EnsembleConnection['options'] = {},
+  options: EnsembleClientOptions['options'] = {},
 ): Promise<(string | null)[]> {
   const clients = new EnsembleClients({ connectString, options });
   const steps = await checkServer(clients, clients.servers[0] as (typeof clients.servers)[0], true);
