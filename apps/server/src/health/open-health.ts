@@ -1,6 +1,6 @@
 import type { CloseStack } from '@vivarium/base';
 import type { DeclaredAlerts } from '@vivarium/config';
-import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { Hub } from '../stream/hub.ts';
 import { AlertService, type Alerts } from './alerts/alert-service.ts';
 import { AlertsFile } from './alerts/stored-alerts.ts';
@@ -23,7 +23,7 @@ export interface HealthOptions {
 export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
   readonly stack: CloseStack;
   readonly hub: Hub;
-  readonly state: EnsembleState;
+  readonly state: EnsembleStorage;
   readonly connection: string;
   readonly wallMs: () => number;
   /** Returns the dashboard's base URL, for links in notifications. */

@@ -17,7 +17,7 @@ import { openLiveSource } from '../source/live-source.ts';
 import { maskedSource } from '../source/masked-source.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
-import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { TreeSight } from '../storage/state/tree-facts.ts';
 import { Hub, type PageState } from '../stream/hub.ts';
 import { Moves } from '../writes/jobs/moves.ts';
@@ -38,7 +38,7 @@ export type Separate = (tree: TreeSight) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions, BackupOptions {
   readonly dataDir: string;
-  readonly state: EnsembleState;
+  readonly state: EnsembleStorage;
   readonly watched: WatchedEnsemble;
   readonly separate?: Separate;
   readonly applications?: readonly DeclaredApplication[];

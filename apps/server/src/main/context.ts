@@ -6,7 +6,7 @@ import type { MayHere } from '../base/principal.ts';
 import type { LiveSource } from '../source/source.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../storage/session-aliases.ts';
-import type { EnsembleState } from '../storage/state/ensemble-state.ts';
+import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
 import type { Hub } from '../stream/hub.ts';
 
 /** The values that most services of one ensemble are constructed from. */
@@ -20,7 +20,7 @@ export interface EnsembleContext {
   /** Folder shared by all ensembles. It holds the audit log. */
   readonly dataDir: string;
   /** Name, chroot and storage folders of this ensemble. */
-  readonly state: EnsembleState;
+  readonly state: EnsembleStorage;
   /** The ensemble's label, for display. It can change, and other ensembles can have the same one. */
   readonly connection: string;
   /** The audit log, bound to this ensemble. */

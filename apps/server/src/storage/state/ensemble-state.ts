@@ -8,7 +8,7 @@ export const EMBEDDED_NAME = 'local';
 export const NAME = /^[a-z0-9][a-z0-9._-]{0,62}$/;
 
 /** Describes where the dashboard stores its files about one ensemble, and the chroot that they refer to. */
-export interface EnsembleState {
+export interface EnsembleStorage {
   /** Name of the ensemble. It never changes, even if the hosts do. */
   readonly name: string;
   /** The chroot of the connection; `/` if there is no chroot. */
@@ -46,7 +46,7 @@ export function isRandomName(name: string): boolean {
   return /^zk_[0-9a-f]{10}$/.test(name);
 }
 
-export function stateOf(dataDir: string, name: string, root = '/', id = name): EnsembleState {
+export function stateOf(dataDir: string, name: string, root = '/', id = name): EnsembleStorage {
   const dir = ensembleFolder(dataDir, name);
   if (root === '/') return { name, root, dir, recordsDir: dir, browserScope: id };
   const folder = folderOf(root);

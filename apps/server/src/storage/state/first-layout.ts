@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseObject } from '@vivarium/base';
 import { MISSING, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import type { EnsembleState } from './ensemble-state.ts';
+import type { EnsembleStorage } from './ensemble-state.ts';
 import { hostsIn, type KnownEnsembles } from './known-ensembles.ts';
 
 /** Folder for records whose ensemble cannot be determined from the audit log. They are neither read nor deleted. */
@@ -34,7 +34,7 @@ export async function moveFirstLayout(
     const label = labels.get(job);
     if (upload !== null && label !== undefined) labels.set(upload, label);
   }
-  const states = new Map<string, EnsembleState>();
+  const states = new Map<string, EnsembleStorage>();
   let unassigned = 0;
   const move = async (kind: Kind, name: string): Promise<void> => {
     const label = labels.get(idOf(name));
@@ -67,7 +67,11 @@ export async function moveFirstLayout(
  *
  * @param key the text that was hashed: `embedded`, or the sorted hosts
  */
-export async function moveFirstHistory(dataDir: string, { dir }: EnsembleState, key: string): Promise<void> {
+export async function moveFirstHistory(
+  dataDir: string,
+  { dir }: EnsembleStorage,
+  key: string,
+): Promise<void> {
   const folder = createHash('sha256').update(key).digest('hex').slice(0, 16);
   const target = join(dir, 'history');
   if ((await namesIn(target)).length > 0) return;
@@ -77,7 +81,7 @@ export async function moveFirstHistory(dataDir: string, { dir }: EnsembleState, 
   await rmdir(join(dataDir, 'history')).catch(nullIfSystemError);
 }
 
-async function stateFor(label: string, known: KnownEnsembles): Promise<EnsembleState> {
+async function stateFor(label: string, known: KnownEnsembles): Promise<EnsembleStorage> {
   if (label.startsWith('local · ')) return known.embedded();
   return (await known.recognise({ hosts: hostsIn(label), root: '/', tree: null })).state;
 }

@@ -4,7 +4,7 @@ import { ENSEMBLES, ensembleFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
-import { EMBEDDED_NAME, type EnsembleState, NAME, randomName, stateOf } from './ensemble-state.ts';
+import { EMBEDDED_NAME, type EnsembleStorage, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, type Fit, misfitOf, type TreeSight } from './tree-facts.ts';
 import { type TreeFacts, treeFacts } from './tree-facts-schema.ts';
@@ -50,7 +50,7 @@ export interface Sighting {
 }
 
 export interface Recognised {
-  readonly state: EnsembleState;
+  readonly state: EnsembleStorage;
   /** All known ensembles that match, because one can be stored several times. With a name, a server must answer. */
   readonly twins: readonly string[];
   /** A message for the operator if the result may be surprising. */
@@ -80,7 +80,7 @@ export class KnownEnsembles {
   }
 
   /** Returns the stored state of the embedded ensemble, whose members run in this process. */
-  async embedded(): Promise<EnsembleState> {
+  async embedded(): Promise<EnsembleStorage> {
     if (!this.#known.has(EMBEDDED_NAME))
       await this.#create(EMBEDDED_NAME, [], [], (label) => label.startsWith('local · '));
     return stateOf(this.#dataDir, EMBEDDED_NAME);
@@ -144,7 +144,7 @@ export class KnownEnsembles {
    * Registers the observed ensemble under a new name, even if its servers are already known. It inherits the write
    * protections of the known ensembles that share those servers.
    */
-  async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleState> {
+  async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleStorage> {
     return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
   }
 
@@ -214,7 +214,7 @@ export class KnownEnsembles {
    * Returns the latest fingerprint of an ensemble's tree (path, czxid and ctime of the top-level znodes) for the chroot
    * `root`. Returns null if the tree was never read.
    */
-  factsOf({ name, root }: Pick<EnsembleState, 'name' | 'root'>): TreeFacts | null {
+  factsOf({ name, root }: Pick<EnsembleStorage, 'name' | 'root'>): TreeFacts | null {
     return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
 
@@ -237,7 +237,7 @@ export class KnownEnsembles {
     return [...this.#known.keys()];
   }
 
-  /** Returns the start of `EnsembleState.browserScope`. Assigns an id if an earlier release stored none. */
+  /** Returns the start of `EnsembleStorage.browserScope`. Assigns an id if an earlier release stored none. */
   async #scopeOf(name: string): Promise<string> {
     let known = this.#known.get(name) as Known;
     if (known.id === undefined) {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
 import { ENSEMBLES, ensembleFolder, hasCode, MISSING } from '@vivarium/platform';
 import { type FaultError, refuse } from '../../base/faults.ts';
-import type { EnsembleState } from './ensemble-state.ts';
+import type { EnsembleStorage } from './ensemble-state.ts';
 
 /**
  * Returns the error for an undo record, job or upload that this ensemble does not have. If another ensemble has it, the
@@ -18,7 +18,7 @@ export type Missing = (kind: 'undo' | 'jobs' | 'uploads', id: string, otherwise:
  */
 export function missingFrom(
   dataDir: string,
-  state: EnsembleState,
+  state: EnsembleStorage,
   describe: (name: string) => string,
 ): Missing {
   return (kind, id, otherwise) => {

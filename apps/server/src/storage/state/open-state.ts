@@ -2,7 +2,7 @@ import { type Endpoint, type ZooKeeper, ZooKeeperError, type ZooKeeperOptions } 
 import { StartError } from '@vivarium/host';
 import { ErrorCode } from '@vivarium/jute';
 import { ensembleFolder, nullIf } from '@vivarium/platform';
-import { EMBEDDED_NAME, type EnsembleState, NAME } from './ensemble-state.ts';
+import { EMBEDDED_NAME, type EnsembleStorage, NAME } from './ensemble-state.ts';
 import { moveFirstHistory, moveFirstLayout } from './first-layout.ts';
 import { isLockStored, storeLock } from './guard-file.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
@@ -16,7 +16,7 @@ const READ_TIMEOUT_MS = 2_000;
 const TESTED_TIMEOUT_MS = 15_000;
 
 export interface OpenedState {
-  readonly state: EnsembleState;
+  readonly state: EnsembleStorage;
   readonly known: KnownEnsembles;
   /** See `Recognised.twins`. */
   readonly twins?: readonly string[];
@@ -145,7 +145,7 @@ export async function openSeparateState(
   return { state, known, check: checkOf(known, state) };
 }
 
-function checkOf(known: KnownEnsembles, state: EnsembleState): TreeCheck {
+function checkOf(known: KnownEnsembles, state: EnsembleStorage): TreeCheck {
   return new TreeCheck({
     root: state.root,
     known: known.factsOf(state),
