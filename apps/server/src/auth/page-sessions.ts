@@ -38,7 +38,7 @@ export interface OpenSession extends NewSession {
 }
 
 /** Secrets that are returned to the client when its sign-in session is opened. */
-export interface Entry {
+export interface SessionSecrets {
   /** Value of the cookie. */
   readonly secret: string;
   /** Second secret, which a browser must send in the header `KEY_HEADER`; null if the client is not a browser. */
@@ -68,7 +68,7 @@ export class PageSessions {
   }
 
   /** Opens a session. If the person has too many sessions, ends the least recently used one. */
-  open(session: NewSession): Entry {
+  open(session: NewSession): SessionSecrets {
     this.#makeRoom(session.principal.person?.id);
     const nowMs = this.#nowMs();
     const secret = draw();

@@ -3,11 +3,11 @@ import { DAY_MS, HOUR_MS } from '@vivarium/timeline';
 import type { Principal } from '../base/principal.ts';
 import { digest, draw } from './draw.ts';
 import {
-  type Entry,
   isSame,
   type NewSession,
   type OpenSession,
   PageSessions,
+  type SessionSecrets,
   type SessionTimes,
   type Visitor,
 } from './page-sessions.ts';
@@ -67,7 +67,7 @@ export class Secrets {
   }
 
   /** Exchanges a sign-in token for a login session. Returns null if the token is unknown, used or expired. */
-  redeem(token: string, visitor: Visitor = 'program'): Entry | null {
+  redeem(token: string, visitor: Visitor = 'program'): SessionSecrets | null {
     const bought = digest(token);
     const found = this.#tokens.get(bought);
     if (found === undefined) return null;
@@ -79,7 +79,7 @@ export class Secrets {
   }
 
   /** Opens a login session for a user who has already been authenticated. */
-  open(session: NewSession): Entry {
+  open(session: NewSession): SessionSecrets {
     return this.#sessions.open(session);
   }
 

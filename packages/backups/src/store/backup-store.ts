@@ -13,7 +13,7 @@ import { NoIdentityError } from './age.ts';
 import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
 import {
   ArchivedError,
-  type Entry,
+  type BackupFolder,
   type Finding,
   ignorePlaceError,
   type Place,
@@ -176,7 +176,7 @@ export class ManagedStore implements BackupStore {
 
   /** Returns the stored files if their checksum is right, or else the fault of this backup, which it remembers. */
   async #read(
-    entry: Entry,
+    entry: BackupFolder,
     { manifest, storedBytes }: StoredBackup,
     signal?: AbortSignal,
   ): Promise<FetchedBackup | FaultError> {
@@ -208,12 +208,12 @@ export class ManagedStore implements BackupStore {
     }
   }
 
-  #findingsOf({ id, files }: Entry): readonly Finding[] {
+  #findingsOf({ id, files }: BackupFolder): readonly Finding[] {
     return this.#unsaved.get(id) ?? [...files.keys()].filter(isFinding);
   }
 
   /** Replaces the findings of a backup, in memory if the place refuses them. */
-  async #remember({ id, files }: Entry, found: readonly Finding[]): Promise<void> {
+  async #remember({ id, files }: BackupFolder, found: readonly Finding[]): Promise<void> {
     const stored = [...files.keys()].filter(isFinding);
     try {
       for (const name of found) if (!stored.includes(name)) await this.place.mark(id, name, true);
@@ -225,7 +225,7 @@ export class ManagedStore implements BackupStore {
     }
   }
 
-  async #find(id: string): Promise<{ entry: Entry; backup: StoredBackup }> {
+  async #find(id: string): Promise<{ entry: BackupFolder; backup: StoredBackup }> {
     const [entry] = isBackupId(id) ? await this.#ask(() => this.place.entries(id)) : [];
     if (entry?.unavailable === 'archived') throw refuse('BACKUP_ARCHIVED', { about: id });
     if (entry?.unavailable === 'unreadable')
@@ -238,7 +238,7 @@ export class ManagedStore implements BackupStore {
     return { entry, backup };
   }
 
-  #backupOf(entry: Entry, onUnreadable?: OnUnreadable): StoredBackup | null {
+  #backupOf(entry: BackupFolder, onUnreadable?: OnUnreadable): StoredBackup | null {
     const { id, files } = entry;
     const manifest = entry.unavailable ?? parseManifest(entry.manifest);
     if (typeof manifest === 'string' || manifest.id !== id) {

@@ -12,14 +12,14 @@ import {
   syncDirectory,
 } from '@vivarium/platform';
 import { isBackupId, MANIFEST } from '../files/manifest.ts';
-import { type Entry, isPlaceError, type Place, RECORD, TRANSACTIONS } from './place.ts';
+import { type BackupFolder, isPlaceError, type Place, RECORD, TRANSACTIONS } from './place.ts';
 import { unreadableRecord } from './records.ts';
 
 const IN_FLIGHT = 8;
 
 /** Backups in a folder. Each is made under another name, and appears by one rename. */
 export function folderPlace(folder: string): Place {
-  const entry = async (id: string): Promise<Entry | null> => {
+  const entry = async (id: string): Promise<BackupFolder | null> => {
     const dir = join(folder, id);
     const files = new Map<string, number>();
     for (const listed of await readdir(dir, { recursive: true })) {
@@ -40,7 +40,7 @@ export function folderPlace(folder: string): Place {
       const read = (id: string) =>
         entry(id)
           .catch(nullIf(...MISSING))
-          .catch((error: unknown): Entry => {
+          .catch((error: unknown): BackupFolder => {
             if (!isPlaceError(error)) throw error;
             return { id, manifest: '', unavailable: 'unreadable', files: new Map() };
           });

@@ -56,7 +56,7 @@ export interface PieceName {
 }
 
 /** The content of one backup's folder. */
-export interface Entry {
+export interface BackupFolder {
   readonly id: string;
   /** Text of the manifest; empty if `unavailable` is set. */
   readonly manifest: string;
@@ -88,10 +88,10 @@ export interface BackupDraft {
 export interface Place {
   readonly label: string;
   /** Returns the folders that have a manifest: all, or only the one with this id. */
-  entries(id?: string): Promise<Entry[]>;
+  entries(id?: string): Promise<BackupFolder[]>;
   begin(id: string, signal: AbortSignal): Promise<BackupDraft>;
   /** Returns a local folder with the manifest and the file at `path`. @throws ArchivedError */
-  local(entry: Entry, path: string, signal?: AbortSignal): Promise<Scratch>;
+  local(entry: BackupFolder, path: string, signal?: AbortSignal): Promise<Scratch>;
   mark(id: string, marker: Marker, isSet: boolean): Promise<void>;
   /** Replaces the file `RECORD` atomically. */
   putRecord(id: string, text: string): Promise<void>;

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Position } from '@vivarium/observe';
-import { type Entry, ignorePlaceError, type Marker, type Place, RECORD } from './place.ts';
+import { type BackupFolder, ignorePlaceError, type Marker, type Place, RECORD } from './place.ts';
 
 // A record complete-ZXID-TIME says that the pieces up to that zxid were stored, and hold every write up to that time.
 // It lies beside the manifest, so that it also shows the loss of all pieces. Each round overwrites one file with it and
@@ -13,7 +13,7 @@ const DAMAGED = 'complete-0-0';
 const lineOf = (name: string): string => `${name} ${createHash('sha256').update(name).digest('hex')}\n`;
 
 /** Returns the records of a backup. */
-export function recordsIn({ files, record = null }: Entry): Position[] {
+export function recordsIn({ files, record = null }: BackupFolder): Position[] {
   return [...files.keys(), ...(record === null ? [] : [nameIn(record)])].flatMap((name) => {
     const [, zxid, timeMs] = NAME.exec(name) ?? [];
     return zxid === undefined ? [] : { zxid: Number(`0x${zxid}`), timeMs: Number(timeMs) };
@@ -31,14 +31,18 @@ export function unreadableRecord(error: unknown): string {
 }
 
 /** Stores a record, unless the backup has one that reaches further. */
-export async function addRecord(place: Place, entry: Entry, { zxid, timeMs }: Position): Promise<void> {
+export async function addRecord(
+  place: Place,
+  entry: BackupFolder,
+  { zxid, timeMs }: Position,
+): Promise<void> {
   const isFurther = (known: Position): boolean =>
     known.zxid === zxid ? known.timeMs >= timeMs : known.zxid > zxid;
   if (recordsIn(entry).some(isFurther)) return;
   await place.putRecord(entry.id, lineOf(`complete-${zxid.toString(16)}-${timeMs}`));
 }
 
-export async function removeRecords(place: Place, { id, files }: Entry): Promise<void> {
+export async function removeRecords(place: Place, { id, files }: BackupFolder): Promise<void> {
   for (const name of files.keys())
     if (name === RECORD || NAME.test(name)) await place.mark(id, name as Marker, false);
 }

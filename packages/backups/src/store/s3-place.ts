@@ -15,7 +15,7 @@ import { isBackupId, MANIFEST } from '../files/manifest.ts';
 import {
   ArchivedError,
   type BackupDraft,
-  type Entry,
+  type BackupFolder,
   ignorePlaceError,
   type Marker,
   type PieceName,
@@ -55,12 +55,12 @@ export class S3Place implements Place {
     this.#spool = spool;
   }
 
-  async entries(only?: string): Promise<Entry[]> {
+  async entries(only?: string): Promise<BackupFolder[]> {
     const folders = await this.#folders(only);
     if (only === undefined)
       for (const [key, { id }] of this.#texts) if (!folders.has(id)) this.#texts.delete(key);
     const failures: unknown[] = [];
-    const read = async ([id, objects]: [string, Objects]): Promise<Entry[]> => {
+    const read = async ([id, objects]: [string, Objects]): Promise<BackupFolder[]> => {
       const files = new Map([...objects].map(([path, { bytes }]) => [path, bytes]));
       const archived = [...objects].flatMap(([path, { isArchived }]) => (isArchived ? path : []));
       try {
@@ -106,7 +106,7 @@ export class S3Place implements Place {
     };
   }
 
-  async local({ id, manifest, files }: Entry, path: string, signal?: AbortSignal): Promise<Scratch> {
+  async local({ id, manifest, files }: BackupFolder, path: string, signal?: AbortSignal): Promise<Scratch> {
     const scratch = await this.#scratch();
     try {
       await writeFile(join(scratch.dir, MANIFEST), manifest, { mode: 0o600 });

@@ -1,6 +1,6 @@
 import { KEY_STORED } from '@vivarium/contract';
 import type { FastifyReply } from 'fastify';
-import type { Entry } from '../../auth/page-sessions.ts';
+import type { SessionSecrets } from '../../auth/page-sessions.ts';
 import type { Served } from '../../auth/public-address.ts';
 import { placeOf, sessionCookie } from '../session/cookie.ts';
 import { inert } from './sign-in-document.ts';
@@ -22,7 +22,12 @@ location.replace(to);
  *
  * @param to path to open, without the server's base path
  */
-export function enter(deps: Served, reply: FastifyReply, { secret, key }: Entry, to = '/'): FastifyReply {
+export function enter(
+  deps: Served,
+  reply: FastifyReply,
+  { secret, key }: SessionSecrets,
+  to = '/',
+): FastifyReply {
   const place = placeOf(deps);
   const target = place.path + to.slice(1);
   reply.header('set-cookie', sessionCookie(place, secret));

@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode, type Stat } from '@vivarium/jute';
 import type { DataRead, Refusal, TreeReader } from '../tree-reader.ts';
-import type { Entry, EntryUser, Facet } from './entry.ts';
+import type { EntryUser, Facet, IndexEntry } from './entry.ts';
 import type { EntryStore } from './entry-store.ts';
 import type { Priority } from './read-queue.ts';
 
@@ -32,9 +32,9 @@ export class Computation<T> implements EntryUser {
   readonly #store: EntryStore;
   readonly #isOnlyAgedBy: ((path: string) => boolean) | undefined;
   /** The revision of each entry when it was used; null if its read has not ended. */
-  #used = new Map<Entry, number | null>();
+  #used = new Map<IndexEntry, number | null>();
   /** The entries that the present run has used; null between runs. */
-  #using: Map<Entry, number | null> | null = null;
+  #using: Map<IndexEntry, number | null> | null = null;
   #isClosed = false;
 
   constructor(store: EntryStore, isOnlyAgedBy?: (path: string) => boolean) {
@@ -46,7 +46,7 @@ export class Computation<T> implements EntryUser {
     return this.#used.size;
   }
 
-  get entries(): Iterable<Entry> {
+  get entries(): Iterable<IndexEntry> {
     return this.#used.keys();
   }
 
@@ -77,7 +77,7 @@ export class Computation<T> implements EntryUser {
   /** Computes the result, and releases the znodes that it no longer uses. @throws as `fill` and `compute` */
   async run(compute: (tree: TreeReader) => Promise<T>, terms: Terms): Promise<void> {
     const startedMs = this.#store.wallMs();
-    const using = new Map<Entry, number | null>();
+    const using = new Map<IndexEntry, number | null>();
     this.#using = using;
     try {
       this.result = { value: await compute(this.#treeOn(terms, using)) };
@@ -106,7 +106,7 @@ export class Computation<T> implements EntryUser {
     }
   }
 
-  #treeOn(terms: Terms, using: Map<Entry, number | null>): TreeReader {
+  #treeOn(terms: Terms, using: Map<IndexEntry, number | null>): TreeReader {
     const read = async <R>(path: string, facet: Facet, pick: Picker<R>): Promise<R | Refusal> => {
       // Another read of the same znode can drop the facet before this one continues.
       while (!this.#isClosed && this.#using === using) {
@@ -135,9 +135,9 @@ export class Computation<T> implements EntryUser {
   }
 }
 
-type Picker<R> = (entry: Entry, stat: Stat | undefined) => R | Refusal | undefined;
+type Picker<R> = (entry: IndexEntry, stat: Stat | undefined) => R | Refusal | undefined;
 
-function dataOf({ data }: Entry, stat: Stat | undefined): DataRead | Refusal | undefined {
+function dataOf({ data }: IndexEntry, stat: Stat | undefined): DataRead | Refusal | undefined {
   if (data === 'masked') return stat && { data: null, stat, isMasked: true };
   return typeof data === 'object' ? stat && { data, stat } : data;
 }

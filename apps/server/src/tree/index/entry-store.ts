@@ -1,6 +1,6 @@
 import { parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../tree-reader.ts';
-import { Entry, type EntryUser, type Facet, isList } from './entry.ts';
+import { type EntryUser, type Facet, IndexEntry, isList } from './entry.ts';
 import { type Priority, type Read, ReadQueue, type ReadQueueDeps } from './read-queue.ts';
 import { ReplySizes } from './reply-sizes.ts';
 import { SMALL_BYTES, ValueSizes } from './value-sizes.ts';
@@ -37,10 +37,10 @@ export class EntryStore {
   readonly wallMs: () => number;
   readonly #deps: EntryStoreDeps;
   readonly #queue: ReadQueue;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, IndexEntry>();
   /** The entries that hold a refusal, in the order of their next checks. */
-  readonly #refused = new Set<Entry>();
-  readonly #masked = new Set<Entry>();
+  readonly #refused = new Set<IndexEntry>();
+  readonly #masked = new Set<IndexEntry>();
   readonly #sizes = new ReplySizes();
   readonly #values = new ValueSizes(this.#entries);
   readonly #bytesMax: number;
@@ -62,11 +62,11 @@ export class EntryStore {
     return { znodes: this.#entries.size, bytes: this.#bytes };
   }
 
-  get refused(): ReadonlySet<Entry> {
+  get refused(): ReadonlySet<IndexEntry> {
     return this.#refused;
   }
 
-  get masked(): ReadonlySet<Entry> {
+  get masked(): ReadonlySet<IndexEntry> {
     return this.#masked;
   }
 
@@ -104,7 +104,7 @@ export class EntryStore {
     }
   }
 
-  outdate(entry: Entry, sinceMs: number, cause: string | null): void {
+  outdate(entry: IndexEntry, sinceMs: number, cause: string | null): void {
     entry.isDue = true;
     // Reuse the entry's string, so that an event leaves no second copy of the path behind.
     entry.cause = cause === null || cause === entry.path ? entry.path : cause;
@@ -113,7 +113,7 @@ export class EntryStore {
   }
 
   /** Returns the refused znodes that have waited longest for a check, and their parents. */
-  nextRefused(count: number): Entry[] {
+  nextRefused(count: number): IndexEntry[] {
     const refused = [...this.#refused].slice(0, count);
     const parents = refused.flatMap(({ path }) =>
       path === '/' ? [] : (this.#entries.get(parentOf(path)) ?? []),
@@ -122,10 +122,10 @@ export class EntryStore {
   }
 
   /** Returns the entry of a znode, and keeps it until `release`. @throws IndexFullError */
-  hold(path: string, user: EntryUser): Entry {
+  hold(path: string, user: EntryUser): IndexEntry {
     let entry = this.#entries.get(path);
     if (entry === undefined) {
-      entry = new Entry(path);
+      entry = new IndexEntry(path);
       this.#count(entry);
       this.#entries.set(path, entry);
     }
@@ -133,7 +133,7 @@ export class EntryStore {
     return entry;
   }
 
-  release(entry: Entry, user: EntryUser): void {
+  release(entry: IndexEntry, user: EntryUser): void {
     entry.users = entry.users.filter((each) => each !== user);
     if (entry.users.length > 0) return;
     this.#entries.delete(entry.path);
@@ -146,7 +146,7 @@ export class EntryStore {
    * Reads what an entry lacks to answer for `facet`. Checks it first if it has changed, or was read before `fromMs`.
    * @throws errors of the ZooKeeper reads, IndexFullError
    */
-  async fill(entry: Entry, facet: Facet, priority: Priority, fromMs: number): Promise<void> {
+  async fill(entry: IndexEntry, facet: Facet, priority: Priority, fromMs: number): Promise<void> {
     let isChecked = false;
     while (entry.users.length > 0) {
       if (entry.pending !== null) {
@@ -166,13 +166,13 @@ export class EntryStore {
   }
 
   /** Renews an entry without a request if the ensemble has had no transaction since it was read. */
-  #confirmByZxid(entry: Entry): void {
+  #confirmByZxid(entry: IndexEntry): void {
     if (entry.isDue || entry.readAtZxid === null || entry.readAtZxid !== this.#deps.zxid?.()) return;
     entry.readAtMs = Math.max(entry.readAtMs, this.#zxidAtMs);
     entry.staleSinceMs = entry.readAtMs;
   }
 
-  #check(entry: Entry, facet: Facet, priority: Priority): Promise<void> {
+  #check(entry: IndexEntry, facet: Facet, priority: Priority): Promise<void> {
     const done = this.#load(entry, () => this.#checkOf(entry, facet, priority), priority);
     if (!this.#needsFirstStat(entry, facet)) return done;
     return done.finally(() => {
@@ -185,12 +185,12 @@ export class EntryStore {
   }
 
   /** Whether a read of an unread znode begins with its stat. Only a fast link gets values of unknown size. */
-  #needsFirstStat({ stat }: Entry, facet: Facet): boolean {
+  #needsFirstStat({ stat }: IndexEntry, facet: Facet): boolean {
     return stat === undefined && facet !== 'names' && (facet !== 'data' || !this.#queue.isFast);
   }
 
   /** Chooses the read that checks an entry. A stat is small, but values and names can share a request. */
-  #checkOf(entry: Entry, facet: Facet, priority: Priority): Facet {
+  #checkOf(entry: IndexEntry, facet: Facet, priority: Priority): Facet {
     const { path, stat, data, names } = entry;
     // Beside a replica, an ACL comes from a member, whose stat may be of another moment.
     if (facet === 'acl' && stat === undefined && this.#deps.readsFromMemory?.() !== true) return facet;
@@ -204,7 +204,7 @@ export class EntryStore {
   }
 
   /** Queues a read. Its facet is chosen when it is sent, because the reads before it show the link's speed and sizes. */
-  #load(entry: Entry, choose: () => Facet, priority: Priority): Promise<void> {
+  #load(entry: IndexEntry, choose: () => Facet, priority: Priority): Promise<void> {
     const share = priority === 'sweep' ? SWEEPS_SHARE : 1;
     let send!: Read['send'];
     const done = new Promise<void>((resolve, reject) => {
@@ -225,7 +225,7 @@ export class EntryStore {
     return done;
   }
 
-  async #read(entry: Entry, facet: Facet, tree: TreeReader, share: number): Promise<void> {
+  async #read(entry: IndexEntry, facet: Facet, tree: TreeReader, share: number): Promise<void> {
     const { revision, readAtMs } = entry;
     const nowMs = this.wallMs();
     const isCheck = facet === 'stat' || facet === 'data' || entry.stat === undefined;
@@ -257,7 +257,7 @@ export class EntryStore {
     }
   }
 
-  #count(entry: Entry, share = 1): void {
+  #count(entry: IndexEntry, share = 1): void {
     const growth = entry.memoryBytes - entry.countedBytes;
     if (growth > 0 && this.#bytes + growth > share * this.#bytesMax) throw new IndexFullError();
     this.#bytes += growth;

@@ -17,7 +17,7 @@ export interface EntryUser {
 }
 
 /** The index's knowledge of one znode. A facet is undefined until it is read, and again once the stat refutes it. */
-export class Entry {
+export class IndexEntry {
   readonly path: string;
   stat: Stat | Refusal | undefined;
   data: Uint8Array | null | 'masked' | 'NOAUTH' | undefined;
@@ -49,7 +49,7 @@ export class Entry {
     return this.stat === 'NOAUTH' || this.data === 'NOAUTH' || this.names === 'NOAUTH';
   }
 
-  get children(): Entry['names'] {
+  get children(): IndexEntry['names'] {
     return this.#areNamesNewer ? undefined : this.names;
   }
 

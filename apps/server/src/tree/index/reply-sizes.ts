@@ -1,4 +1,4 @@
-import { type Entry, type Facet, isList } from './entry.ts';
+import { type Facet, type IndexEntry, isList } from './entry.ts';
 
 /** Bytes of a request and its reply, without the path and the content. */
 const READ_BYTES = 110;
@@ -12,7 +12,7 @@ const LEVELS_MAX = 1_000;
 export class ReplySizes {
   readonly #guesses = new Map<string, typeof FIRST_GUESS>();
 
-  expected({ path, stat }: Entry, facet: Facet): number {
+  expected({ path, stat }: IndexEntry, facet: Facet): number {
     const overhead = READ_BYTES + path.length;
     if (facet === 'stat' || facet === 'acl') return overhead;
     if (typeof stat !== 'object') return overhead + this.#guessFor(path, facet).contentBytes;
@@ -22,7 +22,7 @@ export class ReplySizes {
   }
 
   /** Returns the size of the read that has just ended, and learns from it. */
-  note(entry: Entry, facet: Facet): number {
+  note(entry: IndexEntry, facet: Facet): number {
     const { path, stat, names } = entry;
     const bytes = facet === 'data' && typeof stat === 'object' ? stat.dataLength : entry.bytesOf(facet);
     const guess = this.#guessFor(path, facet);

@@ -1,4 +1,4 @@
-import type { Entry } from './entry.ts';
+import type { IndexEntry } from './entry.ts';
 import { EntryStore, type EntryStoreDeps } from './entry-store.ts';
 import { type Demand, type IndexedTree, View } from './view.ts';
 
@@ -101,7 +101,7 @@ export class TreeIndex {
    */
   async #spotCheck(nowMs: number, priority: Demand['priority']): Promise<void> {
     // After a failure the entry is due, and the next view that uses it reports the error.
-    const check = (entry: Entry) =>
+    const check = (entry: IndexEntry) =>
       this.#store.fill(entry, 'stat', 'background', nowMs).catch(() => undefined);
     for (const entry of this.#store.nextRefused(REFUSED_CHECKS[priority])) void check(entry);
     const next = this.#nextToCheck();
@@ -113,7 +113,7 @@ export class TreeIndex {
     for (const kind of KINDS) for (const each of view.entries(kind)) this.#store.outdate(each, nowMs, null);
   }
 
-  #nextToCheck(): { view: View<unknown>; entry: Entry } | null {
+  #nextToCheck(): { view: View<unknown>; entry: IndexEntry } | null {
     for (const turn of [...this.#turns]) {
       const { view, kind, checked } = turn;
       this.#turns.delete(turn);
@@ -132,6 +132,6 @@ function itemAt<T>(items: Iterable<T>, index: number): T | undefined {
   return undefined;
 }
 
-function aclVersionOf(stat: Entry['stat']): number {
+function aclVersionOf(stat: IndexEntry['stat']): number {
   return typeof stat === 'object' ? stat.aversion : stat === 'NOAUTH' ? -1 : 0;
 }

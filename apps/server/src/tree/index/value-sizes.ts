@@ -1,5 +1,5 @@
 import { nameOf, parentOf } from '@vivarium/jute';
-import type { Entry } from './entry.ts';
+import type { IndexEntry } from './entry.ts';
 
 /** A value up to this size may be read in place of its stat. */
 export const SMALL_BYTES = 512;
@@ -12,11 +12,11 @@ const PATTERNS_MAX = 10_000;
  * `multiRead` has no `exists`, so stats can share a request only together with their values.
  */
 export class ValueSizes {
-  readonly #entries: ReadonlyMap<string, Entry>;
+  readonly #entries: ReadonlyMap<string, IndexEntry>;
   /** The number of small values for each pattern of paths; minus infinity after any other result. */
   readonly #small = new Map<string, number>();
 
-  constructor(entries: ReadonlyMap<string, Entry>) {
+  constructor(entries: ReadonlyMap<string, IndexEntry>) {
     this.#entries = entries;
   }
 
@@ -25,7 +25,7 @@ export class ValueSizes {
   }
 
   /** Learns from the first read of a stat. A failed read counts as large, because its size may be the cause. */
-  note({ path, stat }: Entry): void {
+  note({ path, stat }: IndexEntry): void {
     const pattern = this.#patternOf(path);
     if (pattern === path || stat === 'NONODE') return;
     if (this.#small.size >= PATTERNS_MAX) this.#small.clear();

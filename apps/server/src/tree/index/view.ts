@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ZooKeeperError } from '@vivarium/client';
 import type { TreeReader } from '../tree-reader.ts';
 import { Computation } from './computation.ts';
-import type { Entry, EntryUser } from './entry.ts';
+import type { EntryUser, IndexEntry } from './entry.ts';
 import { type EntryStore, IndexFullError } from './entry-store.ts';
 import type { Known } from './known.ts';
 import { type PartSource, Parts } from './parts.ts';
@@ -104,9 +104,10 @@ export class View<T> {
     return this.#usedAmong(this.#deps.store.masked);
   }
 
-  #usedAmong(entries: Iterable<Entry>): Set<string> {
+  #usedAmong(entries: Iterable<IndexEntry>): Set<string> {
     const parts: ReadonlySet<EntryUser> = this.#parts.all;
-    const isUsed = ({ users }: Entry): boolean => users.some((user) => user === this.#own || parts.has(user));
+    const isUsed = ({ users }: IndexEntry): boolean =>
+      users.some((user) => user === this.#own || parts.has(user));
     return new Set([...entries].filter(isUsed).map(({ path }) => path));
   }
 
@@ -140,7 +141,7 @@ export class View<T> {
   }
 
   /** Yields the znodes that the function has read itself, or those of its parts. */
-  *entries(kind: 'own' | 'parts'): Generator<Entry, undefined> {
+  *entries(kind: 'own' | 'parts'): Generator<IndexEntry, undefined> {
     for (const each of kind === 'own' ? [this.#own] : this.#parts.all) yield* each.entries;
   }
 

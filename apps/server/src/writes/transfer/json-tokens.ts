@@ -2,7 +2,7 @@ import { Tokenizer, TokenType } from '@streamparser/json';
 import { PATH_DEPTH_MAX, WRITE_BYTES_MAX } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
 import type { FormatReader } from './found-node.ts';
-import type { Entry, Value } from './plain-tree.ts';
+import type { MappingEntry, Value } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 const LF = 0x0a;
@@ -154,7 +154,7 @@ export function* value(first: Token, depth = 0, list: OpenList | null = null): G
     if (list.bytes > WRITE_BYTES_MAX) throw tooLarge('LIST', list.line);
   }
   if (kind === TokenType.LEFT_BRACE) {
-    const found: Entry[] = [];
+    const found: MappingEntry[] = [];
     yield* entries(function* (key, start) {
       found.push({ key, value: yield* value(start, depth + 1, list) });
     });

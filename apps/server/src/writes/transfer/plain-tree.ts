@@ -22,12 +22,12 @@ export type Value =
   /** `problems` has one item for each key that could not be read. */
   | {
       readonly kind: 'map';
-      readonly entries: readonly Entry[];
+      readonly entries: readonly MappingEntry[];
       readonly problems?: readonly Problem[];
       readonly line: number;
     };
 
-export interface Entry {
+export interface MappingEntry {
   readonly key: string;
   readonly value: Value;
 }

@@ -11,7 +11,7 @@ import {
 } from 'yaml';
 import { refuse, tooLarge } from '../../base/faults.ts';
 import { bytesOf } from './node-line.ts';
-import type { Entry, Problem, Value } from './plain-tree.ts';
+import type { MappingEntry, Problem, Value } from './plain-tree.ts';
 import { SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 const KNOWN_TAG =
@@ -98,7 +98,7 @@ export class YamlValues {
   }
 
   #map({ items }: YAMLMap.Parsed, depth: number, line: number): Value {
-    const entries: Entry[] = [];
+    const entries: MappingEntry[] = [];
     const problems: Problem[] = [];
     const merged: Value[] = [];
     for (const { key, value: node } of items) {
@@ -167,7 +167,7 @@ function scalarValue({ value, type, anchor }: Scalar, tag: string | null, line: 
 }
 
 /** Adds the entries of the maps after `<<`. The map's own keys take precedence, then those of the earlier maps. */
-function merge(maps: readonly Value[], entries: Entry[], problems: Problem[]): void {
+function merge(maps: readonly Value[], entries: MappingEntry[], problems: Problem[]): void {
   const taken = new Set(entries.map(({ key }) => key));
   for (const map of maps) {
     if (map.kind !== 'map') {

@@ -8,7 +8,7 @@ import { Form } from '../../shared/ui/form.tsx';
 import { useShellTexts } from './en.ts';
 import { PlanQuestion } from './plan-question.tsx';
 import css from './shell.module.css';
-import { confirm, decline, type Entry, isHeld } from './shell-store.ts';
+import { confirm, decline, isHeld, type TranscriptEntry } from './shell-store.ts';
 
 /** Refusals that a confirmation lifts. */
 const ASKING: ReadonlySet<string> = new Set([
@@ -21,11 +21,11 @@ const ASKING: ReadonlySet<string> = new Set([
 ]);
 
 interface EntryProps {
-  readonly entry: Entry;
+  readonly entry: TranscriptEntry;
 }
 
 /** Whether a command has not run because it waits for the user, which is no error. */
-export function needsConfirmation(entry: Entry): boolean {
+export function needsConfirmation(entry: TranscriptEntry): boolean {
   return isHeld(entry) || entry.result?.question !== undefined || ASKING.has(entry.fault?.code ?? '');
 }
 

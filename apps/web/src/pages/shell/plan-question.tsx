@@ -8,10 +8,10 @@ import { useJob } from '../../shared/jobs/use-job.ts';
 import { abandon } from '../../shared/jobs/use-preview.ts';
 import { useTicks } from '../../shared/jobs/use-ticks.ts';
 import { useShellTexts } from './en.ts';
-import { confirm, decline, type Entry } from './shell-store.ts';
+import { confirm, decline, type TranscriptEntry } from './shell-store.ts';
 
 interface PlanQuestionProps {
-  readonly entry: Entry;
+  readonly entry: TranscriptEntry;
   readonly path: string;
   /** Id of the preview job. */
   readonly id: string;

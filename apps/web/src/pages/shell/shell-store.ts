@@ -11,7 +11,7 @@ import { askMembers, wordOf } from './four-letter.ts';
 import { emptyHistory, isKeepable, type LineHistory, remember } from './line-history.ts';
 
 /** An entry of the shell transcript: a command with its output, or a watch notification if `line` is null. */
-export interface Entry {
+export interface TranscriptEntry {
   readonly id: number;
   readonly line: string | null;
   /** The user's confirmation of a write, such as a reason and a ticket number. It was sent with the command. */
@@ -38,7 +38,7 @@ export interface Entry {
 
 export interface ShellState {
   readonly session: string | null;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly TranscriptEntry[];
   readonly history: LineHistory;
 }
 
@@ -54,13 +54,17 @@ let nextId = 1;
 let turn: Promise<void> = Promise.resolve();
 
 /** Whether the command was not sent, because it cuts its value or may harm an application, and is not confirmed. */
-export function isHeld({ line, meaning, cutValue }: Pick<Entry, 'line' | 'meaning' | 'cutValue'>): boolean {
+export function isHeld({
+  line,
+  meaning,
+  cutValue,
+}: Pick<TranscriptEntry, 'line' | 'meaning' | 'cutValue'>): boolean {
   if (cutValue !== undefined) return true;
   // The review of a recursive delete asks for the name instead.
   return meaning?.needsName === true && !/^\s*deleteall\s/.test(line ?? '');
 }
 
-export const isRunning = (entry: Entry): boolean =>
+export const isRunning = (entry: TranscriptEntry): boolean =>
   entry.result === null && entry.fault === null && !isHeld(entry);
 
 /** Runs typed lines one after the other, and stops at the first that fails or is held. */
@@ -90,7 +94,7 @@ function runEach(lines: readonly string[], run: (id: number, line: string) => Pr
 }
 
 /** Runs the line of an entry with further confirmations, in place of that entry, unless it is still running. */
-export function confirm(entry: Entry, guard: WriteGuard = {}, consent: ShellConsent = {}): void {
+export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent: ShellConsent = {}): void {
   const { line, notRun, meaning } = entry;
   const now = shell.get();
   if (line === null || now.entries.some((each) => each.line === line && isRunning(each))) return;
@@ -104,14 +108,14 @@ export function confirm(entry: Entry, guard: WriteGuard = {}, consent: ShellCons
   });
 }
 
-export function decline({ id }: Entry): void {
+export function decline({ id }: TranscriptEntry): void {
   change(id, { isDeclined: true });
 }
 
 function begin(line: string): number {
   const before = shell.get();
   const id = nextId++;
-  const entry: Entry = { id, line, result: null, fault: null, isAnew: false, notRun: [] };
+  const entry: TranscriptEntry = { id, line, result: null, fault: null, isAnew: false, notRun: [] };
   shell.set({
     session: before.session,
     entries: [...before.entries, entry].slice(-ENTRIES_KEPT),
@@ -169,7 +173,7 @@ export function addEvents(lines: readonly ShellLine[]): void {
     terminalOnly: null,
     watches: true,
   };
-  const entry: Entry = { id: nextId++, line: null, result, fault: null, isAnew: false, notRun: [] };
+  const entry: TranscriptEntry = { id: nextId++, line: null, result, fault: null, isAnew: false, notRun: [] };
   shell.set({ ...now, entries: [...now.entries, entry].slice(-ENTRIES_KEPT) });
 }
 
@@ -181,7 +185,7 @@ export function clearEntries(): void {
   shell.set({ ...shell.get(), entries: [] });
 }
 
-function change(id: number, fields: Partial<Entry>): void {
+function change(id: number, fields: Partial<TranscriptEntry>): void {
   const now = shell.get();
   const entries = now.entries.map((each) => (each.id === id ? { ...each, ...fields } : each));
   shell.set({ ...now, entries });

@@ -18,10 +18,10 @@ import { Confirmation, needsConfirmation } from './confirmation.tsx';
 import { type ShellTexts, useShellTexts } from './en.ts';
 import { JobOfLine, Undo } from './line-effects.tsx';
 import css from './shell.module.css';
-import { type Entry, isRunning } from './shell-store.ts';
+import { isRunning, type TranscriptEntry } from './shell-store.ts';
 
 export interface EntryProps {
-  readonly entry: Entry;
+  readonly entry: TranscriptEntry;
   /** Puts a command into the shell's input field. */
   readonly onWrite: (line: string) => void;
 }

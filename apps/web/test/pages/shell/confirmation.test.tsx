@@ -2,10 +2,14 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { FAULT_TEXTS } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { confirm as confirmEntry, type Entry, shell } from '../../../src/pages/shell/shell-store.ts';
+import {
+  confirm as confirmEntry,
+  shell,
+  type TranscriptEntry,
+} from '../../../src/pages/shell/shell-store.ts';
 import { EntryView } from '../../../src/pages/shell/transcript.tsx';
 
-const refused: Entry = {
+const refused: TranscriptEntry = {
   id: 0,
   line: 'create -s /jobs/job-',
   result: null,
@@ -46,7 +50,7 @@ it.each([
   ['deleteall /brokers', true],
   ['delete /brokers', undefined],
 ])('keeps the harm of `%s` for a later question, unless it was just accepted', async (line, needsName) => {
-  confirmEntry({ ...refused, line, meaning: { needsName: true } as NonNullable<Entry['meaning']> });
+  confirmEntry({ ...refused, line, meaning: { needsName: true } as NonNullable<TranscriptEntry['meaning']> });
   await finished();
   expect(shell.get().entries.map(({ meaning }) => meaning?.needsName)).toEqual([needsName]);
 });

@@ -4,7 +4,7 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { classOf, isGridOf, spanOf, TableLine, type View } from './table-line.tsx';
 import type { CommonProps, Group, Line, Lines } from './types.ts';
 import { useCursor } from './use-cursor.ts';
-import { type Entry, useModel } from './use-model.ts';
+import { type TableEntry, useModel } from './use-model.ts';
 import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
@@ -38,9 +38,9 @@ export function Table<Row>(props: TableProps<Row>) {
   const all = groups.flatMap((group) => group.rows);
   const groupAt = groups.flatMap((group, nth) => group.rows.map(() => nth));
   const model = useModel(props, all);
-  const groupOf = ({ from }: Entry<Row>): number => groupAt[from] ?? 0;
+  const groupOf = ({ from }: TableEntry<Row>): number => groupAt[from] ?? 0;
   const hold = usePointerHold(model.entries.toSorted((a, b) => groupOf(a) - groupOf(b)));
-  const byGroup = groups.map((): Entry<Row>[] => []);
+  const byGroup = groups.map((): TableEntry<Row>[] => []);
   for (const entry of hold.rows) byGroup[groupOf(entry)]?.push(entry);
   const sections = groups.map(({ key, head, foot }, nth): Line<Row>[] => {
     const entries = byGroup[nth]?.slice(0, limit) ?? [];

@@ -5,7 +5,7 @@ import type { CellValue, Column, CommonProps, Sort } from './types.ts';
 
 export type NamedColumn<Row> = Column<Row> & { readonly id: string };
 
-export interface Entry<Row> {
+export interface TableEntry<Row> {
   readonly key: string;
   readonly row: Row;
   /** Position in the rows that the page gave. */
@@ -18,7 +18,7 @@ export interface Model<Row> {
   /** Ref for the element whose width decides which columns fit. */
   readonly frame: RefObject<HTMLDivElement | null> | undefined;
   /** The rows that pass the filter, in order. */
-  readonly entries: readonly Entry<Row>[];
+  readonly entries: readonly TableEntry<Row>[];
   readonly sort: Sort | undefined;
   readonly sortBy: (id: string) => void;
   readonly filter: string;
@@ -31,10 +31,10 @@ function compareValues(a: CellValue, b: CellValue): number {
 
 /** Sorts by a column. In both directions, unknown values come last and equal ones keep their order. */
 function sorted<Row>(
-  entries: readonly Entry<Row>[],
+  entries: readonly TableEntry<Row>[],
   value: (row: Row) => CellValue,
   sign: 1 | -1,
-): Entry<Row>[] {
+): TableEntry<Row>[] {
   return entries
     .map((entry) => ({ entry, by: value(entry.row) ?? null }))
     .sort((a, b) => Number(a.by === null) - Number(b.by === null) || sign * compareValues(a.by, b.by))
@@ -58,7 +58,7 @@ export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Mo
       .toLowerCase();
   const fits = (text: string): boolean => words?.every((word) => text.includes(word)) ?? true;
   const data = rows
-    .map((row, from): Entry<Row> => ({ key: String(rowKey?.(row) ?? from), row, from }))
+    .map((row, from): TableEntry<Row> => ({ key: String(rowKey?.(row) ?? from), row, from }))
     .filter(({ row }) => words === null || fits(textOf(row)));
   const value = columns.find(({ id }) => id === sort?.by)?.value;
   const desc = sort?.isDescending ?? false;
