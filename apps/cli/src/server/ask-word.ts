@@ -2,7 +2,7 @@ import { connect as connectPlain, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { loadClientTls } from '@vivarium/host';
 import type { ClientAddress } from './client-address.ts';
-import type { Environment } from './config-path.ts';
+import type { LauncherEnvironment } from './config-path.ts';
 
 const TIMEOUT_MS = 5000;
 const ANSWER_MAX_BYTES = 1024 * 1024;
@@ -11,7 +11,7 @@ const ANSWER_MAX_BYTES = 1024 * 1024;
 export async function askWord(
   address: ClientAddress,
   word: string,
-  env: Environment,
+  env: LauncherEnvironment,
 ): Promise<string | null> {
   const socket = await open(address, env);
   return new Promise((resolve) => {
@@ -32,7 +32,7 @@ export async function askWord(
  * Connects to a client port. With TLS, the key store and trust store are read from CLIENT_JVMFLAGS, as in Apache's
  * script.
  */
-async function open({ host, port, secure }: ClientAddress, env: Environment): Promise<Socket> {
+async function open({ host, port, secure }: ClientAddress, env: LauncherEnvironment): Promise<Socket> {
   if (!secure) return connectPlain({ host, port });
   return connectTls({ host, port, ...(await loadClientTls(env)) });
 }

@@ -3,7 +3,7 @@ import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ConfigError } from '@vivarium/config';
 
-export type Environment = Readonly<Record<string, string | undefined>>;
+export type LauncherEnvironment = Readonly<Record<string, string | undefined>>;
 
 /** The folder `conf` beside the scripts' folder `bin`, as in Apache's distribution. */
 const INSTALLED_CONF = fileURLToPath(new URL('../../conf', import.meta.url));
@@ -14,7 +14,7 @@ const INSTALLED_CONF = fileURLToPath(new URL('../../conf', import.meta.url));
  *
  * @throws ConfigError if that search finds nothing
  */
-export function configPath(given: string | null, env: Environment): string {
+export function configPath(given: string | null, env: LauncherEnvironment): string {
   if (given !== null && (dirname(given) !== '.' || given.startsWith('.'))) return given;
   const name = given ?? env.ZOOCFG ?? 'zoo.cfg';
   if (env.ZOOCFGDIR !== undefined) return join(env.ZOOCFGDIR, name);

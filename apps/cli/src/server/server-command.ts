@@ -6,7 +6,7 @@ import { FULL_VERSION, folderWarnings, readZooConfig, trailingComments } from '@
 import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
 import { findClientAddress, setting } from './client-address.ts';
-import { configPath, type Environment } from './config-path.ts';
+import { configPath, type LauncherEnvironment } from './config-path.ts';
 import { parseServerArguments } from './server-arguments.ts';
 
 /** Files and environment that the subcommands of `vivarium server` use. */
@@ -16,7 +16,7 @@ export interface ServerPlace {
   readonly pidFile: string;
   /** File that receives the output of a server that runs in the background. */
   readonly outputFile: string;
-  readonly env: Environment;
+  readonly env: LauncherEnvironment;
 }
 
 /** Runs `vivarium server …` with the subcommands, output and exit codes of zkServer.sh. */
@@ -28,7 +28,7 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
   }
   const folder = configFolder === null ? {} : { ZOOCFGDIR: configFolder };
   const flags = withFlags(process.env.SERVER_JVMFLAGS ?? '', jvmFlags);
-  const env: Environment = { ...process.env, ...folder, SERVER_JVMFLAGS: flags };
+  const env: LauncherEnvironment = { ...process.env, ...folder, SERVER_JVMFLAGS: flags };
   const path = configPath(config, env);
   process.stderr.write(`Using config: ${path}\n`);
   const place = serverPlace(path, env);
@@ -65,7 +65,7 @@ async function start(place: ServerPlace): Promise<number> {
 }
 
 /** @throws ConfigError if the file does not exist */
-function serverPlace(config: string, env: Environment): ServerPlace {
+function serverPlace(config: string, env: LauncherEnvironment): ServerPlace {
   const dataDir = resolve(setting(readConfig(config), 'dataDir') ?? '.');
   if (env.ZOO_DATADIR_AUTOCREATE_DISABLE !== undefined && !existsSync(join(dataDir, 'version-2')))
     throw new ConfigError(
@@ -106,12 +106,12 @@ async function status({ config, env }: ServerPlace): Promise<number> {
 }
 
 /** Prints the `Fault:` lines of the server's answer. If the server did not answer, prints any error in its zoo.cfg. */
-function tellFaults(answer: string | null, config: string, env: Environment): void {
+function tellFaults(answer: string | null, config: string, env: LauncherEnvironment): void {
   const lines = answer === null ? faultsOf(config, env) : answer.split('\n');
   for (const line of lines) if (line.startsWith('Fault: ')) process.stderr.write(`${line}\n`);
 }
 
-function faultsOf(config: string, env: Environment): string[] {
+function faultsOf(config: string, env: LauncherEnvironment): string[] {
   try {
     readZooConfig(config, env);
     return [];
