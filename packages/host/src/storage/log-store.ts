@@ -62,7 +62,7 @@ interface Group {
 }
 
 /** A disk operation, such as a truncation, that runs between two group commits. No records are written meanwhile. */
-interface Errand {
+interface DiskTask {
   readonly what: StorageAction;
   readonly run: () => Promise<void>;
 }
@@ -82,7 +82,7 @@ const FULL_GROUP_BYTES = 896 * 1024;
 export class LogStore {
   private readonly options: LogStoreOptions;
   private readonly snapshots: SnapshotStore;
-  private readonly queue: (Group | Errand)[] = [];
+  private readonly queue: (Group | DiskTask)[] = [];
   private readonly epochs: EpochFiles | null;
   /** The newest epoch whose transactions may be written. */
   private epoch: number;
@@ -257,7 +257,7 @@ export class LogStore {
     else this.write(current, group);
   }
 
-  private runErrand({ what, run }: Errand): void {
+  private runErrand({ what, run }: DiskTask): void {
     run().then(
       () => {
         this.writing = false;

@@ -43,7 +43,7 @@ interface Group {
 type StoreConfiguration = Extract<DiskOrder, { type: 'storeConfiguration' }>;
 
 /** A disk operation that is queued between groups of log records. It calls `done` when the queue may continue. */
-type Errand = (done: () => void) => void;
+type DiskTask = (done: () => void) => void;
 
 /**
  * Log records are written in groups, with one sync per group. At this size a group accepts no more records. The size is
@@ -60,7 +60,7 @@ export class SimDisk {
   private readonly parts: DiskParts;
   private readonly directory: SimDirectory;
   private readonly snapshots: SnapshotLane;
-  private readonly queue: (Group | Errand)[] = [];
+  private readonly queue: (Group | DiskTask)[] = [];
   /** The newest epoch whose transactions may be written. */
   private epoch: number;
   private durable: Zxid;
@@ -124,7 +124,7 @@ export class SimDisk {
     });
   }
 
-  private errand(order: QuorumDiskOrder): Errand {
+  private errand(order: QuorumDiskOrder): DiskTask {
     const { directory } = this;
     const { ticket } = order;
     switch (order.type) {
@@ -297,7 +297,7 @@ export class SimDisk {
   }
 }
 
-function isGroup(job: Group | Errand | undefined): job is Group {
+function isGroup(job: Group | DiskTask | undefined): job is Group {
   return job !== undefined && typeof job !== 'function';
 }
 
