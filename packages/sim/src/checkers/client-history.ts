@@ -13,7 +13,7 @@ import { type Sighting, witness } from './witness/witness.ts';
 
 const SEARCH_STEPS_MAX = 400_000;
 
-export interface Evidence {
+export interface RunEvidence {
   readonly history: History;
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
@@ -33,7 +33,7 @@ export interface Searches {
 
 /** Runs all checks on the recorded client operations. Some of them compare the operations with the committed log. */
 export function checkClientHistory(
-  { history, entries, sightings, isAlone }: Evidence,
+  { history, entries, sightings, isAlone }: RunEvidence,
   judge: Judge,
 ): Searches {
   const { operations } = history;

@@ -1,5 +1,5 @@
 import { EnsembleMember, LogError, Member } from '@vivarium/engine';
-import { checkClientHistory, type Evidence, type Searches } from '../checkers/client-history.ts';
+import { checkClientHistory, type RunEvidence, type Searches } from '../checkers/client-history.ts';
 import { logEntries } from '../checkers/log-entries.ts';
 import { hashOf } from '../checkers/reference/engine-hash.ts';
 import { type Recovered, recover } from '../disk/recover.ts';
@@ -53,7 +53,7 @@ export interface RunOptions extends SettingsOptions {
   /** Called with the settings before the run starts. */
   readonly announce?: (settings: Settings) => void;
   /** Called with the client history, the committed log and the recorded tree hashes before they are checked. */
-  readonly hand?: (evidence: Evidence) => void;
+  readonly hand?: (evidence: RunEvidence) => void;
   /** Ends the run at the first violation of one of these invariants, and skips the end-of-run checks. */
   readonly until?: readonly InvariantId[];
 }

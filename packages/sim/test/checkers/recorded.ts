@@ -1,12 +1,12 @@
-import type { Evidence } from '../../src/checkers/client-history.ts';
+import type { RunEvidence } from '../../src/checkers/client-history.ts';
 import { type RegisterOperation, registerHistories } from '../../src/checkers/linearizability/register.ts';
 import type { Operation } from '../../src/history/history.ts';
 import { simulate } from '../../src/index.ts';
 
 /** Simulates one member and returns the history of its clients' operations. Throws if an invariant was violated. */
-export function record(seed: number): Evidence {
-  let found: Evidence | null = null;
-  const hand = (evidence: Evidence): void => {
+export function record(seed: number): RunEvidence {
+  let found: RunEvidence | null = null;
+  const hand = (evidence: RunEvidence): void => {
     found = evidence;
   };
   const { violations } = simulate({ seed, members: 1, observers: 0, minutes: 2, hand });
@@ -15,7 +15,7 @@ export function record(seed: number): Evidence {
 }
 
 /** Returns the beginning of a history, with about `operationsMax` answered operations. */
-export function beginning({ history, entries }: Evidence, operationsMax: number) {
+export function beginning({ history, entries }: RunEvidence, operationsMax: number) {
   const answered = history.operations.filter(({ reply }) => reply !== null && reply.zxid > 0);
   const zxids = answered.map(({ reply }) => reply?.zxid ?? 0).sort((a, b) => a - b);
   const last = zxids[operationsMax] ?? Number.POSITIVE_INFINITY;
