@@ -12,7 +12,7 @@ import {
   txnHeader,
 } from '@vivarium/jute';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Examined, examine, findingsOf, locateFiles, Repair } from '../src/index.ts';
+import { type Examination, examine, findingsOf, locateFiles, Repair } from '../src/index.ts';
 import { recovered, writeMember } from './folders.ts';
 
 const LIMIT = 1 << 20;
@@ -51,7 +51,7 @@ function write(name: string, [epoch, counter]: readonly [number, number], bodies
   writeFileSync(join(member(), 'version-2', name), file.view());
 }
 
-async function examined(): Promise<Examined> {
+async function examined(): Promise<Examination> {
   const { members } = await locateFiles(member());
   return examine(members, {
     limit: LIMIT,

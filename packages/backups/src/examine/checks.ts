@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { FileCheck } from '@vivarium/contract';
 import type { ProblemKind } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
-import type { Examined, MemberData } from './examine.ts';
+import type { Examination, MemberData } from './examine.ts';
 import { say } from './say.ts';
 import { isEnsembleMember } from './standing.ts';
 
@@ -53,7 +53,7 @@ const CHECKS = {
   },
 } satisfies Record<string, (copy: MemberData, t: Texts) => Outcome>;
 
-export function checksOf({ copies, reference }: Examined): FileCheck[] {
+export function checksOf({ copies, reference }: Examination): FileCheck[] {
   const cellsOf = (check: (copy: MemberData, t: Texts) => Outcome): FileCheck['cells'] =>
     copies.map((copy) => {
       const { en, zh } = say((t) => check(copy, t.checks));

@@ -29,11 +29,11 @@ export interface MemberData {
   /** The longest history without a gap, and the tree at its end; null if the files yield no tree. */
   readonly chain: Chain | null;
   readonly tree: CountedTree | null;
-  /** Its tree against that of `Examined.reference`, at the last zxid that both have; null if there is none. */
+  /** Its tree against that of `Examination.reference`, at the last zxid that both have; null if there is none. */
   readonly comparison: { readonly zxid: number; readonly isSame: boolean } | null;
 }
 
-export interface Examined {
+export interface Examination {
   readonly copies: readonly MemberData[];
   readonly reference: MemberData | null;
   readonly limit: number;
@@ -56,7 +56,10 @@ interface Scanned {
 const SCAN_SHARE = 0.3;
 
 /** Tests every file, then builds each member's tree. Only one tree is in memory at a time. */
-export async function examine(members: readonly MemberFiles[], options: ExamineOptions): Promise<Examined> {
+export async function examine(
+  members: readonly MemberFiles[],
+  options: ExamineOptions,
+): Promise<Examination> {
   const { limit, onProgress, signal } = options;
   const listed = await Promise.all(members.map(async (member) => ({ member, folder: await list(member) })));
   const totalBytes = bytesOf(

@@ -3,7 +3,7 @@ import { plain } from '@vivarium/base';
 import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import { type Effect, type Problem, type ProblemKind, setAsideIn } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
-import { type Examined, type MemberData, shownPath } from './examine.ts';
+import { type Examination, type MemberData, shownPath } from './examine.ts';
 import { say } from './say.ts';
 import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
@@ -70,7 +70,7 @@ export function worstFirst<T extends { readonly effect: Effect }>(all: readonly 
   return all.toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
 }
 
-export function findingsOf(examined: Examined): Found[] {
+export function findingsOf(examined: Examination): Found[] {
   return worstFirst(
     examined.copies.flatMap((copy) => [
       ...worstFirst(copy.start.problems)
@@ -190,7 +190,7 @@ function ofTails(copy: MemberData): Found[] {
   });
 }
 
-function ofTree(copy: MemberData, { reference, limit }: Examined): Found[] {
+function ofTree(copy: MemberData, { reference, limit }: Examination): Found[] {
   const { name, member, chain, tree, comparison } = copy;
   if (tree === null) return [];
   const file = shownPath(member, chain?.links.at(-1)?.log.path ?? chain?.snapshot?.path ?? '');

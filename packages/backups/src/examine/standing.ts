@@ -7,7 +7,7 @@ import {
   type TailScan,
 } from '@vivarium/host';
 import { OpCode } from '@vivarium/jute';
-import type { Examined, MemberData } from './examine.ts';
+import type { Examination, MemberData } from './examine.ts';
 
 export const stopsOf = ({ start }: MemberData): Problem[] =>
   start.problems.filter(({ effect }) => effect === 'stops');
@@ -56,7 +56,7 @@ export function mayHaveMore({ lastZxid, problems }: ApacheStart, zxid: number): 
 }
 
 /** Returns the copies whose tree differs from the others, as far as a majority or the digests in the logs show it. */
-export function outliersOf({ copies, reference }: Examined): MemberData[] {
+export function outliersOf({ copies, reference }: Examination): MemberData[] {
   const differing = copies.filter(({ comparison }) => comparison?.isSame === false);
   if (reference === null || differing.length === 0) return [];
   const agreeing = copies.filter((copy) => copy === reference || copy.comparison?.isSame === true);
@@ -100,7 +100,7 @@ function hasLogged({ scan }: MemberData, zxid: number): boolean {
 }
 
 /** Returns the copies that can be started as they are. */
-export function fitCopies(examined: Examined): MemberData[] {
+export function fitCopies(examined: Examination): MemberData[] {
   const outliers = outliersOf(examined);
   return examined.copies.filter(
     (copy) => copy.start.starts && !isLossy(copy) && !isHeavy(copy) && !outliers.includes(copy),

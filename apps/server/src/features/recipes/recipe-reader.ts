@@ -18,7 +18,7 @@ const SAMPLED = 8;
 const CHILDREN_MAX = 100_000;
 
 /** A znode with the names of its children, from one read. */
-interface Examined {
+interface NodeWithChildren {
   /** Sorted names of the children. */
   readonly names: readonly string[];
   readonly stat: Stat;
@@ -36,7 +36,7 @@ export async function examine(
   tree: TreeReader,
   path: string,
   childrenMax = CHILDREN_MAX,
-): Promise<Examined | null> {
+): Promise<NodeWithChildren | null> {
   const read = orNull(await tree.children(path));
   const stat = read?.stat ?? orNull(await tree.stat(path));
   if (stat === null) return null;
@@ -84,7 +84,7 @@ export class RecipeReader {
     tree: TreeReader,
     kind: RecipeKind,
     node: NodeFacts,
-    { names, stat }: Examined,
+    { names, stat }: NodeWithChildren,
     memory: RecipeMemory,
   ): Promise<RecipeView['facts']> {
     const { path } = node;

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import {
   countOf,
-  type Examined,
+  type Examination,
   type FileTexts,
   fitCopies,
   forkOf,
@@ -72,7 +72,7 @@ const hasHoarded = (copy: MemberData): boolean => isHeavy(copy) || stopsOf(copy)
 const namesOf = (copies: readonly MemberData[]): string[] => copies.map(({ name }) => name);
 
 /** Judges which copies should stay and which should go. */
-export function adviceOf(examined: Examined, commandOf: RepairCommand): FilesAdvice {
+export function adviceOf(examined: Examination, commandOf: RepairCommand): FilesAdvice {
   const { copies } = examined;
   const fit = fitCopies(examined);
   const outliers = outliersOf(examined);
@@ -127,7 +127,7 @@ function referenceTo(procedure: Procedure): AdviceStep {
   return { text: sayCommon((t) => t.report.procedure(procedure)), command: null, procedure };
 }
 
-function forksIn({ copies, reference }: Examined): AdviceStep[] {
+function forksIn({ copies, reference }: Examination): AdviceStep[] {
   return copies.flatMap((copy) => {
     const zxid = forkOf(copy, reference);
     return zxid === null ? [] : note((t) => t.forked(copy.name, zxid));

@@ -2,7 +2,7 @@ import { lstatSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import {
-  type Examined,
+  type Examination,
   examine,
   isInOpened,
   type MemberData,
@@ -33,7 +33,7 @@ export interface FilesCheckOptions extends OpenedFiles {
 export class FilesCheck {
   readonly #opened: OpenedFiles;
   readonly #stop = new AbortController();
-  readonly #done: Promise<{ examined: Examined; verdict: FilesVerdict; atMs: number }>;
+  readonly #done: Promise<{ examined: Examination; verdict: FilesVerdict; atMs: number }>;
   #view: FilesView = { progress: { readBytes: 0, totalBytes: 0 }, verdict: null, failure: null };
   /** Plans and repairs run one at a time, because each holds a tree in memory. */
   #tail: Promise<unknown> = Promise.resolve();

@@ -1,7 +1,7 @@
 import {
   checksOf,
   copyView,
-  type Examined,
+  type Examination,
   type Found,
   findingsOf,
   fitCopies,
@@ -15,7 +15,7 @@ import {
 import type { FilesVerdict } from '@vivarium/contract';
 import { adviceOf } from './advice.ts';
 
-export function verdictOf(examined: Examined, commandOf: RepairCommand): FilesVerdict {
+export function verdictOf(examined: Examination, commandOf: RepairCommand): FilesVerdict {
   const { copies } = examined;
   const found = findingsOf(examined);
   const newest = newestOf(copies, fitCopies(examined));
