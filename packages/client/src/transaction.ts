@@ -25,9 +25,9 @@ import { MultiError, type ZooKeeperError } from './zookeeper-error.ts';
 const ANY_VERSION = -1;
 
 /** The version that a node must have, alone or as an option. Default: any version. */
-type Expected = { readonly version?: number } | number;
+type ExpectedVersion = { readonly version?: number } | number;
 
-function versionIn(form: string, expected: Expected, stray: readonly unknown[]): number {
+function versionIn(form: string, expected: ExpectedVersion, stray: readonly unknown[]): number {
   const { version = ANY_VERSION } = readOptions(form, ['version'], expected, stray);
   return version;
 }
@@ -60,13 +60,13 @@ export class Transaction {
   }
 
   /** Unlike `ZooKeeper.delete`, accepts "/" with a chroot and deletes the chroot node, as Apache's Java client does. */
-  delete(path: string, expected: Expected = {}, ...stray: []): this {
+  delete(path: string, expected: ExpectedVersion = {}, ...stray: []): this {
     const version = versionIn('multi().delete(path, options)', expected, stray);
     const server = this.server(path);
     return this.add(path, { op: OpCode.delete, path: server, body: { path: server, version } });
   }
 
-  setData(path: string, data: NodeData, expected: Expected = {}, ...stray: []): this {
+  setData(path: string, data: NodeData, expected: ExpectedVersion = {}, ...stray: []): this {
     const version = versionIn('multi().setData(path, data, options)', expected, stray);
     const server = this.server(path);
     const body = { path: server, data: toBytes(data), version };
@@ -77,7 +77,7 @@ export class Transaction {
    * Fails the transaction with BADVERSION unless the node has this version. Version -1 only checks that the node
    * exists, and fails with NONODE if it does not.
    */
-  check(path: string, expected: Expected = {}, ...stray: []): this {
+  check(path: string, expected: ExpectedVersion = {}, ...stray: []): this {
     const version = versionIn('multi().check(path, options)', expected, stray);
     const server = this.server(path);
     return this.add(path, { op: OpCode.check, path: server, body: { path: server, version } });

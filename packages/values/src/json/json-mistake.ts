@@ -1,13 +1,13 @@
 import { isJson } from './json-layout.ts';
 import { JsonTokens } from './json-tokens.ts';
 
-type Expected = 'value' | 'key' | 'colon' | 'next';
+type ExpectedToken = 'value' | 'key' | 'colon' | 'next';
 
 /** Returns the offset of the first token that breaks JSON; null for valid text. `JSON.parse` does not always say it. */
 export function jsonMistake(text: string): number | null {
   if (isJson(text)) return null;
   const tokens = new JsonTokens(text);
-  let expected: Expected | null = 'value';
+  let expected: ExpectedToken | null = 'value';
   for (let at = 0; at < tokens.count; at += 1) {
     expected = after(tokens, at, expected);
     if (expected === null) return tokens.starts[at] as number;
@@ -16,7 +16,7 @@ export function jsonMistake(text: string): number | null {
 }
 
 /** Returns what must follow a token; null if the token is not the one expected. */
-function after(tokens: JsonTokens, at: number, expected: Expected): Expected | null {
+function after(tokens: JsonTokens, at: number, expected: ExpectedToken): ExpectedToken | null {
   const token = tokens.token(at);
   const [isOpen, isInArray] = [(tokens.depths[at - 1] ?? 0) > 0, tokens.inArray[at - 1]];
   if (token === ']' || token === '}') {

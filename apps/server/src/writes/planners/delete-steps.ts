@@ -1,7 +1,7 @@
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
 import { isOpenAcl } from '../acl/acl-rules.ts';
 import type { Planning } from '../plans/plan-draft.ts';
-import type { Expected } from '../plans/step.ts';
+import type { ExpectedStat } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
 import { judgeDeletes, type NodeToDelete } from './delete-warnings.ts';
 
@@ -15,7 +15,7 @@ export async function planDeletes(
   { job, tools, draft }: Planning,
   checks: StepChecks,
   groups: readonly (readonly NodeToDelete[])[],
-  expectedOf: (stat: Stat) => Expected,
+  expectedOf: (stat: Stat) => ExpectedStat,
 ): Promise<void> {
   const all = groups.flat();
   const { aclOf, warnings, lost } = await judgeDeletes(job, tools, checks, all, {

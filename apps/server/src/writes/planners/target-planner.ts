@@ -8,7 +8,7 @@ import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { Live, LiveNode } from '../plans/live-node.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
-import { base64, contentOf, type Expected, type LeftOut } from '../plans/step.ts';
+import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { hasSameData, hasSameKind, missingParent, type WantedNode } from '../plans/wanted-node.ts';
@@ -46,7 +46,7 @@ interface Parent {
   /** The ACL that children are compared with: that of the nearest ancestor that is not wider than its own parent. */
   readonly bound: readonly AclView[] | null;
   /** Set if the znode exists, and the plan leaves its ACL alone. */
-  readonly expects?: Expected;
+  readonly expects?: ExpectedStat;
   /** If the plan changes its ACL: the old and the new one. */
   readonly possibleAcls?: readonly (readonly AclView[] | null)[];
 }

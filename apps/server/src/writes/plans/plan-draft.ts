@@ -2,7 +2,7 @@ import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract'
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { limitHeapGrowth } from './heap-growth.ts';
-import type { Expected, LeftOut, Step } from './step.ts';
+import type { ExpectedStat, LeftOut, Step } from './step.ts';
 import { type Replaced, UndoSize } from './undo-size.ts';
 
 /** Number of znodes from which the garbage of a job is worth more frequent collections. */
@@ -54,7 +54,7 @@ export class PlanDraft {
   }
 
   /** Counts a znode that needs no write, and makes the job check that it is still as expected. */
-  addSame(path: string, expects: Expected): void {
+  addSame(path: string, expects: ExpectedStat): void {
     this.#unstored.push({ op: 'change', path, expects, isCheck: true });
     this.#checks += 1;
     this.report.add('same');

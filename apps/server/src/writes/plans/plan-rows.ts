@@ -10,7 +10,7 @@ import type { Hides } from '../../tree/masked-tree.ts';
 import { withoutSecrets } from '../acl/acl-rules.ts';
 import { showNew, showOld, wholeOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
-import type { Expected, Step } from './step.ts';
+import type { ExpectedStat, Step } from './step.ts';
 import { rowOf } from './ticked-plan.ts';
 
 /** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
@@ -101,6 +101,6 @@ function factsOf(step: Step, hides: Hides, hidesSource: Hides): Partial<PlanRow>
   }
 }
 
-function shown({ czxid = -1, version }: Expected): NonNullable<PlanRow['expects']> {
+function shown({ czxid = -1, version }: ExpectedStat): NonNullable<PlanRow['expects']> {
   return { czxid: czxid < 0 ? null : hex64(BigInt(czxid)), version: version ?? null };
 }

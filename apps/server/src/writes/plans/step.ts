@@ -3,7 +3,7 @@ import type { Stat } from '@vivarium/jute';
 import type { UnheardCreate } from '../undo/inverse.ts';
 
 /** The fields of a stat that must still have these values when a step is carried out. */
-export type Expected = {
+export type ExpectedStat = {
   readonly [Field in
     | 'czxid'
     | 'version'
@@ -36,7 +36,7 @@ export interface CreateStep extends StepBase, Parenthood {
   readonly kind: CreateKind;
   readonly ttlMs: number | null;
   /** The expected state of an existing parent, whose ACL decided the new znode's ACL and warnings. */
-  readonly parent?: Expected | undefined;
+  readonly parent?: ExpectedStat | undefined;
   /** For a copy: the path of the original, whose mask also covers `data`. */
   readonly from?: string | undefined;
   /** For the undo of a delete that may not have been applied: the czxid of the znode that it was sent for. */
@@ -59,7 +59,7 @@ export interface OldValue {
 /** Sets the data, the ACL or both of an existing znode. */
 export interface ChangeStep extends StepBase, Parenthood {
   readonly op: 'change';
-  readonly expects: Expected;
+  readonly expects: ExpectedStat;
   readonly data?: { readonly before: OldValue | null; readonly after: string | null };
   readonly acl?: { readonly before: readonly AclView[] | null; readonly after: readonly AclView[] };
   /** For a replace: the differences that its preview shows. */
@@ -76,7 +76,7 @@ export interface ChangeStep extends StepBase, Parenthood {
 
 export interface DeleteStep extends StepBase {
   readonly op: 'delete';
-  readonly expects: Expected;
+  readonly expects: ExpectedStat;
   /** Size of the value when the plan was made, if it is known. It only decides how the job groups its requests. */
   readonly bytes?: number | undefined;
   /** Set unless the znode counts as persistent. `owner` is the alias of an ephemeral node's session. */
@@ -121,12 +121,12 @@ export function isCheck(step: Step): boolean {
 }
 
 /** Returns what identifies a znode with its data and its ACL. */
-export function contentOf({ czxid, version, aversion }: Stat): Expected {
+export function contentOf({ czxid, version, aversion }: Stat): ExpectedStat {
   return { czxid, version, aversion };
 }
 
 /** Returns what also changes if a child is created or deleted. */
-export function everythingOf(stat: Stat): Expected {
+export function everythingOf(stat: Stat): ExpectedStat {
   const { pzxid, cversion, numChildren } = stat;
   return { pzxid, cversion, numChildren, ...contentOf(stat) };
 }
@@ -136,15 +136,15 @@ export function withoutChildren({
   cversion: _c,
   numChildren: _n,
   ...content
-}: Expected): Expected {
+}: ExpectedStat): ExpectedStat {
   return content;
 }
 
 /** Returns the code that says how a znode differs from what is expected; null if it does not. */
-export function mismatch(expects: Expected, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
+export function mismatch(expects: ExpectedStat, now: Stat): 'RECREATED' | 'NOTEMPTY' | 'BADVERSION' | null {
   if (now.czxid !== (expects.czxid ?? now.czxid)) return 'RECREATED';
   if (now.numChildren > (expects.numChildren ?? now.numChildren)) return 'NOTEMPTY';
-  let field: keyof Expected;
+  let field: keyof ExpectedStat;
   for (field in expects) if (now[field] !== expects[field]) return 'BADVERSION';
   return null;
 }

@@ -9,7 +9,7 @@ import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { cheapStat } from '../plans/live-node.ts';
-import { type Expected, mismatch } from '../plans/step.ts';
+import { type ExpectedStat, mismatch } from '../plans/step.ts';
 import type { Inverse } from '../undo/inverse.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
@@ -23,7 +23,7 @@ export const WRITES_AT_ONCE = 64;
 /** A write of a job. If its reply is lost, `checkOutcome` checks whether the write was applied. */
 export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 'madePath'> {
   /** The expected state of the znode, beyond the version that the server checks. */
-  readonly expects?: Expected;
+  readonly expects?: ExpectedStat;
   /** Size of the znode's value before the write. */
   readonly oldBytes?: number;
   /** Size of its request. */

@@ -14,7 +14,7 @@ import {
   bytesOf,
   type ChangeStep,
   type CreateStep,
-  type Expected,
+  type ExpectedStat,
   type WriteStep,
 } from '../plans/step.ts';
 import {
@@ -212,7 +212,7 @@ async function ifHolds(
   client: ZooKeeper,
   path: string,
   data: Uint8Array | null,
-  { czxid, version }: Expected,
+  { czxid, version }: ExpectedStat,
 ): Promise<{ readonly value: Stat } | null> {
   const read = await dataOrStat(
     clientTree(() => client),
