@@ -43,12 +43,12 @@ function globalSessions(member: MemberPort): string {
   return `Global Sessions(${sessions.length}):\n${lines.join('')}`;
 }
 
-interface Expiring {
+interface ExpiryEntry {
   readonly expiresMs: number;
   readonly text: string;
 }
 
-function connectionExpiries(member: MemberPort, now: Clocks): Expiring[] {
+function connectionExpiries(member: MemberPort, now: Clocks): ExpiryEntry[] {
   return member.connectionViews().map((connection) => {
     const { session, address, port } = connection;
     const sinceMs =
@@ -65,7 +65,7 @@ function connectionExpiries(member: MemberPort, now: Clocks): Expiring[] {
  * Groups `members` (sessions or connections) into buckets by expiry time. Formats the heading
  * `Sets (<number of buckets>)/(<number of entries>):`, then each bucket with its date.
  */
-function buckets(members: readonly Expiring[], now: Clocks): string {
+function buckets(members: readonly ExpiryEntry[], now: Clocks): string {
   const byTime = new Map<number, string[]>();
   for (const { expiresMs, text } of members) {
     const bucket = byTime.get(expiresMs) ?? [];
