@@ -100,11 +100,11 @@ export function useFaultText(): (fault: Fault) => FaultText {
 }
 
 /** Why something failed, as English text (`cause`) and in translatable form (`reason`); null if nothing failed. */
-export interface Explained {
+export interface FailureDetails {
   readonly cause: string | null;
   readonly reason: Reason | null;
 }
-export type Explain = (why: Explained) => string;
+export type Explain = (why: FailureDetails) => string;
 
 /** Returns a function that translates a failure reason, falling back to the server's English text. */
 export function useExplain(): Explain {
