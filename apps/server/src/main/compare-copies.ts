@@ -4,11 +4,11 @@ import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { parentOf, shellWord } from '@vivarium/jute';
 import {
-  type Fates,
   fatesBetween,
   fatesOf,
   type Outcome,
   outcomeOf,
+  type ZnodesByOutcome,
 } from '../backups/compare/missing-writes.ts';
 import { readCopy } from '../backups/compare/read-copy.ts';
 import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
@@ -100,7 +100,10 @@ function listed(label: string, paths: readonly string[], most = paths.length): s
   return [...paths.slice(0, most), ...more].map((path) => `  ${label.padEnd(10)} ${path}`);
 }
 
-function verdictOf(target: string, { changed, missing, different, undeleted, unreadable }: Fates): string {
+function verdictOf(
+  target: string,
+  { changed, missing, different, undeleted, unreadable }: ZnodesByOutcome,
+): string {
   const lost = missing.length + different.length;
   if (lost > 0) return `${target} lacks writes to ${many(lost, 'znode')}`;
   if (undeleted.length > 0) return `${target} may lack ${many(undeleted.length, 'delete')}`;
@@ -110,7 +113,7 @@ function verdictOf(target: string, { changed, missing, different, undeleted, unr
     : 'nothing is missing';
 }
 
-function linesOf(source: string, target: string, fates: Fates, isDamaged: boolean): string[] {
+function linesOf(source: string, target: string, fates: ZnodesByOutcome, isDamaged: boolean): string[] {
   const { same, changed, missing, different, undeleted, unreadable } = fates;
   const restore = `vivarium restore ${shellWord(source)}${isDamaged ? ' --accept-loss' : ''} --subtree PATH --connect …`;
   return [

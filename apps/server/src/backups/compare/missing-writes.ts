@@ -18,7 +18,7 @@ import {
  *   may have done that, but two trees cannot prove it: unrelated writes make a lost one look the same.
  * - `undeleted`: it is served and older than the copy, which lacks it and has counted deletes there.
  */
-export type Fates = Record<
+export type ZnodesByOutcome = Record<
   'same' | 'changed' | 'missing' | 'different' | 'undeleted' | 'unreadable',
   string[]
 >;
@@ -30,7 +30,7 @@ type Stored = ReadonlyMap<string, StoredZnode>;
 
 /** A stored znode against the one that is served at its path. */
 interface Match {
-  readonly fate: keyof Fates;
+  readonly fate: keyof ZnodesByOutcome;
   /** Whether that very znode has ceased to exist, even if another one has its path. */
   readonly isGone: boolean;
   /** Number of its children that were deleted after the copy. */
@@ -40,7 +40,7 @@ interface Match {
 const OF_SERVER = /^\/zookeeper(\/|$)/;
 
 /** Finds the writes of a copy that a serving tree lacks. `isExact` says that no client has written since. */
-export async function fatesOf(stored: Stored, served: TreeReader, isExact = false): Promise<Fates> {
+export async function fatesOf(stored: Stored, served: TreeReader, isExact = false): Promise<ZnodesByOutcome> {
   const paths = [...stored.keys()].filter((path) => !OF_SERVER.test(path)).sort();
   const matches = new Map<string, Match>();
   const visit = async (path: string) => {
@@ -63,7 +63,14 @@ export async function fatesOf(stored: Stored, served: TreeReader, isExact = fals
     stored,
     served,
   );
-  const fates: Fates = { same: [], changed: [], missing: [], different: [], undeleted, unreadable: [] };
+  const fates: ZnodesByOutcome = {
+    same: [],
+    changed: [],
+    missing: [],
+    different: [],
+    undeleted,
+    unreadable: [],
+  };
   const deleted = new Set<string>();
   for (const path of paths) {
     const { fate, isGone } = matches.get(path) as Match;
@@ -76,8 +83,15 @@ export async function fatesOf(stored: Stored, served: TreeReader, isExact = fals
 }
 
 /** Finds the writes of a copy that another stored tree lacks. No client writes to either, so nothing is `changed`. */
-export function fatesBetween(stored: Stored, other: Stored): Fates {
-  const fates: Fates = { same: [], changed: [], missing: [], different: [], undeleted: [], unreadable: [] };
+export function fatesBetween(stored: Stored, other: Stored): ZnodesByOutcome {
+  const fates: ZnodesByOutcome = {
+    same: [],
+    changed: [],
+    missing: [],
+    different: [],
+    undeleted: [],
+    unreadable: [],
+  };
   for (const path of [...new Set([...stored.keys(), ...other.keys()])].sort()) {
     const [own, found] = [stored.get(path), other.get(path)];
     if (OF_SERVER.test(path) || (own ?? found)?.isEphemeral) continue;
@@ -88,7 +102,7 @@ export function fatesBetween(stored: Stored, other: Stored): Fates {
   return fates;
 }
 
-export function outcomeOf({ changed, missing, different, undeleted, unreadable }: Fates): Outcome {
+export function outcomeOf({ changed, missing, different, undeleted, unreadable }: ZnodesByOutcome): Outcome {
   if ([missing, different, undeleted, unreadable].some(({ length }) => length > 0)) return 'incomplete';
   return changed.length > 0 ? 'unproven' : 'complete';
 }
