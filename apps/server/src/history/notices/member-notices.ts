@@ -16,7 +16,7 @@ import type { Hub } from '../../stream/hub.ts';
 import {
   type DatedNotice,
   endOf,
-  type Fault,
+  type FaultNotice,
   hasCaughtUp,
   isRemoved,
   keyOfFault,
@@ -31,7 +31,7 @@ const SHORT_MS = 1_000;
 /** An outage counts as over only after this long without a failure, ms. An overloaded member answers intermittently. */
 const STEADY_MS = 3_000;
 
-const leastMsOf = ({ what }: Fault): number => (what === 'memberBehind' ? LATE_MS : SHORT_MS);
+const leastMsOf = ({ what }: FaultNotice): number => (what === 'memberBehind' ? LATE_MS : SHORT_MS);
 
 /** Callback for a member event. `failover` identifies the recorded election that belongs to it, if any. */
 export type MemberListener = (facts: NoticeFacts, atMs: number, failover: number | null) => void;
@@ -43,7 +43,7 @@ export class MemberNotices {
   /** Members that have answered at least once. The others count as starting, not as down. */
   readonly #seen = new Set<string>();
   /** The latest failure of all that is down. A process that ends may reset a connection before it refuses the next. */
-  readonly #failures = new Map<string, Fault>();
+  readonly #failures = new Map<string, FaultNotice>();
   /** Start of the state in which each fault of a member was last seen. */
   readonly #sinceMs = new Map<string, number>();
   /** The reported faults that wait only for their member, or the ensemble, to recover. */
@@ -64,7 +64,7 @@ export class MemberNotices {
   #otherTreeMs: number | undefined;
   /** Start of the latest time without sight that was reported. */
   #unobservedMs: number | undefined;
-  readonly #outages = new LifeCycle<Fault>(({ value, phase, sinceMs }) => ({
+  readonly #outages = new LifeCycle<FaultNotice>(({ value, phase, sinceMs }) => ({
     forMs: leastMsOf(value),
     calmMs: phase === 'firing' ? STEADY_MS : 0,
     datedMs: this.#sinceMs.get(keyOfFault(value)) ?? sinceMs,
@@ -194,7 +194,7 @@ export class MemberNotices {
   }
 
   /** Whether a fault was reported in other words. Witnesses may show only later what a silence meant. */
-  #corrects(key: string, { condition }: Fault & { readonly what: 'memberDown' }): boolean {
+  #corrects(key: string, { condition }: FaultNotice & { readonly what: 'memberDown' }): boolean {
     const told = this.#failures.get(key);
     if (told?.what !== 'memberDown' || !this.#isFiring(key)) return false;
     if (told.condition === undefined || condition === undefined || condition.reason === 'noWitness')
@@ -216,7 +216,7 @@ export class MemberNotices {
   }
 
   /** Records a failure or a recovery, and judges it again when it may have lasted. */
-  #note(key: string, failure: Fault | null, atMs: number): void {
+  #note(key: string, failure: FaultNotice | null, atMs: number): void {
     const hasChanged = this.#failures.has(key) !== (failure !== null);
     if (hasChanged) this.#judge(atMs);
     if (failure === null) this.#failures.delete(key);
@@ -241,7 +241,7 @@ export class MemberNotices {
     for (const outage of this.#outages.settle(nowMs)) this.#ended(outage);
   }
 
-  #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: ProblemState<Fault>): void {
+  #ended({ value: fault, phase, sinceMs, readingSinceMs: endMs }: ProblemState<FaultNotice>): void {
     if (phase !== 'firing') return;
     const open = {
       fault,

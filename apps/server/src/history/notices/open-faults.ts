@@ -9,11 +9,11 @@ import {
 } from '@vivarium/timeline';
 
 /** An event that a later one must end. */
-export type Fault = Extract<NoticeFacts, { what: 'quorumLost' | 'memberDown' | 'memberBehind' }>;
+export type FaultNotice = Extract<NoticeFacts, { what: 'quorumLost' | 'memberDown' | 'memberBehind' }>;
 
 /** A reported fault that no event has ended yet. */
 export interface OpenFault {
-  readonly fault: Fault;
+  readonly fault: FaultNotice;
   readonly sinceMs: number;
   /** When a member that was down answered again. Its state dates its return from then on. */
   readonly answeredMs?: number;
@@ -26,7 +26,7 @@ export interface DatedNotice {
   readonly atMs: number;
 }
 
-export function keyOfFault({ what, name = '' }: { what: Fault['what']; name?: string }): string {
+export function keyOfFault({ what, name = '' }: { what: FaultNotice['what']; name?: string }): string {
   return `${what} ${name}`;
 }
 
@@ -47,7 +47,7 @@ export function openFaultsOf(events: readonly DatedNotice[]): Map<string, OpenFa
 }
 
 export function keysEndedBy(facts: NoticeFacts): string[] {
-  const keys = (name: string, ...kinds: Fault['what'][]): string[] =>
+  const keys = (name: string, ...kinds: FaultNotice['what'][]): string[] =>
     kinds.map((what) => keyOfFault({ what, name }));
   switch (facts.what) {
     // Earlier releases ended a lost quorum only with its election.

@@ -12,15 +12,15 @@ import { useSize } from '../../shared/ui/use-size.ts';
 import { here } from '../../shared/wire/address.ts';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
-import { type Fault, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
+import { type OutagePeriod, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
 import { TimelineStrip } from './timeline-strip.tsx';
 
 /** Padding on each side of the clickable area of an outage, px. Outages are often too narrow to tap without it. */
 const FAULT_MORE_PX = 9;
 
 /** Returns all recorded periods in which writes were unavailable, including an ongoing one. */
-function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | null): Fault[] {
-  const faults: Fault[] = [];
+function faultsOf(failovers: EnsembleView['failovers'], gapSinceMs: number | null): OutagePeriod[] {
+  const faults: OutagePeriod[] = [];
   for (const { id, gapSinceMs, gapMs, gapBoundsMs: bounds } of failovers) {
     const knownMs = bounds !== undefined && isVague(bounds) ? bounds.min : gapMs;
     if (gapSinceMs !== null && knownMs !== null)

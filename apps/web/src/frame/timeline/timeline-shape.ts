@@ -12,7 +12,7 @@ export interface EpochSpan {
 }
 
 /** A period in which writes were unavailable; `toMs` is null while it lasts. */
-export interface Fault {
+export interface OutagePeriod {
   /** Id of the recorded failover; null until one is recorded. */
   readonly id?: number | null;
   readonly fromMs: number;
@@ -51,7 +51,7 @@ const LEAST_PEAK = 12;
  */
 export function timelineShape(
   buckets: readonly TxnBucket[],
-  faults: readonly Fault[] = [],
+  faults: readonly OutagePeriod[] = [],
   seenPx = Number.POSITIVE_INFINITY,
 ): TimelineShape {
   const peak = buckets.reduce((most, bucket) => Math.max(most, bucket.txns ?? 0), 0);
@@ -130,7 +130,7 @@ interface Gap {
 }
 
 /** Returns the px range of the bars that an outage overlaps, at least two bars wide so that it is visible. */
-function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: Fault): Gap | null {
+function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: OutagePeriod): Gap | null {
   const first = buckets.findIndex((bucket) => bucket.atMs >= fromMs);
   if (first < 0 || (toMs !== null && toMs < (buckets[0]?.atMs ?? 0) - (buckets[0]?.spanMs ?? 0))) return null;
   const after = toMs === null ? -1 : buckets.findIndex((bucket) => bucket.atMs > toMs);
