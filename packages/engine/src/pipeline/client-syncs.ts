@@ -1,10 +1,13 @@
-import { Fifo } from '../ports/fifo.ts';
+import { RingQueue } from '../ports/ring-queue.ts';
 import type { Connection } from '../session/connection.ts';
 import type { WaitingSync } from '../session/request.ts';
 
 /** Queue of client `sync` requests that wait for the leader's confirmation. The leader confirms them in order. */
 export class ClientSyncs {
-  private readonly queue = new Fifo<{ readonly connection: Connection; readonly waiting: WaitingSync }>();
+  private readonly queue = new RingQueue<{
+    readonly connection: Connection;
+    readonly waiting: WaitingSync;
+  }>();
 
   add(connection: Connection, waiting: WaitingSync): void {
     this.queue.push({ connection, waiting });

@@ -1,5 +1,5 @@
 import { type Acl, type ByteReader, ByteWriter, decodeText, parentOf, type Zxid } from '@vivarium/jute';
-import { Fifo } from '../ports/fifo.ts';
+import { RingQueue } from '../ports/ring-queue.ts';
 import { type DataTree, NO_NODE } from '../tree/data-tree.ts';
 import { ownerKind } from '../tree/owner-index.ts';
 import { isChildOf } from '../tree/path.ts';
@@ -35,7 +35,7 @@ interface CreatedEphemeral {
 export class PendingChanges {
   private readonly tree: DataTree;
   private states = new PathStates();
-  private readonly ephemerals = new Fifo<CreatedEphemeral>();
+  private readonly ephemerals = new RingQueue<CreatedEphemeral>();
   private readonly encoded = new ByteWriter();
   /** The first `undoCount` entries undo the transaction that is being prepared. */
   private readonly undo: Undo[] = [];

@@ -12,11 +12,11 @@ import {
 } from '@vivarium/jute';
 import { endRecord, startRecord } from '../log/txn-record.ts';
 import { entryBytesMax } from '../ports/config.ts';
-import { Fifo } from '../ports/fifo.ts';
 import type { Instant } from '../ports/input.ts';
 import type { LoggedEntry } from '../ports/logged-entry.ts';
 import type { Outbox } from '../ports/outbox.ts';
 import type { ForwardedRequest } from '../ports/replica.ts';
+import { RingQueue } from '../ports/ring-queue.ts';
 import type { Connection } from '../session/connection.ts';
 import { firstWrite, isAnswerable, type Proposal, sessionOf, type Waiting } from '../session/request.ts';
 import { Session } from '../session/session.ts';
@@ -60,7 +60,7 @@ export class Pipeline {
   /** Null for a standalone member. */
   ensemble: Ensemble | null = null;
   private readonly owner: PipelineOwner;
-  private readonly proposals = new Fifo<Proposal>();
+  private readonly proposals = new RingQueue<Proposal>();
   private readonly entries = new EntryCopies();
   private readonly waitingReader = new ByteReader();
   private readonly events: EventDelivery;

@@ -1,6 +1,6 @@
 import type { Zxid } from '@vivarium/jute';
-import { Fifo } from '../ports/fifo.ts';
 import type { ClientOrigin, ConnectionId, Instant } from '../ports/input.ts';
+import { RingQueue } from '../ports/ring-queue.ts';
 import type { SaslLogin } from '../ports/sasl.ts';
 import type { ConnectionView } from '../ports/view.ts';
 import type { AuthId } from '../tree/acl.ts';
@@ -25,7 +25,7 @@ export class Connection {
   readonly establishedWallMs: number;
   readonly frames = new FrameBuffer();
   /** Requests without a reply, oldest first. */
-  readonly waiting = new Fifo<Waiting>();
+  readonly waiting = new RingQueue<Waiting>();
   state: ConnectionState = 'fresh';
   session: Session | null = null;
   /** Session timeout from this connection's handshake, ms. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Fifo } from '../../src/ports/fifo.ts';
+import { RingQueue } from '../../src/ports/ring-queue.ts';
 
 type Step = { readonly do: 'push'; readonly count: number } | { readonly do: 'shift' | 'pop' | 'clear' };
 
@@ -14,11 +14,11 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 1, arbitrary: fc.record({ do: fc.constant('clear' as const) }) },
 );
 
-describe('Fifo', () => {
+describe('RingQueue', () => {
   it('behaves like an array', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
-        const fifo = new Fifo<number>();
+        const fifo = new RingQueue<number>();
         let model: number[] = [];
         let next = 0;
         for (const taken of steps) {
@@ -43,7 +43,7 @@ describe('Fifo', () => {
   });
 
   it('keeps working after it has grown beyond its retained capacity', () => {
-    const fifo = new Fifo<number>();
+    const fifo = new RingQueue<number>();
     const items = Array.from({ length: 10_000 }, (_, i) => i);
     for (let round = 0; round < 3; round++) {
       for (const item of items) fifo.push(item);

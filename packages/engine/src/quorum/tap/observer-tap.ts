@@ -8,12 +8,12 @@ import {
 } from '@vivarium/jute';
 import { type EnsembleEventBody, englishReason, type Reason, SECOND_MS } from '@vivarium/timeline';
 import { SnapshotReader } from '../../log/snapshot-reader.ts';
-import { Fifo } from '../../ports/fifo.ts';
 import type { Instant, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import { Outbox } from '../../ports/outbox.ts';
 import type { RecoveredState } from '../../ports/recovered-state.ts';
 import type { ForwardedRequest, Replica } from '../../ports/replica.ts';
+import { RingQueue } from '../../ports/ring-queue.ts';
 import type { Turn } from '../../ports/turn.ts';
 import { DataTree } from '../../tree/data-tree.ts';
 import { PacketLinks, type PacketReceiver } from '../links/packet-links.ts';
@@ -75,7 +75,7 @@ export class ObserverTap implements Replica, PacketReceiver {
   private lastPingMs: number | null = null;
   private longestPingGapMs = 0;
   private at: Instant;
-  private readonly pending = new Fifo<LoggedEntry>();
+  private readonly pending = new RingQueue<LoggedEntry>();
   private tickets: Ticket[] = [];
   private ticket = 0;
   private end: Reason | null = null;

@@ -1,13 +1,13 @@
 import { counterOf, type Zxid } from '@vivarium/jute';
-import { Fifo } from '../../ports/fifo.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
+import { RingQueue } from '../../ports/ring-queue.ts';
 
 /** Most entries to keep. Source: Apache's commitLogCount. */
 const COMMITTED_LOG_MAX = 500;
 
 /** Cache of the latest committed transactions, oldest first. Used to sync learners that were briefly disconnected. */
 export class CommittedLog {
-  private readonly entries = new Fifo<LoggedEntry>();
+  private readonly entries = new RingQueue<LoggedEntry>();
 
   add(zxid: Zxid, entry: Uint8Array): void {
     const last = this.entries.peekLast();

@@ -1,8 +1,8 @@
 import { PacketType, type QuorumPacket, type Zxid } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
-import { Fifo } from '../../ports/fifo.ts';
 import type { Instant, LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
+import { RingQueue } from '../../ports/ring-queue.ts';
 import type { LeadingView, ObserverView } from '../quorum-view.ts';
 import { packet } from './packets.ts';
 import type { RolePorts, SnapshotStream } from './role-ports.ts';
@@ -79,7 +79,7 @@ export class LearnerHandler {
   /** Number of unanswered `sync` requests from this learner's clients. */
   syncs = 0;
   /** Forwarded requests on hold, oldest first. They wait until a `sync` is answered or a leader hand-over ends. */
-  private readonly waiting = new Fifo<QuorumPacket>();
+  private readonly waiting = new RingQueue<QuorumPacket>();
   waitingBytes = 0;
   private readonly ports: RolePorts;
 

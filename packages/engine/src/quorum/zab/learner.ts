@@ -19,10 +19,10 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { because, type Reason } from '@vivarium/timeline';
-import { Fifo } from '../../ports/fifo.ts';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import type { ForwardedRequest, Replica } from '../../ports/replica.ts';
+import { RingQueue } from '../../ports/ring-queue.ts';
 import type { Turn } from '../../ports/turn.ts';
 import type { Membership } from '../membership.ts';
 import { readConfiguration, reconfigurationIn } from '../read-reconfiguration.ts';
@@ -109,8 +109,8 @@ export class Learner {
   private ackEpochBody = -1;
   private snapshot: SnapshotSink | null = null;
   /** Logged proposals that the leader has not committed yet, and zxids that we have not acknowledged yet. */
-  private readonly uncommitted = new Fifo<LoggedEntry>();
-  private readonly unacknowledged = new Fifo<Zxid>();
+  private readonly uncommitted = new RingQueue<LoggedEntry>();
+  private readonly unacknowledged = new RingQueue<Zxid>();
   private readonly forwarded = new ByteWriter();
   private flushedTo = NO_ZXID;
   /** The configuration received in NEWLEADER. It is activated when UPTODATE arrives. */

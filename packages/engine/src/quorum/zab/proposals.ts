@@ -1,6 +1,6 @@
 import type { Zxid } from '@vivarium/jute';
-import { Fifo } from '../../ports/fifo.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
+import { RingQueue } from '../../ports/ring-queue.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 
 interface Outstanding extends LoggedEntry {
@@ -13,7 +13,7 @@ interface Outstanding extends LoggedEntry {
 export class Proposals {
   /** Last, minimum and maximum proposal size in bytes; -1 until the first proposal. */
   readonly bytes = { last: -1, min: -1, max: -1 };
-  private readonly queue = new Fifo<Outstanding>();
+  private readonly queue = new RingQueue<Outstanding>();
   private readonly verifier: QuorumVerifier;
 
   constructor(verifier: QuorumVerifier) {

@@ -7,7 +7,7 @@ const KEPT_SLOTS = 4096;
  * A queue with constant-time `shift`, stored in a ring buffer. The ring is kept when the queue becomes empty (up to
  * `KEPT_SLOTS`), because a busy queue would otherwise allocate a new array many times a second.
  */
-export class Fifo<T> {
+export class RingQueue<T> {
   private ring: (T | undefined)[] | null = null;
   private head = 0;
   private count = 0;
