@@ -36,7 +36,7 @@ export interface SessionPagesDeps {
   readonly wallMs: () => number;
 }
 
-type Figures = Pick<SessionPage, 'counts' | 'clientsByMember' | 'expiring' | 'holders' | 'hosts'>;
+type SessionTotals = Pick<SessionPage, 'counts' | 'clientsByMember' | 'expiring' | 'holders' | 'hosts'>;
 
 const keptMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
 
@@ -163,7 +163,7 @@ export class SessionPages {
 
 /** The figures of a reading's sessions, which are the same for all its pages. */
 const figuresOf = memoized(
-  (sessions: readonly SessionView[], list: SessionList): Figures => ({
+  (sessions: readonly SessionView[], list: SessionList): SessionTotals => ({
     counts: countsOf(list),
     clientsByMember: [...grouped(sessions, ({ member }) => member)].flatMap(([member, all]) =>
       member === null ? [] : { member, count: all.filter(({ own }) => !own).length },

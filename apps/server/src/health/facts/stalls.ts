@@ -28,7 +28,7 @@ export interface Stall {
 }
 
 /** The durations that a member has measured so far. */
-interface Figures {
+interface MemberDurations {
   readonly atMs: number;
   readonly maxMs: number;
   /** Null if the member reports no sum. */
@@ -45,9 +45,9 @@ export const stalls: Collector<readonly Stall[]> = {
   cost: 'none',
   open(_, follow) {
     const [metrics, polled, judged] = [follow(mntr), follow(polls), follow(status)];
-    const earlier = new Map<string, readonly Figures[]>();
+    const earlier = new Map<string, readonly MemberDurations[]>();
     let noticed: readonly Noticed[] = [];
-    const note = (member: MemberView, kind: Stall['kind'], figures: Figures | null): void => {
+    const note = (member: MemberView, kind: Stall['kind'], figures: MemberDurations | null): void => {
       if (figures === null) return;
       const key = `${kind} ${member.address}`;
       const readings = earlier.get(key) ?? [];
@@ -115,8 +115,8 @@ function worstOf(member: MemberView, noticed: readonly Noticed[], nowMs: number)
 }
 
 function stallIn(
-  now: Figures,
-  earlier: readonly Figures[],
+  now: MemberDurations,
+  earlier: readonly MemberDurations[],
 ): Pick<Noticed, 'ms' | 'isEstimate' | 'afterMs'> | null {
   if (now.maxMs < STALL_MS) return null;
   const before = earlier.at(-1);
@@ -145,8 +145,8 @@ function stallIn(
 
 /** Returns what was measured between two readings; null if nothing was. */
 function intervalOf(
-  from: Figures,
-  to: Figures,
+  from: MemberDurations,
+  to: MemberDurations,
 ): Record<'count' | 'tookMs' | 'meanMs' | 'perMs', number> | null {
   if (from.total === null || to.total === null) return null;
   const [count, tookMs] = [to.total.count - from.total.count, to.total.ms - from.total.ms];
@@ -154,7 +154,7 @@ function intervalOf(
   return { count, tookMs, meanMs: tookMs / count, perMs: count / (to.atMs - from.atMs) };
 }
 
-function figuresOf(name: string, metrics: Metrics, atMs: number): Figures | null {
+function figuresOf(name: string, metrics: Metrics, atMs: number): MemberDurations | null {
   const [ms, count] = [summary(metrics, name, 'sum'), summary(metrics, name, 'count')];
   // The Prometheus provider reports no maximum.
   const maxMs = metric(metrics, `max_${name}`);
@@ -164,7 +164,7 @@ function figuresOf(name: string, metrics: Metrics, atMs: number): Figures | null
   return { atMs, maxMs, total: { ms, count }, spanMs };
 }
 
-function latencyOf({ uptimeMs }: MemberView, poll: Poll | undefined): Figures | null {
+function latencyOf({ uptimeMs }: MemberView, poll: Poll | undefined): MemberDurations | null {
   if (!poll?.status) return null;
   return { atMs: poll.atMs, maxMs: poll.status.latencyMs.max, total: null, spanMs: uptimeMs ?? null };
 }
