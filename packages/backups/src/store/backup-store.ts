@@ -14,7 +14,7 @@ import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-back
 import {
   ArchivedError,
   type BackupFolder,
-  type Finding,
+  type CheckMarker,
   ignorePlaceError,
   type Place,
   type Unavailable,
@@ -65,10 +65,10 @@ export interface BackupStore {
   fetch(id: string): Promise<FetchedBackup>;
 }
 
-const isFinding = (name: string): name is Finding =>
+const isFinding = (name: string): name is CheckMarker =>
   /^(damaged|unloadable|archived|unreadable|(loaded|summed|lacks-acls)-\d+)$/.test(name);
 /** Whether a finding is about reading the file, so that a fetch with the right checksum disproves it. */
-const isAboutReading = (name: Finding): boolean => ['damaged', 'archived', 'unreadable'].includes(name);
+const isAboutReading = (name: CheckMarker): boolean => ['damaged', 'archived', 'unreadable'].includes(name);
 
 /** A store that can also be changed. Its methods throw BACKUP_STORE if the place fails. */
 export class ManagedStore implements BackupStore {
@@ -78,7 +78,7 @@ export class ManagedStore implements BackupStore {
   readonly #ensemble: EnsembleMark | null;
   readonly #onRemove: ((id: string) => void)[] = [];
   /** Findings that a full or read-only place did not take. They count instead of the stored ones. */
-  readonly #unsaved = new Map<string, readonly Finding[]>();
+  readonly #unsaved = new Map<string, readonly CheckMarker[]>();
 
   /** @param ensemble null for the backups of all ensembles */
   constructor(
@@ -127,7 +127,7 @@ export class ManagedStore implements BackupStore {
     const { encryption, ensemble, unread } = backup.manifest;
     const stored = await this.#read(entry, backup, signal);
     if (stored instanceof FaultError) return;
-    let found: Finding[];
+    let found: CheckMarker[];
     try {
       if (encryption !== undefined && this.identities.length === 0) {
         const kept = this.#findingsOf(entry).filter(
@@ -208,12 +208,12 @@ export class ManagedStore implements BackupStore {
     }
   }
 
-  #findingsOf({ id, files }: BackupFolder): readonly Finding[] {
+  #findingsOf({ id, files }: BackupFolder): readonly CheckMarker[] {
     return this.#unsaved.get(id) ?? [...files.keys()].filter(isFinding);
   }
 
   /** Replaces the findings of a backup, in memory if the place refuses them. */
-  async #remember({ id, files }: BackupFolder, found: readonly Finding[]): Promise<void> {
+  async #remember({ id, files }: BackupFolder, found: readonly CheckMarker[]): Promise<void> {
     const stored = [...files.keys()].filter(isFinding);
     try {
       for (const name of found) if (!stored.includes(name)) await this.place.mark(id, name, true);

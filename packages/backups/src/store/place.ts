@@ -8,7 +8,7 @@ export const RECORD = 'complete';
 export type Marker =
   | 'pinned'
   | 'accepted'
-  | Finding
+  | CheckMarker
   | typeof RECORD
   | `complete-${string}-${number}`
   // The checksum that a piece should have, and has lost.
@@ -17,7 +17,7 @@ export type Marker =
   | `restored-${number}`;
 
 /** Markers for the result of the last check. `loaded-` and `summed-` have its time in ms, `lacks-acls-` a count. */
-export type Finding =
+export type CheckMarker =
   | 'damaged'
   | 'unloadable'
   | Unavailable
