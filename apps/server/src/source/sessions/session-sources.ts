@@ -204,7 +204,7 @@ export class SessionSources {
   }
 
   /** Returns an index of all watches, for finding the sessions that a change notifies. */
-  async firing(): Promise<Firing> {
+  async firing(): Promise<WatchCoverage> {
     const own = await this.#ownIndex();
     if (own !== null) return own;
     const watches = await this.#askWatches();
@@ -213,7 +213,7 @@ export class SessionSources {
   }
 
   /** Builds the watch index by asking the embedded members directly; null for an external ensemble. */
-  async #ownIndex(): Promise<Firing | null> {
+  async #ownIndex(): Promise<WatchCoverage | null> {
     const own = this.#own;
     if (own === null) return null;
     const index = new WatchIndex();
@@ -265,14 +265,14 @@ function pathsBelow(chroot: string, lists: ReadonlyMap<bigint, readonly string[]
   );
 }
 
-interface Firing {
+interface WatchCoverage {
   readonly index: WatchIndex | null;
   readonly blind: BlindSpot[];
 }
 
 type ToldWatches = readonly Told<ReadonlyMap<bigint, readonly string[]>>[];
 
-function toldIndex({ told }: { readonly told: ToldWatches }, chroot: string): Firing {
+function toldIndex({ told }: { readonly told: ToldWatches }, chroot: string): WatchCoverage {
   if (told.length === 0) return { index: null, blind: [] };
   const index = new WatchIndex();
   for (const [id, paths] of mergeWatches(told)) index.addTold(id, paths, chroot);
