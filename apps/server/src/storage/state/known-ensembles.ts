@@ -6,7 +6,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import { JsonFile } from '../files/json-file.ts';
 import { EMBEDDED_NAME, type EnsembleStorage, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
-import { compareTrees, type Fit, misfitOf, type TreeSight } from './tree-facts.ts';
+import { compareTrees, misfitOf, type TreeMatch, type TreeSight } from './tree-facts.ts';
 import { type TreeFacts, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
@@ -314,7 +314,7 @@ export class KnownEnsembles {
   }
 }
 
-function fitOf({ trees }: Known, tree: TreeSight | null): { fit: Fit; isSameSetUp: boolean } {
+function fitOf({ trees }: Known, tree: TreeSight | null): { fit: TreeMatch; isSameSetUp: boolean } {
   const earlier = trees.find(({ root }) => root === tree?.root) ?? trees[0];
   if (tree === null || earlier === undefined) return { fit: 'unknown', isSameSetUp: false };
   const isSameSetUp = earlier.servers.length > 0 && earlier.servers.join() === tree.servers.join();
@@ -322,12 +322,12 @@ function fitOf({ trees }: Known, tree: TreeSight | null): { fit: Fit; isSameSetU
 }
 
 /** Compares two stored fingerprints. The one with the lower zxid is the earlier one. */
-function fitBetween(a: TreeFacts, b: TreeFacts): Fit {
+function fitBetween(a: TreeFacts, b: TreeFacts): TreeMatch {
   const [earlier, later] = BigInt(a.zxid) <= BigInt(b.zxid) ? [a, b] : [b, a];
   return compareTrees(earlier, { ...later, isSynced: false });
 }
 
-function noteOf(name: string, like: Known, fit: Fit): string {
+function noteOf(name: string, like: Known, fit: TreeMatch): string {
   const why =
     fit === 'other'
       ? `The servers of "${like.name}" now hold a different tree`

@@ -26,7 +26,7 @@ export interface TreeSight extends TreeFacts {
  * - `other`: the tree cannot have developed from the recorded one.
  * - `unknown`: there is no evidence either way.
  */
-export type Fit = 'same' | 'rewound' | 'other' | 'unknown';
+export type TreeMatch = 'same' | 'rewound' | 'other' | 'unknown';
 
 /**
  * Reads the facts that identify the znode tree (see `treeFacts`).
@@ -73,7 +73,7 @@ export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFacts): Promi
 }
 
 /** Checks whether the tree `now` can have developed from the tree `earlier`. */
-export function compareTrees(earlier: TreeFacts, now: TreeSight): Fit {
+export function compareTrees(earlier: TreeFacts, now: TreeSight): TreeMatch {
   const known = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
   const knowsAll = earlier.isComplete && earlier.root === now.root;

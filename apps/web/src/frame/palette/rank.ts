@@ -1,11 +1,11 @@
 /** How well a text matches what was typed, 0 being best. */
-export type Fit = 0 | 1 | 2 | 3;
+export type MatchRank = 0 | 1 | 2 | 3;
 
 /**
  * Rates how well `text` matches `typed`. From best to worst: exact match, prefix, start of a word, same letters in the
  * same order. The ranking is fixed, so the same input always selects the same row.
  */
-export function fitOf(text: string, typed: string): Fit | null {
+export function fitOf(text: string, typed: string): MatchRank | null {
   const hay = text.toLowerCase();
   const needle = typed.trim().toLowerCase();
   if (needle === '' || hay === needle) return 0;
@@ -31,7 +31,7 @@ export function ranked<T extends { readonly id: string; readonly text: string }>
   const order = (id: string) => lately.get(id) ?? recent.length;
   return items
     .map((item, at) => ({ item, at, fit: fitOf(item.text, typed) }))
-    .filter((each): each is { item: T; at: number; fit: Fit } => each.fit !== null)
+    .filter((each): each is { item: T; at: number; fit: MatchRank } => each.fit !== null)
     .sort((a, b) => a.fit - b.fit || order(a.item.id) - order(b.item.id) || a.at - b.at)
     .map(({ item }) => item);
 }
