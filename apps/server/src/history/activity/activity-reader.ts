@@ -23,7 +23,7 @@ import { countFolds, type ZxidMark } from './count-folds.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
 import { withFirstDeletes } from './first-deletes.ts';
 import { firstWrites } from './first-writes.ts';
-import { FoldGroups } from './fold-groups.ts';
+import { FoldCounter } from './fold-groups.ts';
 import { barsOf } from './fold-maker.ts';
 import { droppedUntil, type Gap, gapEntries, gapsOf, recordedFrom } from './gaps.ts';
 import { joinEntries } from './join-entries.ts';
@@ -224,7 +224,7 @@ export class ActivityReader {
 
   /** Returns the writes of a `Fold` (a collapsed run of writes in the activity list), grouped by path and operation. */
   async groups({ from, to, ...query }: FoldQuery): Promise<FoldGroupsView> {
-    const groups = new FoldGroups(this.#filtersOf(query), this.#filterPorts);
+    const groups = new FoldCounter(this.#filtersOf(query), this.#filterPorts);
     await this.#scan(from, to, (rows, base) => groups.addRows(rows, base, Number(from), Number(to)));
     const found = groups.end();
     return {

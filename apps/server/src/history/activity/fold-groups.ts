@@ -29,7 +29,7 @@ interface Tally {
 }
 
 /** Counts the writes of a `Fold` (a collapsed run of ordinary writes) by path and operation. */
-export class FoldGroups {
+export class FoldCounter {
   readonly #filters: Filters;
   readonly #deps: FilterDeps;
   readonly #tallies = new Map<string, Tally>();
