@@ -6,7 +6,7 @@ import { formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
-import type { Followed } from '../../shared/recipes/use-recipe.ts';
+import type { RecipeQueryState } from '../../shared/recipes/use-recipe.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -30,7 +30,7 @@ export interface RecipePaneProps {
   readonly kind: RecipeKind;
   /** Recipe type that the user chose for this path; null to use the detected one. */
   readonly as: RecipeKind | null;
-  readonly followed: Followed;
+  readonly followed: RecipeQueryState;
   readonly onTreat: (as: RecipeKind | null) => void;
   readonly rt: RecipeTranslate;
 }

@@ -8,7 +8,7 @@ import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
 
-export interface Followed {
+export interface RecipeQueryState {
   readonly view: RecipeView | null;
   readonly fault: Fault | null;
   /** The node was deleted while it was displayed; `view` is its last known state. */
@@ -34,7 +34,7 @@ function follow(session: Session, recipe: FollowedRecipe): () => void {
  * Returns the state of the recipe at a path, live or at the past time that the page shows. Subscribes to live updates
  * while the component is mounted.
  */
-export function useRecipe(path: string | null, as: RecipeKind | null): Followed {
+export function useRecipe(path: string | null, as: RecipeKind | null): RecipeQueryState {
   const { session } = useTree();
   const at = usePastMoment()?.at ?? null;
   const query = shownRecipeQuery(path, as, at);
