@@ -12,7 +12,7 @@ export { checksOf } from './examine/checks.ts';
 export { copyView } from './examine/copy-views.ts';
 export type { FileTexts } from './examine/en.ts';
 export { type Examination, examine, type MemberData } from './examine/examine.ts';
-export { type Found, findingsOf, REFUSAL_RULE } from './examine/findings.ts';
+export { type FolderFinding, findingsOf, REFUSAL_RULE } from './examine/findings.ts';
 export { say } from './examine/say.ts';
 export {
   fitCopies,

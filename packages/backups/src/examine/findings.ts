@@ -9,7 +9,7 @@ import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
 
 /** A finding with its text in the two parts of a headline. */
-export interface Found extends Omit<FileFinding, 'text'> {
+export interface FolderFinding extends Omit<FileFinding, 'text'> {
   readonly lead: LocalText;
   readonly rest: LocalText;
   readonly effect: Effect;
@@ -70,7 +70,7 @@ export function worstFirst<T extends { readonly effect: Effect }>(all: readonly 
   return all.toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect));
 }
 
-export function findingsOf(examined: Examination): Found[] {
+export function findingsOf(examined: Examination): FolderFinding[] {
   return worstFirst(
     examined.copies.flatMap((copy) => [
       ...worstFirst(copy.start.problems)
@@ -91,7 +91,7 @@ function fileRow(file: string): Row {
   return { label: say((t) => t.rows.file), value: plain(file), zxid: null };
 }
 
-function ofProblem(copy: MemberData, problem: Problem, limit: number): Found {
+function ofProblem(copy: MemberData, problem: Problem, limit: number): FolderFinding {
   const { kind, effect, byte } = problem;
   const file = shownPath(copy.member, problem.file);
   const rule = RULES[kind] ?? kind;
@@ -142,7 +142,7 @@ type Labels = {
   [Key in keyof FileTexts['rows'] as FileTexts['rows'][Key] extends string ? Key : never]: string;
 };
 
-function ofRefusal(copy: MemberData): Found[] {
+function ofRefusal(copy: MemberData): FolderFinding[] {
   const { name, member, refusal } = copy;
   if (refusal === null) return [];
   const file = shownPath(member, refusal.file);
@@ -167,7 +167,7 @@ function ofRefusal(copy: MemberData): Found[] {
   ];
 }
 
-function ofTails(copy: MemberData): Found[] {
+function ofTails(copy: MemberData): FolderFinding[] {
   const lacked = lackedOf(copy);
   return (copy.scan.tails ?? []).flatMap((tail) => {
     const { records } = setAsideIn(tail);
@@ -190,13 +190,13 @@ function ofTails(copy: MemberData): Found[] {
   });
 }
 
-function ofTree(copy: MemberData, { reference, limit }: Examination): Found[] {
+function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFinding[] {
   const { name, member, chain, tree, comparison } = copy;
   if (tree === null) return [];
   const file = shownPath(member, chain?.links.at(-1)?.log.path ?? chain?.snapshot?.path ?? '');
   const place = { copy: name, file, byte: null, evidence: [fileRow(file)] };
   const found = [...tree.heavy.values()].slice(0, PROBLEMS_MAX).map(
-    (session): Found => ({
+    (session): FolderFinding => ({
       ...place,
       rule: 'heavy-session',
       effect: 'loses',

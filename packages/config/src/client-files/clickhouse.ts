@@ -1,7 +1,7 @@
 import { ConfigError } from '../config-error.ts';
 import {
-  type Found,
   hostAndPort,
+  type ParsedSettings,
   type SkippedSetting,
   skip,
   type WrittenSetting,
@@ -12,7 +12,7 @@ const SUBSTITUTED = ['incl', 'from_env', 'from_zk'];
 const NODE_KEYS = ['host', 'port', 'secure'];
 
 /** Reads ClickHouse's `<zookeeper>`. `siblings` are the elements at its level, itself included. */
-export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElement[]): Found {
+export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElement[]): ParsedSettings {
   const skipped: SkippedSetting[] = [];
   const pass = ({ name, place }: XmlElement, why: SkippedSetting['why']): void =>
     void skipped.push(skip({ key: `<${name}>`, place }, why));

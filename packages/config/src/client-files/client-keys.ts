@@ -1,6 +1,6 @@
 import { withOneRegistry } from './spring.ts';
 import {
-  type Found,
+  type ParsedSettings,
   type SkippedSetting,
   skip,
   splitServers,
@@ -76,10 +76,10 @@ const CONCERNS_FILE = /zookeeper|^zk|\.zk\.|^socksproxy/;
 const CONCERNS_FLAGS = /^zookeeper\.(?:ssl\.(?!quorum)|sasl\.client|client\.|connect$)|^zk|^socksproxy/;
 
 /** Maps settings in the spelling of Apache's client, Kafka, HBase, Hadoop and Solr to one set of keys. */
-export function readClientKeys(written: readonly WrittenSetting[], areFlags = false): Found {
+export function readClientKeys(written: readonly WrittenSetting[], areFlags = false): ParsedSettings {
   const settings = new Map<string, WrittenSetting>();
   const skipped: SkippedSetting[] = [];
-  let unresolved: Pick<Found, 'variableAddress'> = {};
+  let unresolved: Pick<ParsedSettings, 'variableAddress'> = {};
   // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
   const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
   for (const each of withOneRegistry(written)) {

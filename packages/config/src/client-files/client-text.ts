@@ -13,12 +13,12 @@ import {
   requireOneAddress,
   SPRING_YAML,
 } from './spring.ts';
-import { type Found, skip, WHOLE_FILE, type WrittenSetting } from './written-setting.ts';
+import { type ParsedSettings, skip, WHOLE_FILE, type WrittenSetting } from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
 import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
 
 /** The connection settings in one file, variable or pasted text. */
-export interface ClientText extends Found {
+export interface ClientText extends ParsedSettings {
   readonly jaas?: { readonly place: string; readonly sections: JaasSections };
 }
 
@@ -80,9 +80,10 @@ async function readAnyFormat(text: string, source: string, wantsTls: boolean): P
   return profiles.find(connectOf) ?? profiles.find(addressOf) ?? completed;
 }
 
-const connectOf = ({ settings }: Found): string | undefined => new Map(settings).get('connect')?.value;
+const connectOf = ({ settings }: ParsedSettings): string | undefined =>
+  new Map(settings).get('connect')?.value;
 /** A variable counts as an address of its own, because it can name any ensemble. */
-const addressOf = (found: Found): string | undefined => found.variableAddress ?? connectOf(found);
+const addressOf = (found: ParsedSettings): string | undefined => found.variableAddress ?? connectOf(found);
 
 async function parseYaml(text: string, source: string): Promise<unknown[]> {
   const { parseAllDocuments } = await import('yaml');
@@ -135,7 +136,7 @@ function flagsIn(flags: string, place: string): WrittenSetting[] {
   return [...systemProperties(flags)].map(([key, value]) => ({ key, value: value.trim(), place }));
 }
 
-function readLines(whole: string, source: string, wantsTls: boolean): Found {
+function readLines(whole: string, source: string, wantsTls: boolean): ParsedSettings {
   const text = withoutCompose(whole.replace(COMMENT_BLOCK, blank).replace(COMMENT_LINE, ''));
   const lone = text.trim();
   if (lone === '') return { settings: [], skipped: [] };
@@ -192,7 +193,7 @@ function substituted(value: string, known: ReadonlyMap<string, string>): string 
   });
 }
 
-function readElements(top: readonly XmlElement[], source: string): Found {
+function readElements(top: readonly XmlElement[], source: string): ParsedSettings {
   const elements = [...top, ...top.flatMap(({ children }) => children)];
   const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
   if (zookeeper !== undefined) return readClickHouse(zookeeper, elements);

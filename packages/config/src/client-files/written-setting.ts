@@ -46,7 +46,7 @@ export function skippedText({ key, place, why }: SkippedSetting): string {
 }
 
 /** The result of one format's reader. `settings` has the keys of `client-keys.ts`; the last of a key counts. */
-export interface Found {
+export interface ParsedSettings {
   readonly settings: readonly (readonly [key: string, setting: WrittenSetting])[];
   readonly skipped: readonly SkippedSetting[];
   /** An address that is skipped because it contains a variable, as it is written. */

@@ -1,6 +1,6 @@
 import { ConfigError } from '../config-error.ts';
 import { isLoopback } from '../loopback.ts';
-import { type Found, hostAndPort, skip, type WrittenSetting } from './written-setting.ts';
+import { hostAndPort, type ParsedSettings, skip, type WrittenSetting } from './written-setting.ts';
 
 const SERVER_LINE = /^server\.\d+$/i;
 const TELLING_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
@@ -32,7 +32,7 @@ interface ServerLine extends WrittenSetting {
  *
  * @throws ConfigError if a server has no client port
  */
-export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean): Found {
+export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean): ParsedSettings {
   const keys = new Map(written.map((each) => [each.key.toLowerCase(), unquoted(each)]));
   const lines = [...keys.values()]
     .filter(({ key }) => SERVER_LINE.test(key))

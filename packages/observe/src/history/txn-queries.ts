@@ -88,16 +88,16 @@ export async function nodeChanges(
   return { changes, more };
 }
 
-interface Found {
+interface TxnMatch {
   readonly facts: Pick<NodeChange, 'txn' | 'change' | 'version'>;
   readonly data: Uint8Array | null;
   /** New ACL; undefined if it does not change. */
   readonly acl?: readonly Acl[] | null;
 }
 
-function changesIn(txn: TxnEntry, bytes: number, path: string): Found[] {
-  const found: Found[] = [];
-  const add = (change: NodeChange['change'], version: number, rest: Omit<Found, 'facts'>): void => {
+function changesIn(txn: TxnEntry, bytes: number, path: string): TxnMatch[] {
+  const found: TxnMatch[] = [];
+  const add = (change: NodeChange['change'], version: number, rest: Omit<TxnMatch, 'facts'>): void => {
     found.push({ facts: { txn: factsOf(txn, bytes), change, version }, ...rest });
   };
   const { body } = txn;

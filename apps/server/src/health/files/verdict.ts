@@ -2,7 +2,7 @@ import {
   checksOf,
   copyView,
   type Examination,
-  type Found,
+  type FolderFinding,
   findingsOf,
   fitCopies,
   type MemberData,
@@ -41,7 +41,7 @@ export function verdictOf(examined: Examination, commandOf: RepairCommand): File
 
 function headlineOf(
   copies: readonly MemberData[],
-  [worst]: readonly Found[],
+  [worst]: readonly FolderFinding[],
   newest: MemberData | null,
 ): FilesVerdict['headline'] {
   const broken = copies.filter(({ start }) => !start.starts).map(({ name }) => name);

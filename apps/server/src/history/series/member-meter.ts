@@ -3,7 +3,7 @@ import { type MemberView, type MonitorFigures, servesClients, type TimedCount } 
 import { txnsBetween } from '../../source/ensemble/txns/txns-between.ts';
 import type { SampleValues, SeriesName } from './member-sample.ts';
 
-type Found = Partial<Record<SeriesName, number | null | undefined>>;
+type MetricValues = Partial<Record<SeriesName, number | null | undefined>>;
 
 interface Packets {
   readonly asOfMs: number;
@@ -19,9 +19,9 @@ interface Packets {
  */
 export class MemberMeter {
   #figures: MonitorFigures | null = null;
-  #times: Found = {};
+  #times: MetricValues = {};
   #packets: Packets | null = null;
-  #rates: Found = {};
+  #rates: MetricValues = {};
   #zxid: { readonly zxid: number; readonly atMs: number } | null = null;
   #lag: number | null = null;
 
@@ -127,6 +127,6 @@ function averageOf(timed: TimedCount | undefined): number | null {
   return timed === undefined || timed.count === 0 ? null : timed.sumMs / timed.count;
 }
 
-function known(found: Found): SampleValues {
+function known(found: MetricValues): SampleValues {
   return Object.fromEntries(Object.entries(found).filter(([, value]) => typeof value === 'number'));
 }

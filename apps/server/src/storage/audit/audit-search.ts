@@ -30,7 +30,7 @@ export interface AuditSearch extends AuditQuery {
   readonly shows?: (line: Line) => boolean;
 }
 
-interface Found extends Place {
+interface AuditHit extends Place {
   readonly line: Line;
 }
 
@@ -48,7 +48,7 @@ export async function searchAudit(
   const before = query.before === undefined ? Number.POSITIVE_INFINITY : Number(query.before);
   const { marks, fits, isWanted } = filterOf(query);
   const isListed = query.actions === 'true' ? actionFilter(query) : () => true;
-  const found: Found[] = [];
+  const found: AuditHit[] = [];
   const pageTo = async (last?: Line): Promise<AuditPage> => {
     const page = await pageOf(files, found, canUndo, last);
     return { ...page, records: page.records.filter(({ path }) => isWanted(path)) };
@@ -98,7 +98,7 @@ export async function checkAudit(base: string, end?: ChainLink): Promise<AuditCh
 /** Returns a page of records. `last` is where the next page continues; undefined if everything has been read. */
 async function pageOf(
   files: readonly string[],
-  found: readonly Found[],
+  found: readonly AuditHit[],
   canUndo: (id: string) => boolean,
   last?: Line,
 ): Promise<AuditPage> {

@@ -23,7 +23,7 @@ const IN_FLIGHT = 16;
 /** Number of znodes elsewhere in the tree that are read to date changes of children. */
 const SAMPLE_NODES = 2_000;
 
-export type Found = Pick<Walked, 'path' | 'stat' | 'made'>;
+export type CleanupCandidate = Pick<Walked, 'path' | 'stat' | 'made'>;
 
 /** The common part of the two ways to choose znodes. */
 interface Survey {
@@ -38,7 +38,7 @@ interface Survey {
 
 export interface CleanupChoice {
   /** The znodes to delete. Each group is one subtree, descendants first. */
-  readonly groups: readonly (readonly Found[])[];
+  readonly groups: readonly (readonly CleanupCandidate[])[];
   /** Znodes that stay and are listed, each with the name of its count. */
   readonly kept: readonly (readonly [why: string, path: string])[];
 }
@@ -80,7 +80,10 @@ function patient(job: Job<'cleanupPlan'>, tree: TreeReader): TreeReader {
 }
 
 /** Returns the owner of each znode, and lists the applications. */
-async function ownersOf({ job, owners, notes }: Survey, nodes: readonly Found[]): Promise<(Owner | null)[]> {
+async function ownersOf(
+  { job, owners, notes }: Survey,
+  nodes: readonly CleanupCandidate[],
+): Promise<(Owner | null)[]> {
   const found: (Owner | null)[] = [];
   for (let at = 0; at < nodes.length; at += CHUNK) {
     // Cached answers never wait, so let other requests run between the chunks.
@@ -92,13 +95,13 @@ async function ownersOf({ job, owners, notes }: Survey, nodes: readonly Found[])
   return found;
 }
 
-async function byRule(survey: Survey, rule: CleanupRule): Promise<Found[][]> {
+async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandidate[][]> {
   const { job, tools, keep } = survey;
   const { anyDepth, withoutData } = rule;
   const top = job.spec.path;
   const times = new ChangeTimes();
   const judge = new UnusedJudge(rule, times, tools.wallMs());
-  const leaves: Found[] = [];
+  const leaves: CleanupCandidate[] = [];
   const see = ({ path, stat, made, fault, hasStat }: Walked): void => {
     if (hasStat) times.see(stat);
     if (path === top && fault !== null) throw refuse('NOAUTH');
@@ -120,7 +123,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<Found[][]> {
     if (wanted.length < chunk.length) break;
   }
   const owners = await ownersOf(survey, leaves);
-  const verdictAt = (leaf: Found, at: number) => judge.verdictOf(leaf, owners[at] ?? null);
+  const verdictAt = (leaf: CleanupCandidate, at: number) => judge.verdictOf(leaf, owners[at] ?? null);
   if (leaves.some((leaf, at) => verdictAt(leaf, at) === 'undated'))
     for (const stat of await sampleStats(job, tools)) times.see(stat);
   const unused = leaves.filter((leaf, at) => {
@@ -161,13 +164,13 @@ async function selectedStats(
   );
 }
 
-async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Found[][]> {
+async function bySelection(survey: Survey, applicationsToo: boolean): Promise<CleanupCandidate[][]> {
   const { job, owners, notes, keep } = survey;
   const selection = await readSelection(job, survey.tools, job.spec.body, { deletes: true });
   for (const [why, path] of selection.kept) keep(why, path);
   const children = await selectedStats(survey, selection);
   job.expect(children.length);
-  const groups: Found[][] = [];
+  const groups: CleanupCandidate[][] = [];
   let nodes = 0;
   for (const [path, stat] of children) {
     job.signal.throwIfAborted();
@@ -205,12 +208,12 @@ async function subtreeOf(
   { isTicked, hasChanged }: CurrentSelection,
   top: string,
   listed: Stat,
-): Promise<Found[] | CountName<'cleanupPlan'>> {
+): Promise<CleanupCandidate[] | CountName<'cleanupPlan'>> {
   const { job, tools, isProtected } = survey;
   if (isProtected(top)) return 'protected';
   if (listed.numChildren === 0 && isTicked({ op: 'delete', path: top }))
     return [{ path: top, stat: listed, made: await tools.kindOf(top, listed) }];
-  const found: Found[] = [];
+  const found: CleanupCandidate[] = [];
   let why: CountName<'cleanupPlan'> | null = null;
   try {
     for await (const chunk of readSubtree(job, tools, top, STATS_ONLY)) {

@@ -6,7 +6,7 @@ import { releasedCleanupSteps } from '../plans/cleanup-file.ts';
 import type { Planning } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
-import { chooseCleanup, type Found } from './cleanup-choice.ts';
+import { type CleanupCandidate, chooseCleanup } from './cleanup-choice.ts';
 import { planDeletes } from './delete-steps.ts';
 
 /** Plans a clean-up. A znode stays if it is used in any way before its turn, even by a child that comes and goes. */
@@ -27,7 +27,7 @@ export async function planCleanup(planning: Planning<'cleanupPlan' | 'cleanup'>)
 }
 
 /** Counts and lists the znodes to delete. */
-function tally(job: Job<'cleanupPlan'>, nodes: readonly Found[]): void {
+function tally(job: Job<'cleanupPlan'>, nodes: readonly CleanupCandidate[]): void {
   for (const { path, stat, made } of nodes) {
     job.add('delete');
     job.add('bytes', stat.dataLength);

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { lookEverywhere } from '../../shared/api/recipes.ts';
-import type { Found } from '../../shared/recipes/use-found.ts';
+import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -10,7 +10,7 @@ import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 
 interface FinderProps {
-  readonly found: Found;
+  readonly found: DetectedRecipes;
   /** The page holds the typed path, because this part moves to another pane when a second recipe appears. */
   readonly text: string;
   readonly onText: (text: string) => void;

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { visible } from '../../shared/path.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
-import type { Found } from '../../shared/recipes/use-found.ts';
+import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -14,7 +14,7 @@ import css from './recipes.module.css';
 
 export interface FoundPaneProps {
   readonly page: RecipePageName;
-  readonly found: Found;
+  readonly found: DetectedRecipes;
   /** Recipes of the kind that this page shows, such as locks, in display order. */
   readonly recipes: readonly FoundRecipe[];
   readonly shown: string | null;

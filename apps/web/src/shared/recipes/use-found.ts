@@ -6,7 +6,7 @@ import { useSummaryView } from '../stores/summary-view.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
 
-export interface Found {
+export interface DetectedRecipes {
   readonly list: FoundRecipes | null;
   readonly fault: Fault | null;
 }
@@ -17,7 +17,7 @@ const LOOK_MS = 10_000;
 const CURRENT_MS = 120_000;
 
 /** Returns the detected recipes, live or at the past time that the page shows. Polls the live tree while mounted. */
-export function useFound(): Found {
+export function useFound(): DetectedRecipes {
   const at = usePastMoment()?.at ?? null;
   const { data, dataUpdatedAt, error, isFetchedAfterMount } = useQuery(foundRecipesQuery(at));
   const [outdatedAtMs] = useState(() =>

@@ -5,7 +5,7 @@ import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
-import { byRoot, type Found, findApplications } from './find-applications.ts';
+import { byRoot, type DetectedApplications, findApplications } from './find-applications.ts';
 
 /** Reads of one search: from the members, each of which sends at most two requests, and from memory. */
 export const SEARCH_READS = 600;
@@ -16,8 +16,8 @@ const AT_REST = { pauseMs: 30_000, pollMs: 600_000 };
 /** Knows which applications a tree has, and searches again when a znode that it has examined changes. */
 export class ApplicationSearch {
   readonly #index: TreeIndex;
-  readonly #view: View<Found>;
-  #last: Found | null = null;
+  readonly #view: View<DetectedApplications>;
+  #last: DetectedApplications | null = null;
   #age: Age | null = null;
   #didReadFromMemory = false;
 
@@ -27,7 +27,7 @@ export class ApplicationSearch {
   }
 
   /** Null before the first search has ended. */
-  get last(): Found | null {
+  get last(): DetectedApplications | null {
     return this.#last;
   }
 
@@ -37,7 +37,11 @@ export class ApplicationSearch {
   }
 
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */
-  async find(priority: Demand['priority'], declared: readonly Located[], isForced = false): Promise<Found> {
+  async find(
+    priority: Demand['priority'],
+    declared: readonly Located[],
+    isForced = false,
+  ): Promise<DetectedApplications> {
     // The replica allows a wider search.
     if (this.#index.readsFromMemory && !this.#didReadFromMemory) this.#view.invalidate();
     this.#didReadFromMemory = this.#index.readsFromMemory;
@@ -55,7 +59,7 @@ export class ApplicationSearch {
     return { ...found, applications: applications.sort(byRoot) };
   }
 
-  async #search(tree: TreeReader): Promise<Found> {
+  async #search(tree: TreeReader): Promise<DetectedApplications> {
     const readsMax = this.#index.readsFromMemory ? SEARCH_READS_FROM_MEMORY : SEARCH_READS;
     const found = await findApplications(new LimitedSample(tree, readsMax));
     // A search that ran out of reads must not lose what an earlier one found.

@@ -15,7 +15,7 @@ const IN_FLIGHT = 8;
 /** Internal znodes of ZooKeeper and of the dashboard. */
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
-export interface Found {
+export interface DetectedApplications {
   readonly applications: readonly Located[];
   /** Root paths of the subtrees that belong to a recognised application. */
   readonly owned: readonly string[];
@@ -26,7 +26,7 @@ export interface Found {
  * Finds the subtrees of known applications, such as Kafka or HBase. The search is breadth-first, so that subtrees near
  * `/` are found even in a very large tree.
  */
-export async function findApplications(tree: TreeSample): Promise<Found> {
+export async function findApplications(tree: TreeSample): Promise<DetectedApplications> {
   let isPartial = false;
   let isSure = true;
   const visit = async (path: string) => {
@@ -61,7 +61,10 @@ export async function recogniseAt(
 }
 
 /** Returns the applications whose root is this znode, and the children in which to search next. */
-async function examine(root: string, tree: TreeSample): Promise<{ found: Found; next: readonly string[] }> {
+async function examine(
+  root: string,
+  tree: TreeSample,
+): Promise<{ found: DetectedApplications; next: readonly string[] }> {
   const names = await tree.names(root, MANY_NAMES);
   if (typeof names === 'string')
     return { found: { applications: [], owned: [], isPartial: names === 'unknown' }, next: [] };

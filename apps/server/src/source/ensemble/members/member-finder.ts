@@ -52,7 +52,7 @@ export interface FoundMembers {
   readonly given: readonly GivenAddress[];
 }
 
-interface Found {
+interface DiscoveredMember {
   readonly where: Where;
   /** `line` and `name` say where a checked address came from. A `presumed` one has never answered. */
   readonly origin: 'line' | 'name' | 'presumed';
@@ -72,7 +72,7 @@ interface Attempt {
 /** Finds an address for each server id: at the hosts of the server lines, and among the addresses of the given names. */
 export class MemberFinder {
   readonly #ports: FinderPorts;
-  readonly #found = new Map<number, Found>();
+  readonly #found = new Map<number, DiscoveredMember>();
   readonly #attempts = new Map<string, Attempt>();
   /** Hosts by server id. Many members have 0.0.0.0 in their own line, so only the others know their host. */
   readonly #hosts = new Map<number, string>();
@@ -123,7 +123,7 @@ export class MemberFinder {
     this.#service ??= await this.#serviceAmong(given);
     const hadSession = this.#ports.hasSession();
     const tried = new Set<string>();
-    const tryAll = (addresses: readonly Where[], origin: Found['origin']) =>
+    const tryAll = (addresses: readonly Where[], origin: DiscoveredMember['origin']) =>
       Promise.all(addresses.map((where) => this.#try(where, origin, lines, tried)));
     const atLines = async (): Promise<Where[]> =>
       [...(await this.#sought(lines, given)).values()].flatMap((each) => each ?? []);
@@ -199,7 +199,7 @@ export class MemberFinder {
 
   /** If a quorum serves, but at none of the saved addresses, these were saved in another network. */
   #forgetIfElsewhere(tried: ReadonlySet<string>, given: readonly GivenAddress[], lines: ServerLines): void {
-    const hasFailed = ({ isRestored, where }: Found): boolean =>
+    const hasFailed = ({ isRestored, where }: DiscoveredMember): boolean =>
       isRestored === true && tried.has(formatEndpoint(where));
     if (given.length <= lines.size / 2 && [...this.#found.values()].every(hasFailed)) this.#found.clear();
   }
@@ -292,7 +292,12 @@ export class MemberFinder {
     return [...behind, ...earlier].filter(({ host }) => !claimed.includes(host));
   }
 
-  async #try(where: Where, origin: Found['origin'], lines: ServerLines, tried: Set<string>): Promise<void> {
+  async #try(
+    where: Where,
+    origin: DiscoveredMember['origin'],
+    lines: ServerLines,
+    tried: Set<string>,
+  ): Promise<void> {
     const { identify, nowMs } = this.#ports;
     const address = formatEndpoint(where);
     const last = this.#attempts.get(address);

@@ -2,7 +2,7 @@ import { compareNames, isWithin, lineageOf, nameOf, parentOf } from '../../../sh
 import type { NodeRow, Row } from '../../../shared/stores/known.ts';
 import type { Hit } from './hit.ts';
 
-export interface Found {
+export interface SearchState {
   readonly text: string;
   readonly hits: readonly Hit[];
   /** Former hits that keep their row for a while, struck out. */
@@ -14,7 +14,7 @@ export interface Found {
 }
 
 /** Returns the hits and their ancestors as the rows of a tree, by name. */
-export function foundRows({ text, hits, gone, toggled, whole }: Found): Row[] {
+export function foundRows({ text, hits, gone, toggled, whole }: SearchState): Row[] {
   const byPath = new Map([...gone, ...hits].map((hit) => [hit.path, hit]));
   const struck = new Set(gone);
   const childrenOf = new Map<string, Set<string>>();
