@@ -1,7 +1,7 @@
 import { ByteReader } from '@vivarium/jute';
 
 /** Splits a stream into frames. */
-export class FrameBuffer {
+export class SimFrameBuffer {
   private held = new Uint8Array(0);
 
   push(bytes: Uint8Array, take: (frame: ByteReader) => void): void {

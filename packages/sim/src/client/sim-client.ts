@@ -19,7 +19,7 @@ import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
 import type { Prng } from '../prng/prng.ts';
 import { opCodeOf, readResult, writeCall } from './call-codec.ts';
-import { FrameBuffer } from './frame-buffer.ts';
+import { SimFrameBuffer } from './frame-buffer.ts';
 import { passwordOf } from './identity.ts';
 import { WatchSet } from './watch-set.ts';
 
@@ -46,7 +46,7 @@ export class SimClient {
   private readonly history: History;
   private readonly prng: Prng;
   private readonly writer = new ByteWriter();
-  private readonly frames = new FrameBuffer();
+  private readonly frames = new SimFrameBuffer();
   private readonly watches = new WatchSet();
   /** Unanswered requests, oldest first. */
   private waiting: Operation[] = [];

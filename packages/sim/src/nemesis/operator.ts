@@ -12,7 +12,7 @@ import {
   Xid,
   ZERO_ZXID,
 } from '@vivarium/jute';
-import { FrameBuffer } from '../client/frame-buffer.ts';
+import { SimFrameBuffer } from '../client/frame-buffer.ts';
 import type { MemberHost } from '../host/member-host.ts';
 import type { Wire } from '../links/wire.ts';
 import type { Prng } from '../prng/prng.ts';
@@ -63,7 +63,7 @@ export class Operator {
     const { world, prng } = this;
     const { schedule, network } = world;
     const member = prng.pick(world.hosts).node;
-    const frames = new FrameBuffer();
+    const frames = new SimFrameBuffer();
     let isOpen = false;
     const wire: Wire = network.dial('o0', member, 'client', PATIENCE_US, {
       opened: () => wire.send(0, greeting()),
