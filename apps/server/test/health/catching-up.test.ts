@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Checks, type Latest } from '../../src/health/engine/checks.ts';
-import type { Collector, CollectorDeps, Gap, Reading } from '../../src/health/engine/collector.ts';
+import type { Collector, CollectorDeps, MissingData, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
@@ -11,7 +11,11 @@ import type { Known } from '../../src/tree/index/known.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
-const gapAt = (second: number): Gap => ({ code: 'partlyRead', reason: text(`${second} s`), isPending: true });
+const gapAt = (second: number): MissingData => ({
+  code: 'partlyRead',
+  reason: text(`${second} s`),
+  isPending: true,
+});
 
 /** Returns the seconds of two minutes in which the verdict was withheld. A read of null never ends. */
 async function withheld(
@@ -58,7 +62,7 @@ it('withholds the verdict when an answer of the index is overdue, or a read does
 });
 
 it('recognises a known gap by its code and members, whatever its text says', () => {
-  const of = (...members: string[]): Gap[] => [{ ...gapAt(members.length), members }];
+  const of = (...members: string[]): MissingData[] => [{ ...gapAt(members.length), members }];
   expect(isOutOfSight(null, [gapAt(2)], [gapAt(1)])).toBe(false);
   expect(isOutOfSight('a', of('a'), of('a', 'b'))).toBe(false);
   expect(isOutOfSight('a', of('a', 'b'), of('b'))).toBe(true);

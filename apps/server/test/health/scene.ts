@@ -1,7 +1,7 @@
 import { plain } from '@vivarium/base';
 import type { FindingLevel, HealthView, MuteView } from '@vivarium/contract';
 import { Checks, type RuleResult, type RuleSetting } from '../../src/health/engine/checks.ts';
-import type { Gap } from '../../src/health/engine/collector.ts';
+import type { MissingData } from '../../src/health/engine/collector.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { defineRule, type FindingDraft } from '../../src/health/engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../src/health/engine/subjects.ts';
@@ -13,7 +13,7 @@ export type Staged = FindingDraft & { readonly rule: string };
 export interface Moment {
   readonly found?: readonly Staged[];
   /** By the id of the rule. */
-  readonly gaps?: Readonly<Record<string, readonly Gap[]>>;
+  readonly gaps?: Readonly<Record<string, readonly MissingData[]>>;
   /** Ids of findings. */
   readonly muted?: readonly string[];
 }

@@ -1,12 +1,12 @@
 import { grouped } from '@vivarium/base';
-import type { Gap } from './collector.ts';
+import type { MissingData } from './collector.ts';
 import { sayCommon } from './say.ts';
 
 /** The commands besides `srvr` that the checks send to every version. */
 const USED = ['conf', 'cons', 'dump', 'envi', 'mntr'];
 
 /** Returns a function that gives one reason to all gaps of blocked commands, because one line of zoo.cfg closes them. */
-export function blockedAsOne(all: readonly Gap[]): (gap: Gap) => Gap {
+export function blockedAsOne(all: readonly MissingData[]): (gap: MissingData) => MissingData {
   const byMember = new Map<string, Set<string>>();
   for (const { about = '', members = [] } of all.filter(({ code }) => code === 'blocked'))
     for (const name of members) byMember.set(name, (byMember.get(name) ?? new Set<string>()).add(about));

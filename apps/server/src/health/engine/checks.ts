@@ -4,7 +4,7 @@ import { HOUR_MS, isSilent } from '@vivarium/timeline';
 import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
-import type { Collector, Gap, Reading } from './collector.ts';
+import type { Collector, MissingData, Reading } from './collector.ts';
 import { inPodLog } from './look.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
@@ -55,7 +55,7 @@ export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUn
   readonly checks: readonly HealthCheck[];
   /** The findings that a reading has refuted. They are kept only in a check-up. */
   readonly ended: readonly HealthCheck[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly MissingData[];
   /** Whether it has had all its facts, and no pending gap has lasted since. Never set in a check-up. */
   readonly isSettled?: boolean;
 }
@@ -76,7 +76,7 @@ interface Track {
   readonly ended: Map<string, HealthCheck>;
   checks: readonly HealthCheck[];
   /** The course of its pending gaps; null until it has once had none. */
-  waits: LifeCycle<Gap> | null;
+  waits: LifeCycle<MissingData> | null;
 }
 
 /** Applies the rules to the latest facts, passes their failures through the life cycle, and groups them. */
@@ -102,7 +102,7 @@ export class Checks {
     this.#startedMs ??= nowMs;
     const watchedMs = nowMs - this.#startedMs;
     const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
-    const gapsOf = (collector: Collector<unknown>): readonly Gap[] => latest(collector).gaps ?? [];
+    const gapsOf = (collector: Collector<unknown>): readonly MissingData[] => latest(collector).gaps ?? [];
     const isPatient =
       Number.isFinite(this.#waitMaxMs) &&
       this.#waitMaxMs >= AWAITED.fromWaitMaxMs &&
@@ -174,10 +174,11 @@ export class Checks {
 
 export const isFiring = ({ phase }: Pick<HealthCheck, 'phase'>): boolean => phase === 'firing';
 
-const awaited = (gap: Gap): Gap => (COMING.includes(gap.code) ? { ...gap, isPending: true } : gap);
+const awaited = (gap: MissingData): MissingData =>
+  COMING.includes(gap.code) ? { ...gap, isPending: true } : gap;
 
 /** Passes the pending gaps of a rule through their life cycle. Returns whether none of them has lasted. */
-function followWaits(track: Track, gaps: readonly Gap[], nowMs: number): boolean {
+function followWaits(track: Track, gaps: readonly MissingData[], nowMs: number): boolean {
   const pending = gaps.filter(({ isPending }) => isPending);
   if (pending.length === 0)
     track.waits ??= new LifeCycle(({ value }) => ({ forMs: CATCH_UP_MS, datedMs: value.sinceMs }));
@@ -190,7 +191,7 @@ function followWaits(track: Track, gaps: readonly Gap[], nowMs: number): boolean
 
 function unitChecksOf(
   found: FindingDraft,
-  gaps: readonly Gap[],
+  gaps: readonly MissingData[],
   { setting, checks }: Track,
   { waitMs }: RuleContext,
 ): UnitCheck[] {

@@ -12,7 +12,7 @@ import type { Known } from '../../tree/index/known.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
 /** Why a fact, or a part of it, is missing. */
-export interface Gap {
+export interface MissingData {
   /** The kind of gap, such as `unanswered`. Unlike `reason`, it stays the same while the gap lasts. */
   readonly code: string;
   /** The command, file or application that it is about, if gaps with this code can differ in that. */
@@ -33,7 +33,7 @@ export interface Gap {
 /** The result of one read. Without `value`, `gaps` says why; with it, `gaps` says what it lacks. */
 export interface Reading<T> {
   readonly value?: T;
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly MissingData[];
   /** How much was read, if the collector has a budget. */
   readonly coverage?: LocalText;
   /** The name of its part that is furthest behind, such as an application. Default: the name of the collector. */

@@ -2,7 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { CheckCost, HealthView } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
 import { type Age, ageOf, failureOf, isRead, type Known } from '../../tree/index/known.ts';
-import type { Collector, CollectorDeps, FactReader, Gap, Pace, Reading, Round } from './collector.ts';
+import type { Collector, CollectorDeps, FactReader, MissingData, Pace, Reading, Round } from './collector.ts';
 import { sayCommon } from './say.ts';
 
 /** After a failure, the last reading stays valid for this many intervals. */
@@ -174,7 +174,7 @@ function intervalOf({ everyMs }: FactReader<unknown>, pace: Pace): number {
   return typeof everyMs === 'number' ? everyMs : everyMs[pace];
 }
 
-function gapOf(source: string, error: unknown): Gap {
+function gapOf(source: string, error: unknown): MissingData {
   const code =
     error instanceof FaultError ? error.fault.code : error instanceof ZooKeeperError ? error.codeName : null;
   if (code === 'CONNECTIONLOSS') return { code: 'noSession', reason: sayCommon((t) => t.noSession) };

@@ -12,7 +12,7 @@ import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
 import { blockedAsOne } from './blocked-gaps.ts';
 import { type HealthCheck, isFiring, type RuleResult } from './checks.ts';
-import type { Gap } from './collector.ts';
+import type { MissingData } from './collector.ts';
 import { worstFirst } from './levels.ts';
 import { explainerOf } from './outage-gaps.ts';
 import type { Rule } from './rule.ts';
@@ -54,7 +54,7 @@ export function healthOf({
     );
     const unlisted = new Set(open.slice(LISTED_MAX));
     candidates.push(...own.filter((each) => !unlisted.has(each)));
-    const missing: Gap[] = gaps.map(explain).map(asOne);
+    const missing: MissingData[] = gaps.map(explain).map(asOne);
     if (unlisted.size > 0)
       missing.push({ code: 'tooMany', reason: sayCommon((t) => t.tooMany(unlisted.size)) });
     const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));
@@ -160,7 +160,7 @@ export function findingOf(rule: Rule, check: HealthCheck): Finding {
   };
 }
 
-function uncheckedOf({ id, title }: Rule, gaps: readonly Gap[]): UncheckedRule {
+function uncheckedOf({ id, title }: Rule, gaps: readonly MissingData[]): UncheckedRule {
   const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];
   return {
     rule: id,

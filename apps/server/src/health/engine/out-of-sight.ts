@@ -1,4 +1,4 @@
-import type { Gap } from './collector.ts';
+import type { MissingData } from './collector.ts';
 
 /**
  * Whether a problem that a rule does not find any more may only be out of its sight. The gaps that the rule already had
@@ -6,14 +6,14 @@ import type { Gap } from './collector.ts';
  */
 export function isOutOfSight(
   about: string | null,
-  gaps: readonly Gap[],
-  known: readonly Gap[] = [],
+  gaps: readonly MissingData[],
+  known: readonly MissingData[] = [],
 ): boolean {
-  const concerns = ({ members }: Gap): boolean =>
+  const concerns = ({ members }: MissingData): boolean =>
     members === undefined || about === null || members.some((name) => about.split(' ').includes(name));
   return gaps.some((gap) => concerns(gap) && !known.some((old) => covers(old, gap)));
 }
 
-function covers(old: Gap, { code, about, members = [] }: Gap): boolean {
+function covers(old: MissingData, { code, about, members = [] }: MissingData): boolean {
   return old.code === code && old.about === about && members.every((name) => old.members?.includes(name));
 }

@@ -1,11 +1,11 @@
 import { isFiring, type RuleResult } from './checks.ts';
-import type { Gap } from './collector.ts';
+import type { MissingData } from './collector.ts';
 import { sayCommon } from './say.ts';
 
 const WITHOUT_LEADER = ['unanswered', 'noLeader', 'noSession', 'noExpiries', 'measuring'];
 
 /** Returns a function that gives the same reason to all gaps that a reported outage explains. */
-export function explainerOf(results: readonly RuleResult[]): (gap: Gap) => Gap {
+export function explainerOf(results: readonly RuleResult[]): (gap: MissingData) => MissingData {
   const outages = results.flatMap(({ rule, checks }) => (rule.isOutage ? checks.filter(isFiring) : []));
   const lacksLeader = outages.some(({ id }) => id === 'no-leader');
   const isOut = (name: string): boolean => outages.some(({ about }) => about === name);

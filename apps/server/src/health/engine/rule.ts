@@ -8,7 +8,7 @@ import type {
   Procedure,
 } from '@vivarium/contract';
 import type { ProblemState, Timing } from '../../base/life-cycle.ts';
-import type { Collector, Gap } from './collector.ts';
+import type { Collector, MissingData } from './collector.ts';
 import type { Look } from './look.ts';
 
 /** A problem as a rule reports it. It has no session id, and of znode data only names. */
@@ -60,7 +60,7 @@ export interface UnitCheck extends Timing {
   /** The name of the member whose answer is needed to refute it. */
   readonly witness?: string | undefined;
   /** The rule's gaps at the time. */
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly MissingData[];
   describe(group: readonly this[], sinceMs: number): FindingDraft;
 }
 
@@ -72,7 +72,7 @@ export interface Outcome {
   /** Whether an earlier failure that is not found again is out of sight. Default: whether a new gap may concern it. */
   isUnknown?(course: ProblemState<UnitCheck>): boolean;
   /** Parts that the rule could not check although it had its facts, for example a metric that a version lacks. */
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly MissingData[];
   /** The figure to show beside a passed rule, such as "2.8 ms". */
   readonly summary?: LocalText;
   /** Set if the rule is about something that this ensemble does not use, such as TLS. It is not listed then. */
@@ -88,7 +88,7 @@ export interface RuleContext {
   /** Returns how long to wait for a problem to last: `ms`, or less in a short run of `vivarium doctor`. */
   waitMs(ms: number): number;
   /** Returns what a fact of `uses` lacks, for a rule that turns out to need it. */
-  gapsOf(collector: Collector<unknown>): readonly Gap[];
+  gapsOf(collector: Collector<unknown>): readonly MissingData[];
 }
 
 type Collectors = Readonly<Record<string, Collector<unknown>>>;

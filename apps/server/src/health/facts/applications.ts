@@ -11,7 +11,7 @@ import { type ApplicationState, isComplete } from '../../features/applications/t
 import { hasHiddenZnodes, mayHideOutage, unreadOf } from '../../features/applications/views/summary.ts';
 import { asOldAs, type Known } from '../../tree/index/known.ts';
 import { orNull } from '../../tree/tree-reader.ts';
-import type { Collector, CollectorDeps, Gap, Reading } from '../engine/collector.ts';
+import type { Collector, CollectorDeps, MissingData, Reading } from '../engine/collector.ts';
 import { say } from '../rules/applications/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
@@ -73,7 +73,7 @@ function deniedOf({ refusals }: ApplicationState): LocalText | null {
 }
 
 /** Returns what these applications' models lack. Their age is left to `FactStore`. */
-export function gapsOf(states: readonly ApplicationState[]): Gap[] {
+export function gapsOf(states: readonly ApplicationState[]): MissingData[] {
   const all = states.flatMap((state) => gapOf(state) ?? []);
   // A pending gap withholds the verdict, so it must be among the named ones.
   const gaps = all.toSorted((a, b) => Number(b.isPending === true) - Number(a.isPending === true));
@@ -81,7 +81,7 @@ export function gapsOf(states: readonly ApplicationState[]): Gap[] {
   return gaps.filter((gap, at) => at < NAMED_MAX || gap === decisive);
 }
 
-function gapOf(state: ApplicationState): Gap | null {
+function gapOf(state: ApplicationState): MissingData | null {
   const isRead = isComplete(state.coverage) && !state.isOutdated;
   const denied = deniedOf(state);
   const unread = (isRead ? denied : null) ?? unreadOf({ ...state, age: null });

@@ -8,7 +8,7 @@ import type {
   Timing,
 } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
-import type { Collector, Gap, Pace } from '../engine/collector.ts';
+import type { Collector, MissingData, Pace } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { type MemberName, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
@@ -88,7 +88,7 @@ export function blocked(
   members: readonly MemberName[],
   words: FourLetterClient,
   pace: Pace,
-): Gap[] {
+): MissingData[] {
   const [first] = members;
   if (first === undefined) return [];
   words.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
@@ -107,13 +107,13 @@ export function blocked(
 }
 
 /** Returns the gap for members whose AdminServer has not answered in time. */
-export function slowAdmin(members: readonly MemberName[]): Gap[] {
+export function slowAdmin(members: readonly MemberName[]): MissingData[] {
   if (members.length === 0) return [];
   const reason = sayCommon((t) => t.slowAdmin(namesOf(members)));
   return [{ code: 'slowAdmin', reason, members: members.map(({ name }) => name) }];
 }
 
-function explained(word: Word, { name }: MemberName, reason: Parameters<typeof reasonText>[0]): Gap {
+function explained(word: Word, { name }: MemberName, reason: Parameters<typeof reasonText>[0]): MissingData {
   const { en, zh } = reasonText(reason);
   return {
     code: 'commandFailed',

@@ -1,4 +1,4 @@
-import type { Gap } from '../engine/collector.ts';
+import type { MissingData } from '../engine/collector.ts';
 import type { MemberAnswer } from './member-history.ts';
 import { type Metrics, metric } from './mntr.ts';
 import { heapBytes, isOurs } from './releases.ts';
@@ -24,7 +24,7 @@ interface MemberHeap {
 
 interface Heaps {
   readonly heaps: readonly MemberHeap[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly MissingData[];
   readonly isUnused: boolean;
 }
 

@@ -3,7 +3,7 @@ import { HOUR_MS, isAnswering } from '@vivarium/timeline';
 import { FollowedLog, type FollowedReport } from '../../source/server-logs/followed-log.ts';
 import { membersOfLogs } from '../../source/server-logs/log-identity.ts';
 import type { LoggedProblem } from '../../source/server-logs/member-log.ts';
-import type { Collector, Gap } from '../engine/collector.ts';
+import type { Collector, MissingData } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { isServing } from './status.ts';
 
@@ -37,7 +37,7 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
         await Promise.all(files.map(({ log }) => log.caughtUp));
         const { members } = source.status.viewModel.view();
         const read: Read[] = [];
-        const gaps: Gap[] = [];
+        const gaps: MissingData[] = [];
         const covered: { path: string; entries: number; ageMs: number | null }[] = [];
         for (const { address, log } of files) {
           const { path, fault } = log;
@@ -133,7 +133,7 @@ function unmatchedIn(
   logs: readonly MemberLogFact[],
   read: readonly Read[],
   members: readonly MemberView[],
-): Gap[] {
+): MissingData[] {
   if (members.some(({ id }) => !logs.some(({ member }) => member?.id === id))) return [];
   // In the output of Docker Compose, other origins are other programs.
   const strays = logs.filter(

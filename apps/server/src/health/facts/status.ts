@@ -7,7 +7,7 @@ import {
   type VerdictView,
 } from '@vivarium/contract';
 import { hasQuorum, isAnswering, isSilent, isVoter, servesClients } from '@vivarium/timeline';
-import type { Collector, Gap } from '../engine/collector.ts';
+import type { Collector, MissingData } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { namesOf } from '../engine/subjects.ts';
 
@@ -94,7 +94,10 @@ export function missedUnseen({ members, standing: { verdict } }: StatusFact): nu
 }
 
 /** Returns the gaps for members that gave no answer to a command, or are not polled; none if there are no members. */
-export function unanswered(word: string, members: readonly Pick<MemberView, 'name' | 'isPolled'>[]): Gap[] {
+export function unanswered(
+  word: string,
+  members: readonly Pick<MemberView, 'name' | 'isPolled'>[],
+): MissingData[] {
   return [true, false].flatMap((isAsked) => {
     const some = members.filter(({ isPolled }) => (isPolled !== false) === isAsked);
     if (some.length === 0) return [];
@@ -113,7 +116,7 @@ export function unanswered(word: string, members: readonly Pick<MemberView, 'nam
 }
 
 /** Returns the gap for members whose answer lacks a figure, such as `zk_sum_fsynctime`. */
-export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): Gap[] {
+export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): MissingData[] {
   if (members.length === 0) return [];
   const reason = sayCommon((t) => t.notReported(what, namesOf(members)));
   return [{ code: 'notReported', about: what, reason, members: members.map(({ name }) => name) }];

@@ -25,7 +25,7 @@ import { withFirstDeletes } from './first-deletes.ts';
 import { firstWrites } from './first-writes.ts';
 import { FoldCounter } from './fold-groups.ts';
 import { barsOf } from './fold-maker.ts';
-import { droppedUntil, type Gap, gapEntries, gapsOf, recordedFrom } from './gaps.ts';
+import { droppedUntil, gapEntries, gapsOf, recordedFrom, type UnwatchedPeriod } from './gaps.ts';
 import { joinEntries } from './join-entries.ts';
 import { latestEvents } from './latest-events.ts';
 import { type ListedWrite, listedWrite, type TimedEntry, type Told } from './list-parts.ts';
@@ -54,7 +54,7 @@ export interface ActivityReaderDeps {
   /** Returns the events that the log does not have: those that are not written yet, and those of an earlier format. */
   readonly unlogged?: () => readonly LoggedEvent[];
   /** Returns the time since the watch was lost; null while there is one. */
-  readonly openGap?: () => Gap | null;
+  readonly openGap?: () => UnwatchedPeriod | null;
   /** Whether one watch covers the whole tree. */
   readonly watchesAll?: () => boolean;
   /** Returns the number of applications that are still being watched after an election. */
@@ -180,7 +180,7 @@ export class ActivityReader {
     return { entries: entries.map((each) => this.#entry(each)), more, watchedFromMs: this.#watchedFromMs() };
   }
 
-  #gaps(): Gap[] {
+  #gaps(): UnwatchedPeriod[] {
     return gapsOf(this.#deps.log.events, this.#deps.openGap?.());
   }
 

@@ -3,13 +3,16 @@ import type { TimedEntry } from './list-parts.ts';
 import { WINDOW_MS } from './seen-changes.ts';
 
 /** A time in which the tree was not watched. */
-export interface Gap {
+export interface UnwatchedPeriod {
   readonly fromMs: number;
   readonly atMs: number;
 }
 
 /** Returns the times without a watch, oldest first. `open` is the one that has not ended. */
-export function gapsOf(events: readonly LoggedEvent[], open: Gap | null = null): Gap[] {
+export function gapsOf(
+  events: readonly LoggedEvent[],
+  open: UnwatchedPeriod | null = null,
+): UnwatchedPeriod[] {
   const found = events.flatMap((event) => {
     const { atMs } = event;
     if (event.kind === 'watching' && event.pausedMs !== null)
@@ -32,7 +35,7 @@ export function gapsOf(events: readonly LoggedEvent[], open: Gap | null = null):
 }
 
 /** Returns the entries for the gaps that overlap a range. */
-export function gapEntries(gaps: readonly Gap[], fromMs: number, toMs: number): TimedEntry[] {
+export function gapEntries(gaps: readonly UnwatchedPeriod[], fromMs: number, toMs: number): TimedEntry[] {
   return gaps.flatMap((gap): TimedEntry[] => {
     if (gap.atMs < fromMs || gap.fromMs > toMs) return [];
     const level = gap.atMs - gap.fromMs < WINDOW_MS ? 'routine' : 'notable';

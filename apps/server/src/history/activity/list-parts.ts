@@ -63,7 +63,7 @@ export interface ListedAlert {
   readonly alert: AlertView;
 }
 
-export interface Gap {
+export interface GapEntry {
   readonly kind: 'gap';
   readonly fromMs: number;
   readonly atMs: number;
@@ -75,7 +75,7 @@ export interface TimedEntry {
   readonly about: ActivityKind;
   /** Absent if it follows from `told`. */
   readonly level?: EventLevel;
-  readonly told: ListedEvent | ListedAlert | ListedWrite | ApplicationEntry | ZnodeEntry | Gap;
+  readonly told: ListedEvent | ListedAlert | ListedWrite | ApplicationEntry | ZnodeEntry | GapEntry;
 }
 
 export interface Unseen {

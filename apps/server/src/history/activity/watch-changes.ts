@@ -6,7 +6,7 @@ import type { Status } from '../../source/source.ts';
 import { type AuditLog, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { EventLog } from './event-log.ts';
-import type { Gap } from './gaps.ts';
+import type { UnwatchedPeriod } from './gaps.ts';
 import { LATE_MS } from './person-actions.ts';
 import { SeenChanges, WINDOW_MS } from './seen-changes.ts';
 
@@ -23,7 +23,7 @@ interface ChangeSources {
 export function watchChanges(
   { hub, status, audit, applications }: ChangeSources,
   log: EventLog,
-): { readonly seen: SeenChanges; openGap(): Gap | null; close(): void } {
+): { readonly seen: SeenChanges; openGap(): UnwatchedPeriod | null; close(): void } {
   const seen = new SeenChanges(log, (path) => applications.lastOwned.some((root) => isWithin(path, root)));
   /** Vivarium's own writes whose events are still to come. The audit log has them, with their authors. */
   const own = new Map<string, { readonly left: number; readonly untilMs: number }>();

@@ -58,7 +58,7 @@ export function timelineShape(
   let odd = '';
   let even = '';
   const epochs: EpochSpan[] = [];
-  const gaps: Gap[] = [];
+  const gaps: PixelGap[] = [];
   for (const [index, bucket] of buckets.entries()) {
     const x = index * BAR_PX;
     if (bucket.txns === null || bucket.zxid === null) {
@@ -79,7 +79,7 @@ export function timelineShape(
     else even += bar;
   }
   const faultLines: { id: number; fromPx: number; toPx: number }[] = [];
-  const outages: Gap[] = [];
+  const outages: PixelGap[] = [];
   for (const fault of faults) {
     const laid = layFault(buckets, fault);
     if (laid === null) continue;
@@ -124,13 +124,13 @@ function labelsOf(epochs: readonly EpochSpan[], widthPx: number, leftPx: number)
   return labels;
 }
 
-interface Gap {
+interface PixelGap {
   fromPx: number;
   toPx: number;
 }
 
 /** Returns the px range of the bars that an outage overlaps, at least two bars wide so that it is visible. */
-function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: OutagePeriod): Gap | null {
+function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: OutagePeriod): PixelGap | null {
   const first = buckets.findIndex((bucket) => bucket.atMs >= fromMs);
   if (first < 0 || (toMs !== null && toMs < (buckets[0]?.atMs ?? 0) - (buckets[0]?.spanMs ?? 0))) return null;
   const after = toMs === null ? -1 : buckets.findIndex((bucket) => bucket.atMs > toMs);
@@ -138,8 +138,8 @@ function layFault(buckets: readonly TxnBucket[], { fromMs, toMs }: OutagePeriod)
   return { fromPx: first * BAR_PX, toPx: Math.max(end, first + 2) * BAR_PX };
 }
 
-function merged(gaps: readonly Gap[]): Gap[] {
-  const result: Gap[] = [];
+function merged(gaps: readonly PixelGap[]): PixelGap[] {
+  const result: PixelGap[] = [];
   for (const gap of [...gaps].sort((a, b) => a.fromPx - b.fromPx)) {
     const last = result.at(-1);
     if (last !== undefined && gap.fromPx <= last.toPx) last.toPx = Math.max(last.toPx, gap.toPx);

@@ -4,14 +4,14 @@ import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { useSavedHere } from '../../shared/connection/use-saved.ts';
 import { Copyable, useShortText } from '../../shared/health/finding-parts.tsx';
-import type { Gap } from './gap.ts';
+import type { VisibilityGap } from './gap.ts';
 
 const LOG_FLAG = '--server-log ';
 /** Matches the remedies that have a row of their own: the list of allowed commands, and the tap. */
 const HAS_OWN_ROW = /^(4lw\.commands\.whitelist=|<four_letter_word_allow_list>|--tap$)/;
 
 /** Returns a gap for each further setting that would allow checks of Health. */
-export function useCheckGaps(): Gap[] {
+export function useCheckGaps(): VisibilityGap[] {
   const local = useShortText();
   const rules = useQuery(healthQuery).data?.unchecked ?? [];
   const lines = new Set(rules.flatMap(({ setting }) => setting?.split('\n') ?? []));

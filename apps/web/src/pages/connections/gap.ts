@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 
 /** Something that the connection cannot see, and the one change that would help. */
-export interface Gap {
+export interface VisibilityGap {
   readonly kind: 'members' | 'commands' | 'observer-tap' | 'election-probe' | 'checks';
   /** Tells gaps of one kind apart. */
   readonly key?: string;

@@ -14,7 +14,7 @@ import { FoldedPane } from '../../shared/ui/folded-pane.tsx';
 import { SIGHT_HASH } from '../../shared/ui/sight-link.tsx';
 import { useCheckGaps } from './check-gaps.tsx';
 import css from './connections.module.css';
-import type { Gap } from './gap.ts';
+import type { VisibilityGap } from './gap.ts';
 
 /** The commands of the proposed line, by what they add to the pages. */
 const ADDITIONS = [
@@ -57,7 +57,7 @@ function useNames(): (members: readonly { readonly id: number }[]) => string {
   return (members) => [...new Set(members.map(({ id }) => nameOf(id)))].join(t('between.items'));
 }
 
-function useMemberGaps(): Gap[] {
+function useMemberGaps(): VisibilityGap[] {
   const ct = useConnectionTexts();
   const namesOf = useNames();
   const members = useLive((now) => now.ensemble?.members) ?? [];
@@ -67,7 +67,7 @@ function useMemberGaps(): Gap[] {
   return [{ kind: 'members', detail: ct('sight.members.which', { names: namesOf(unseen) }), change }];
 }
 
-function useCommandGaps(view: ConnectionView): Gap[] {
+function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   const ct = useConnectionTexts();
   const namesOf = useNames();
   const { byAny } = useBlocked();
@@ -99,10 +99,10 @@ function useCommandGaps(view: ConnectionView): Gap[] {
   return [{ kind: 'commands', detail, change }];
 }
 
-function useSourceGaps({ means }: ConnectionView): Gap[] {
+function useSourceGaps({ means }: ConnectionView): VisibilityGap[] {
   const ct = useConnectionTexts();
   const explain = useExplain();
-  return (['observer-tap', 'election-probe'] as const).flatMap((kind): Gap[] => {
+  return (['observer-tap', 'election-probe'] as const).flatMap((kind): VisibilityGap[] => {
     const source = means.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];
     const part = kind === 'observer-tap' ? 'tap' : 'probe';

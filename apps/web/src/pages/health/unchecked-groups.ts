@@ -1,6 +1,6 @@
 import type { LocalText, UncheckedRule } from '@vivarium/contract';
 
-type Gap = NonNullable<UncheckedRule['gaps']>[number];
+type UncheckedReason = NonNullable<UncheckedRule['gaps']>[number];
 
 /** Checks that could not run, and that a setting would allow or that have the same reason. */
 export interface UncheckedGroup {
@@ -10,12 +10,13 @@ export interface UncheckedGroup {
   /** Whether Settings has a remedy. */
   readonly isOnSettings: boolean;
   /** The blocked commands, with the line of zoo.cfg that allows them. */
-  readonly blocked: Gap | undefined;
+  readonly blocked: UncheckedReason | undefined;
 }
 
 const reasonsOf = (rule: UncheckedRule): LocalText[] => (rule.gaps ?? [rule]).map(({ reason }) => reason);
 const isOnSettings = ({ setting }: UncheckedRule): boolean => setting !== null;
-const blockedIn = ({ gaps }: UncheckedRule): Gap | undefined => gaps?.find(({ code }) => code === 'blocked');
+const blockedIn = ({ gaps }: UncheckedRule): UncheckedReason | undefined =>
+  gaps?.find(({ code }) => code === 'blocked');
 const rankOf = (rule: UncheckedRule): number => (blockedIn(rule) ? 2 : Number(isOnSettings(rule)));
 
 /** Returns the checks that need blocked commands, those that another setting would allow, and a group for each other reason. */

@@ -1,4 +1,4 @@
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import type { RuleContext } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
@@ -17,7 +17,7 @@ export function countsResumed({ value }: MemberAnswer<Metrics>): boolean {
 const AWAITED_MS = 120_000;
 
 /** Returns a gap that makes a check-up watch for longer. A dashboard keeps watching anyway. */
-export function awaitingRepeat({ waitMs, watchedMs }: RuleContext): Gap[] {
+export function awaitingRepeat({ waitMs, watchedMs }: RuleContext): MissingData[] {
   const isAwaited = Number.isFinite(waitMs(Infinity)) && watchedMs < AWAITED_MS;
   return isAwaited ? [{ code: 'measuring', reason: sayCommon((t) => t.measuring) }] : [];
 }
@@ -27,7 +27,7 @@ export function connectGaps(
   answers: readonly MemberAnswer<Metrics>[] | undefined,
   hasRate: boolean,
   { gapsOf }: RuleContext,
-): Gap[] {
+): MissingData[] {
   const lacking = (answers ?? []).flatMap((answer) => (countsResumed(answer) ? [] : answer.member));
   const gaps = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
   return gaps.length > 0 || hasRate ? gaps : [{ code: 'measuring', reason: sayCommon((t) => t.measuring) }];

@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { inServerLog, LAST_ERRORS, lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
@@ -122,7 +122,7 @@ export const sessionExpired = defineRule({
     const isAwaited = listed?.sessions.some(
       (each) => !each.isOwn && isOverdue(each, atMs) && (each.expiresMs ?? 0) - atMs < AWAITED_MS,
     );
-    const gaps: Gap[] = isUnclosed && !isCutOff && rises.length > own ? awaitingRepeat(context) : [];
+    const gaps: MissingData[] = isUnclosed && !isCutOff && rises.length > own ? awaitingRepeat(context) : [];
     if (isCheckUp && isAwaited && found.length === 0)
       gaps.push({ code: 'awaited', reason: say((t) => t.sessionExpired.awaited), isPending: true });
     return { found, gaps };

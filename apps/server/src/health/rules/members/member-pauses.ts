@@ -1,6 +1,6 @@
 import { count, plain } from '@vivarium/base';
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft, type Outcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
@@ -32,7 +32,7 @@ export const memberPauses = defineRule({
   check({ polls, mntr: answers = [], stalls: stalled }, { limit, gapsOf, waitMs }) {
     if (polls.length === 0) return { isUnused: true };
     const found: FindingDraft[] = [];
-    const gaps: Gap[] = [];
+    const gaps: MissingData[] = [];
     let most = 0;
     // If all members answer late, the way to them is the likelier cause.
     const sharedMs = Math.min(...polls.map((each) => longestWait(each.polls)));

@@ -1,5 +1,5 @@
 import { plain } from '@vivarium/base';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
@@ -26,7 +26,7 @@ export const slowDisk = defineRule({
   uses: { stalls },
   check({ mntr, stalls: stalled }, { limit }) {
     const found: FindingDraft[] = [];
-    const gaps: Gap[] = [];
+    const gaps: MissingData[] = [];
     let slowestMs = 0;
     for (const answer of mntr) {
       const { member, value: metrics } = answer;

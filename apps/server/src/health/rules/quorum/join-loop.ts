@@ -1,7 +1,7 @@
 import type { MemberView } from '@vivarium/contract';
 import { isSilent } from '@vivarium/timeline';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
@@ -50,7 +50,7 @@ export const joinLoop = defineRule({
     const found = pasted.flatMap((log) =>
       failing({ ...aboutEnsemble([]), key: log.path }, log.path, log, null, null),
     );
-    const gaps: Gap[] = [];
+    const gaps: MissingData[] = [];
     for (const member of members.filter(
       (each) => !isAwaited(each) && !isSilent(each) && each.isPolled !== false,
     )) {

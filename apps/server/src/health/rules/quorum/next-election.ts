@@ -1,6 +1,6 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { lookAt } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
@@ -41,7 +41,7 @@ export const nextElection = defineRule({
       else if (port?.state !== 'open') untested.push(member);
     }
     const reason = say((t) => t.nextElection.untested(namesOf(untested)));
-    const gaps: Gap[] =
+    const gaps: MissingData[] =
       untested.length === 0 ? [] : [{ code: 'untested', reason, members: untested.map(({ name }) => name) }];
     return { found, gaps };
   },

@@ -1,5 +1,5 @@
 import type { MemberView } from '@vivarium/contract';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { OPEN_FILES } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
@@ -27,7 +27,7 @@ export const dataDiffers = defineRule({
       return { isUnused: true };
     const { comparison, agreeing, isComparing, error } = facts;
     const found = findingsOf(facts, members);
-    const gaps: Gap[] = [];
+    const gaps: MissingData[] = [];
     if (isComparing && comparison === null)
       gaps.push({ code: 'comparing', reason: say((t) => t.dataDiffers.comparing), isPending: true });
     if (found.length > 0 || gaps.length > 0) return { found, gaps };

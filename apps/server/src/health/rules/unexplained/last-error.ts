@@ -2,7 +2,7 @@ import { grouped } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { isOneOfUnknown, isSilent } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
-import type { Gap } from '../../engine/collector.ts';
+import type { MissingData } from '../../engine/collector.ts';
 import { LAST_ERRORS } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
@@ -165,12 +165,16 @@ function findingOf(
 }
 
 /** A stale log may be a copy that was made before a restart, so its fatal entry is only quoted. */
-function oldErrorOf({ name }: MemberView, { quote }: Complaint): Gap {
+function oldErrorOf({ name }: MemberView, { quote }: Complaint): MissingData {
   const reason = say((t) => t.oldError(name, quote.replaceAll('\n', ' ')));
   return { code: 'oldError', about: name, reason, members: [name] };
 }
 
-function gapOf(member: MemberView, log: MemberLogFact | undefined, logs: readonly MemberLogFact[]): Gap {
+function gapOf(
+  member: MemberView,
+  log: MemberLogFact | undefined,
+  logs: readonly MemberLogFact[],
+): MissingData {
   const { name, address } = member;
   if (log !== undefined)
     return {
