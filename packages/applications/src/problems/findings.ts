@@ -31,7 +31,7 @@ export interface Subject extends Situation {
 }
 
 type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
-type General = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
+type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
@@ -71,7 +71,7 @@ function advised<Kind extends keyof Problems>(
   subject: Subject,
   kind: Kind,
   problem: Problems[Kind],
-  general: General,
+  general: DefaultTextBuilder,
   command: string,
 ): Pick<ApplicationFinding, 'kind' | 'words' | 'copy'> {
   const { application, root, model, lives } = subject;
@@ -90,7 +90,7 @@ function advised<Kind extends keyof Problems>(
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
   const names = [...new Set(subject.model.processes?.map(({ name }) => name))].filter((name) => name !== '');
   const { unusedSinceMs } = subject.model;
-  const general: General = (t, { process }, language) => ({
+  const general: DefaultTextBuilder = (t, { process }, language) => ({
     ...t.gone,
     text: t.gone.text(process),
     evidence: t.gone.evidence(names.length === 0 ? null : listed(names, t)),
@@ -117,7 +117,7 @@ const roleOf = ({ application }: Subject, role: string, language: Language): str
   application.words[language].leaders?.[role] ?? role;
 
 function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): ApplicationFinding {
-  const general: General = (t, _, language) => ({
+  const general: DefaultTextBuilder = (t, _, language) => ({
     ...t.noLeader,
     text: t.noLeader.text(roleOf(subject, leader.role, language)),
     evidence: t.noLeader.evidence(leader.path),
@@ -131,7 +131,7 @@ function leaderChanges(
   subject: Subject,
   { leader, changes, sinceMs }: Of<'leaderChanges'>,
 ): ApplicationFinding {
-  const general: General = (t, _, language) => ({
+  const general: DefaultTextBuilder = (t, _, language) => ({
     ...t.leaderChanges,
     text: t.leaderChanges.text(roleOf(subject, leader.role, language)),
     evidence: t.leaderChanges.evidence(changes, CHANGES_WINDOW_MS / 60_000),
@@ -148,7 +148,7 @@ function leaderChanges(
 
 function failoverOff(subject: Subject, { sinceMs }: FailedCheck): ApplicationFinding {
   const path = subject.model.failoverOff ?? subject.root;
-  const general: General = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
+  const general: DefaultTextBuilder = (t) => ({ ...t.failoverOff, evidence: t.failoverOff.evidence(path) });
   return {
     ...advised(subject, 'failoverOff', {}, general, readCommand('get', path)),
     level: 'soon',
@@ -178,7 +178,7 @@ function units(
   const all = [first, ...others] as const;
   const gone = goneOf(all, subject);
   const hasCopies = checks.some(({ status }) => status === 'noLeader');
-  const general: General = (t, { unit, copy }) => {
+  const general: DefaultTextBuilder = (t, { unit, copy }) => {
     const goneNames = gone.length === 0 ? null : listed(gone, t);
     const lacks = hasCopies ? t.status.noLeader : t.status.noCopy(copy);
     return {
@@ -213,7 +213,7 @@ function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: num
   const { backlog, reason } = worst;
   const { name, oldestMs, stopped, level = 'soon' } = backlog;
   const value = backlog.waiting ?? 0;
-  const general: General = (t, _, language) => ({
+  const general: DefaultTextBuilder = (t, _, language) => ({
     ...t.backlog,
     text: t.backlog.text[reason](name),
     evidence: t.sentences([
