@@ -22,7 +22,7 @@ import { here } from '../../shared/wire/address.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
 import { DetailsPane } from './details-pane.tsx';
-import { Filters, type Go } from './filters.tsx';
+import { type ActivityNavigator, Filters } from './filters.tsx';
 import { Heading, seriousFirst } from './heading.tsx';
 import { treeBefore } from './tree-before.ts';
 import { useActivity } from './use-activity.ts';
@@ -35,7 +35,7 @@ export function ActivityPage() {
   const search: ActivitySearch = useSearch({ from: '/c/$conn/activity', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/activity' });
   const [areUnfolded, setUnfolded] = useState(false);
-  const go: Go = (next) => void navigate({ search: (now) => ({ ...now, ...next }) });
+  const go: ActivityNavigator = (next) => void navigate({ search: (now) => ({ ...now, ...next }) });
   const { data: page, error, errorUpdatedAt, dataUpdatedAt } = useActivity(search);
   // Until a request has succeeded, each new attempt clears `error`.
   const hasFailed = error !== null || errorUpdatedAt > dataUpdatedAt;

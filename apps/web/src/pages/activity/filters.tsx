@@ -17,12 +17,12 @@ import { ACTIVITY_KINDS, type ActivitySearch } from '../../shared/url/activity-s
 import { FilterBox } from './filter-box.tsx';
 import css from './filters.module.css';
 
-export type Go = (next: ActivitySearch) => void;
+export type ActivityNavigator = (next: ActivitySearch) => void;
 
 export interface FiltersProps {
   readonly search: ActivitySearch;
   readonly counts: ActivityPage['counts'] | undefined;
-  readonly onGo: Go;
+  readonly onGo: ActivityNavigator;
 }
 
 const ALIAS = /^s-[0-9a-f]{8}$/;

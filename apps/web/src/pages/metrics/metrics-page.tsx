@@ -20,7 +20,7 @@ import { leaderAt, marksOf } from './marks.ts';
 import css from './metrics.module.css';
 import { momentText } from './time-ticks.ts';
 import { useSeries } from './use-series.ts';
-import { type Go, useTimeHand, zoomOut } from './use-time-hand.ts';
+import { type MetricsNavigator, useTimeHand, zoomOut } from './use-time-hand.ts';
 
 /** If more than this fraction of the time axis predates the recording, the page says when recording began. */
 const EMPTY_SHARE = 0.05;
@@ -33,7 +33,7 @@ export function MetricsPage() {
   usePageTitle(mt('title'));
   const search: MetricsSearch = useSearch({ from: '/c/$conn/metrics', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/metrics' });
-  const go: Go = (next, replace = false) =>
+  const go: MetricsNavigator = (next, replace = false) =>
     void navigate({ search: (now: MetricsSearch) => ({ ...now, ...next }), replace });
   const { data, error, isFetchedAfterMount, isFetching } = useSeries(search);
   const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
@@ -76,7 +76,7 @@ export function MetricsPage() {
 interface ChartsProps {
   readonly page: SeriesPage;
   readonly search: MetricsSearch;
-  readonly go: Go;
+  readonly go: MetricsNavigator;
   readonly tools: ReactNode;
   /** Set if the charts could not be refreshed. */
   readonly error: Error | null;

@@ -30,13 +30,13 @@ export interface TimeHand {
   release(): void;
 }
 
-export type Go = (next: MetricsSearch, replace?: boolean) => void;
+export type MetricsNavigator = (next: MetricsSearch, replace?: boolean) => void;
 
 export function useTimeHand(
   { fromMs, stepMs, count }: Steps,
   newest: number,
   at: string | undefined,
-  go: Go,
+  go: MetricsNavigator,
 ): TimeHand {
   const [atMs, setAtMs] = useState<number | null>(at === undefined ? null : Number(at));
   const [selected, setSelected] = useState<TimeWindow | null>(null);
@@ -103,6 +103,6 @@ function zoomedTo({ fromMs, toMs }: TimeWindow): MetricsSearch {
 }
 
 /** Shows the whole range again. */
-export function zoomOut(go: Go): void {
+export function zoomOut(go: MetricsNavigator): void {
   go({ from: undefined, to: undefined });
 }

@@ -3,7 +3,7 @@
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { Filters, type Go } from '../../../src/pages/activity/filters.tsx';
+import { type ActivityNavigator, Filters } from '../../../src/pages/activity/filters.tsx';
 
 const ID = '0x1000a3b5c7d0004';
 const ALIAS = 's-ccb2fb85';
@@ -13,8 +13,8 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function filterByClient(value: string): Go {
-  const onGo = vi.fn<Go>();
+function filterByClient(value: string): ActivityNavigator {
+  const onGo = vi.fn<ActivityNavigator>();
   render(
     <QueryClientProvider client={new QueryClient()}>
       <Filters search={{}} counts={undefined} onGo={onGo} />
