@@ -43,7 +43,7 @@ export const servedSettings: Collector<readonly ServedSettings[]> = {
     const visits = new Map<string, Visit>();
     const open = new Set<ZooKeeper>();
     let isClosed = false;
-    const ask = async (where: Where, usualMs: number): Promise<Granted | null> => {
+    const ask = async (where: Where, usualMs: number): Promise<GrantedTimeout | null> => {
       if (isClosed) return null;
       const askedMs = markedBelow(usualMs);
       const client = writer.clients.openAsking(where, askedMs);
@@ -104,14 +104,14 @@ export const servedSettings: Collector<readonly ServedSettings[]> = {
 const hasServers = (settings: ReadonlyMap<string, string>): boolean =>
   [...settings.keys()].some((name) => name.startsWith('server.'));
 
-interface Granted {
+interface GrantedTimeout {
   readonly timeoutMs: number;
   readonly isShortened: boolean;
   readonly config: string | null;
 }
 
 /** Returns null if the member opens no session. The rules then keep the gap of `conf`. */
-async function grantedTo(client: ZooKeeper, askedMs: number): Promise<Granted | null> {
+async function grantedTo(client: ZooKeeper, askedMs: number): Promise<GrantedTimeout | null> {
   try {
     await client.connect(STEP);
   } catch (error) {
