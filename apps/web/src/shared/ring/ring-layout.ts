@@ -85,21 +85,21 @@ export interface Spot extends Point {
   readonly angle: number;
 }
 
-function ringOf({ width, height }: Size, observers: number): Ground {
+function ringOf({ width, height }: Size, observers: number): RingDimensions {
   const beside = ROOM.beside + (observers > 0 ? ROOM.observer / 6 : 0);
   const fitting = Math.min(width / 2 - beside, height / 2 - ROOM.above, RING_RADIUS.max);
   return { centre: { x: width / 2, y: height / 2 }, radius: Math.max(RING_RADIUS.min, fitting) };
 }
 
 /** Dimensions of the ring drawing, from which the members' positions are computed. */
-interface Ground {
+interface RingDimensions {
   readonly centre: Point;
   readonly radius: number;
 }
 
 const radians = (degrees: number): number => (degrees * Math.PI) / 180;
 
-function voterSpot(member: RingMember, index: number, of: number, { centre, radius }: Ground): Spot {
+function voterSpot(member: RingMember, index: number, of: number, { centre, radius }: RingDimensions): Spot {
   const angle = -90 + (360 * index) / of;
   return {
     member,
@@ -118,7 +118,7 @@ function observerSpot(
   index: number,
   of: number,
   voters: number,
-  { centre, radius }: Ground,
+  { centre, radius }: RingDimensions,
 ): Spot {
   const gaps = Array.from({ length: Math.max(1, voters) }, (_, gap) => -90 + (360 * (gap + 0.5)) / voters)
     .filter((angle) => Math.abs(Math.cos(radians(angle))) > 0.3)
