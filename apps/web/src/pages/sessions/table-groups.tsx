@@ -4,7 +4,7 @@ import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useShorten } from '../../shared/stores/member-names.ts';
 import { Name } from '../../shared/ui/name.tsx';
-import type { BannerRow, Group } from '../../shared/ui/table/table.tsx';
+import type { BannerRow, RowGroup } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
 import { hasRest, shownOf } from './session-groups.ts';
 import css from './session-table.module.css';
@@ -42,7 +42,7 @@ export function useTableGroups(
   open: OpenGroups,
   lines: number | null,
   chosen: string | null,
-): Group<SessionView>[] {
+): RowGroup<SessionView>[] {
   const st = useSessionTexts();
   const fitting = shownOf(groups, lines ?? 0);
   const stateOf = (key: string) =>

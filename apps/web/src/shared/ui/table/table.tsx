@@ -2,20 +2,20 @@ import { Fragment, type ReactNode, useRef } from 'react';
 import css from './table.module.css';
 import { TableFrame, TableStates } from './table-frame.tsx';
 import { classOf, isGridOf, spanOf, TableLine, type View } from './table-line.tsx';
-import type { CommonProps, Group, Line, Lines } from './types.ts';
+import type { CommonProps, Line, Lines, RowGroup } from './types.ts';
 import { useCursor } from './use-cursor.ts';
 import { type TableEntry, useModel } from './use-model.ts';
 import { usePointerHold } from './use-pointer-hold.ts';
 
 export { Loading } from './table-frame.tsx';
 export { Unknown } from './table-line.tsx';
-export type { BannerRow, Column, Group, RowSelection } from './types.ts';
+export type { BannerRow, Column, RowGroup, RowSelection } from './types.ts';
 
 export interface TableProps<Row> extends CommonProps<Row> {
   /** Undefined while they are loading. */
   readonly rows?: readonly Row[] | undefined;
   /** Replaces `rows`. Rows are sorted within their group. */
-  readonly groups?: readonly Group<Row>[] | undefined;
+  readonly groups?: readonly RowGroup<Row>[] | undefined;
   /** Shows only so many rows of each group, after sorting. */
   readonly limit?: number | undefined;
   /** Returns the content of a line across all columns below a row, or null. */

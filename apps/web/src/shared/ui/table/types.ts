@@ -50,7 +50,7 @@ export interface BannerRow {
   readonly isOpen?: boolean;
 }
 
-export interface Group<Row> {
+export interface RowGroup<Row> {
   readonly key: string;
   readonly head?: BannerRow | undefined;
   readonly rows: readonly Row[];
