@@ -33,7 +33,7 @@ export interface Recorded {
  * The current, unfinished time slot of a ring buffer. Its values are aggregated from `parts`, the corresponding slots
  * of the buffer with the next finer resolution.
  */
-interface Growing {
+interface OpenSlot {
   atMs: number;
   readonly parts: Map<number, Spans>;
 }
@@ -46,7 +46,7 @@ export class RingFile {
   readonly #handle: FileHandle;
   /** Creation time of the file, ms since 1970. */
   readonly sinceMs: number;
-  readonly #growing = new Map<Tier, Growing>();
+  readonly #growing = new Map<Tier, OpenSlot>();
   /** Rows that are not written yet, keyed by their position in the file. */
   #waiting = new Map<number, Buffer>();
   #writing: Promise<void> | null = null;
