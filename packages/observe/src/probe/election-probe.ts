@@ -47,7 +47,7 @@ export interface ElectionProbeOptions {
   readonly dial?: typeof dial;
 }
 
-type Heard = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>;
+type ReceivedVote = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>;
 
 interface Probed {
   readonly member: ProbedMember;
@@ -62,7 +62,7 @@ interface Probed {
   isRedialled: boolean;
   dialledAtMs: number;
   readonly backOff: HandshakeBackOff;
-  heard: Heard | null;
+  heard: ReceivedVote | null;
   sourceState: DataSourceState;
 }
 
@@ -125,7 +125,7 @@ export class ElectionProbe {
   }
 
   /** Last answer of a member; null before the first. */
-  heard(id: number): Heard | null {
+  heard(id: number): ReceivedVote | null {
     return this.probed.find(({ member }) => member.id === id)?.heard ?? null;
   }
 
@@ -216,7 +216,7 @@ export class ElectionProbe {
     }
   }
 
-  private compare(each: Probed, now: Heard): void {
+  private compare(each: Probed, now: ReceivedVote): void {
     const { id } = each.member;
     const before = each.heard;
     const since = between(each.heardAtMs ?? each.askedAtMs, this.clock.nowMs());
@@ -274,7 +274,7 @@ export class ElectionProbe {
   }
 }
 
-function voteOf({ leader, zxid, peerEpoch }: Heard): VoteFacts {
+function voteOf({ leader, zxid, peerEpoch }: ReceivedVote): VoteFacts {
   return { leader, zxid, peerEpoch };
 }
 

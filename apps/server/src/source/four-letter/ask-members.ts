@@ -63,7 +63,7 @@ export interface Told<T> {
  * A member's answer to a four-letter command. If the command was refused, `line` is the configuration line that would
  * allow it, or null if no setting would.
  */
-export interface Heard {
+export interface CommandReply {
   readonly answer: Answer;
   readonly line: string | null;
 }
@@ -103,7 +103,7 @@ export class FourLetterClient {
   readonly #failureOf: FourLetterClientOptions['failureOf'];
   readonly #ask: Ask;
   readonly #askList: Ask;
-  readonly #refusals = new Map<string, { readonly heard: Heard; readonly untilMs: number }>();
+  readonly #refusals = new Map<string, { readonly heard: CommandReply; readonly untilMs: number }>();
 
   constructor({
     members,
@@ -128,7 +128,7 @@ export class FourLetterClient {
    * Returns a member's answer to a command. If the member refuses it, `admin` holds the AdminServer's answer. Returns
    * null if there is no such member.
    */
-  async ask(id: number, word: Word): Promise<(Heard & { readonly admin: AdminAnswer | null }) | null> {
+  async ask(id: number, word: Word): Promise<(CommandReply & { readonly admin: AdminAnswer | null }) | null> {
     const member = this.members.find((each) => each.id === id);
     if (member === undefined) return null;
     this.#whitelist.add(word);
@@ -195,9 +195,9 @@ export class FourLetterClient {
   async #fallBack(
     member: PolledMember,
     word: Word,
-    { answer, line }: Heard,
+    { answer, line }: CommandReply,
     costs?: AnswerCost[],
-  ): Promise<Heard & { readonly admin: AdminAnswer | null }> {
+  ): Promise<CommandReply & { readonly admin: AdminAnswer | null }> {
     const isAsked = isRefusal(answer) && !this.#isKeeper(member.id);
     const admin = isAsked ? ((await this.#admin?.ask(member, word, costs)) ?? null) : null;
     const late = isAsked && admin === null ? this.#admin?.lateAnswer(member, word) : null;
@@ -213,7 +213,12 @@ export class FourLetterClient {
     return { answer, line, admin };
   }
 
-  async #hearList(member: PolledMember, word: Word, timing: Timing, send = this.#askList): Promise<Heard> {
+  async #hearList(
+    member: PolledMember,
+    word: Word,
+    timing: Timing,
+    send = this.#askList,
+  ): Promise<CommandReply> {
     const key = `${word} ${member.host} ${member.port}`;
     const kept = this.#refusals.get(key);
     if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
@@ -250,7 +255,7 @@ export class FourLetterClient {
     return unknownIn.test(version) ? { outcome: 'text', text: '' } : null;
   }
 
-  async #hear(ask: Ask, member: PolledMember, word: Word): Promise<Heard> {
+  async #hear(ask: Ask, member: PolledMember, word: Word): Promise<CommandReply> {
     const answer = await ask(member, word);
     if (!this.#isKeeper(member.id)) {
       // A member without digests prints nothing, not even a line end.
