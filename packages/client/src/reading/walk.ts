@@ -45,7 +45,7 @@ interface Family<P> {
 }
 
 /** A result that waits for the znodes before it. */
-interface Held<T> {
+interface BufferedResult<T> {
   readonly found: T;
   readonly bytes: number;
 }
@@ -91,7 +91,7 @@ class Frontier<T, P> {
   private readonly visit: Visit<T, P>;
   private readonly options: WalkOptions<P>;
   /** A stack: its last entry is the next one. */
-  private front: (Family<P> | Held<T>)[];
+  private front: (Family<P> | BufferedResult<T>)[];
   /** The next level of a walk that goes level by level. */
   private below: Family<P>[] = [];
   /** Average size of the latest values. It rises at once, and halves with each round. */
@@ -112,7 +112,7 @@ class Frontier<T, P> {
     const { attempt } = this.options;
     const run = () => this.visitAll(due);
     const { visits, sizes } = await (attempt?.(run, (due[0] as PendingVisit<P>).place) ?? run());
-    const ordered: (Family<P> | Held<T>)[] = [];
+    const ordered: (Family<P> | BufferedResult<T>)[] = [];
     let [at, total] = [-1, 0];
     for (const each of taken) {
       if (!('place' in each)) {
@@ -142,8 +142,8 @@ class Frontier<T, P> {
   }
 
   /** Removes the znodes of a round from the front, with the results that lie between them. */
-  private take(): (PendingVisit<P> | Held<T>)[] {
-    const taken: (PendingVisit<P> | Held<T>)[] = [];
+  private take(): (PendingVisit<P> | BufferedResult<T>)[] {
+    const taken: (PendingVisit<P> | BufferedResult<T>)[] = [];
     let left = this.options.isStepwise === true ? 1 : (this.options.size ?? ROUND_SIZE);
     for (let bytes = 0; left > 0 && bytes < ROUND_BYTES; ) {
       if (this.front.length === 0) [this.front, this.below] = [this.below.reverse(), []];

@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import type { EndOf } from './reign-end.ts';
 
-interface Held {
+interface HoldRecord {
   readonly sinceMs: number;
   readonly kind: 'seen' | 'atLeast';
 }
@@ -31,7 +31,7 @@ export class RecipeMemory {
    */
   recognised: Recognised | null = null;
   private reads = 0;
-  private held = new Map<string, Held>();
+  private held = new Map<string, HoldRecord>();
   private readonly reigns: RecipeReign[] = [];
   private members: ReadonlySet<string> | null = null;
   private readonly moved: GroupFacts['moves'] = [];
@@ -46,7 +46,7 @@ export class RecipeMemory {
    * Records the current holders of the lock and returns when each acquired it. If a holder already had the lock at the
    * first read, the time of that read is returned, although it may have acquired the lock earlier.
    */
-  holding(names: readonly string[], nowMs: number): ReadonlyMap<string, Held> {
+  holding(names: readonly string[], nowMs: number): ReadonlyMap<string, HoldRecord> {
     const kind = this.reads === 0 ? 'atLeast' : 'seen';
     this.reads += 1;
     this.held = new Map(names.map((name) => [name, this.held.get(name) ?? { sinceMs: nowMs, kind }]));

@@ -12,7 +12,7 @@ export interface HeldWatch {
   readonly ofAllBelow: boolean;
 }
 
-type Held = HeldWatch & {
+type SessionWatch = HeldWatch & {
   readonly session: bigint;
   /** True if the watch may cover more than its flags say. */
   readonly mayCoverMore?: true;
@@ -20,9 +20,9 @@ type Held = HeldWatch & {
 
 /** Watches of all sessions by path, to find the sessions that a change notifies. */
 export class WatchIndex {
-  readonly #byPath = new Map<string, Held[]>();
+  readonly #byPath = new Map<string, SessionWatch[]>();
   /** Watches on the ancestors of the chroot, which have no path in the dashboard's tree. */
-  readonly #aboveRoot: Held[] = [];
+  readonly #aboveRoot: SessionWatch[] = [];
 
   add(session: bigint, watches: readonly HeldWatch[]): void {
     for (const watch of watches) this.#hold({ session, ...watch });
@@ -65,7 +65,7 @@ export class WatchIndex {
 
   /** Returns the number of watches that will or may fire when these nodes are deleted, without those of `except`. */
   firedByEndOf(paths: readonly string[], except: ReadonlySet<bigint>): number {
-    const fired = new Set<Held>();
+    const fired = new Set<SessionWatch>();
     const parents = new Set<string | null>();
     for (const path of paths) {
       // Siblings have the same ancestors, so read those only once.
@@ -77,36 +77,36 @@ export class WatchIndex {
     return fired.size;
   }
 
-  #firedByEnd(path: string): Held[] {
+  #firedByEnd(path: string): SessionWatch[] {
     const ofParent = this.#at(parentOrNull(path)).filter(({ ofChildren }) => ofChildren);
     return [...this.#at(path), ...ofParent, ...this.#recursiveAbove(path)];
   }
 
-  #recursiveAbove(path: string): Held[] {
+  #recursiveAbove(path: string): SessionWatch[] {
     return this.#above(path).filter(({ ofAllBelow }) => ofAllBelow);
   }
 
-  #unclearAbove(path: string): Held[] {
+  #unclearAbove(path: string): SessionWatch[] {
     return this.#above(path).filter(({ mayCoverMore }) => mayCoverMore);
   }
 
-  #above(path: string): Held[] {
-    const lists: (readonly Held[])[] = [this.#aboveRoot];
+  #above(path: string): SessionWatch[] {
+    const lists: (readonly SessionWatch[])[] = [this.#aboveRoot];
     for (let at = parentOrNull(path); at !== null; at = parentOrNull(at)) lists.push(this.#at(at));
     return lists.flat();
   }
 
-  #at(path: string | null): readonly Held[] {
+  #at(path: string | null): readonly SessionWatch[] {
     return path === null ? [] : (this.#byPath.get(path) ?? []);
   }
 
-  #hold(watch: Held): void {
+  #hold(watch: SessionWatch): void {
     const held = this.#byPath.get(watch.path);
     if (held === undefined) this.#byPath.set(watch.path, [watch]);
     else held.push(watch);
   }
 }
 
-function sessionsOf(watches: readonly Held[]): Set<bigint> {
+function sessionsOf(watches: readonly SessionWatch[]): Set<bigint> {
   return new Set(watches.map(({ session }) => session));
 }
