@@ -1,5 +1,5 @@
 import type { Hub } from '../stream/hub.ts';
-import type { Hides } from '../tree/masked-tree.ts';
+import type { MaskPredicate } from '../tree/masked-tree.ts';
 import { EnsembleClients } from './connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from './ensemble/settings/watched-ensemble.ts';
 import { watchKeepers } from './ensemble/status/keeper-watch.ts';
@@ -18,7 +18,7 @@ export interface LiveSourceDeps {
   /** Port of the dashboard itself, which is never asked as an AdminServer. */
   readonly port: () => number;
   /** Applies to the changes that the source publishes. For its readers, see `maskedSource`. */
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
 }
 
 /** Starts observing a running ensemble. Being embedded or not becomes a set of capabilities here. */

@@ -1,8 +1,8 @@
-import { type Hides, maskedTree } from '../tree/masked-tree.ts';
+import { type MaskPredicate, maskedTree } from '../tree/masked-tree.ts';
 import type { Source } from './source.ts';
 
 /** Returns the source as people may see it: each of its tree readers withholds masked values. */
-export function maskedSource<S extends Source>(source: S, hides: Hides): S {
+export function maskedSource<S extends Source>(source: S, hides: MaskPredicate): S {
   const { tree, znodes, writer } = source;
   return {
     ...source,

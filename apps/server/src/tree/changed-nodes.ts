@@ -1,6 +1,6 @@
 import type { Change, StatView } from '@vivarium/contract';
 import { beginningOf } from './listing/listing.ts';
-import { type Hides, maskedTree } from './masked-tree.ts';
+import { type MaskPredicate, maskedTree } from './masked-tree.ts';
 import { kindIn } from './node-kind.ts';
 import type { ReplicaSource } from './replica.ts';
 import { replicaTree } from './replica-tree.ts';
@@ -34,7 +34,11 @@ interface Wanted {
 export type ChangedNodes = (path: string, zxid: number | null, wanted: Wanted) => Promise<ChangedNode>;
 
 /** Reads changed znodes from the replica if it receives the change in time, otherwise from the ensemble. */
-export function changedNodes(source: ReplicaSource, ensemble: TreeReader, hides: Hides): ChangedNodes {
+export function changedNodes(
+  source: ReplicaSource,
+  ensemble: TreeReader,
+  hides: MaskPredicate,
+): ChangedNodes {
   /** Znodes whose value was small when it was last read. They are read without asking for their size first. */
   const small = new Set<string>();
   const fromEnsemble = async (path: string, wanted: Wanted): Promise<ChangedNode> => {

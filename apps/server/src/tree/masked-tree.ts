@@ -1,12 +1,12 @@
 import { inBulk, namesOf, type TreeReader } from './tree-reader.ts';
 
 /** Whether the value of the znode at `path` is masked. Ask at each read: the answer changes with the configuration. */
-export type Hides = (path: string) => boolean;
+export type MaskPredicate = (path: string) => boolean;
 
-export const HIDES_NOTHING: Hides = () => false;
+export const HIDES_NOTHING: MaskPredicate = () => false;
 
 /** Returns a reader that withholds the data of masked znodes. Their names, stats and ACLs stay readable. */
-export function maskedTree(tree: TreeReader, hides: Hides): TreeReader {
+export function maskedTree(tree: TreeReader, hides: MaskPredicate): TreeReader {
   return {
     stat: (path) => tree.stat(path),
     async data(path) {

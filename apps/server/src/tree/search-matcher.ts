@@ -4,7 +4,7 @@ import type { Match, MatchesBody, SearchBody } from '@vivarium/contract';
 import { isWithin, type Matcher, matcherOf, nameMatcher, nameOf, pathMatcher } from '@vivarium/jute';
 import { type Bytes, contentOf, decode, findNestedKey, isEncoded, isJson, utf8 } from '@vivarium/values';
 import { previewOf } from './listing/listing.ts';
-import type { Hides } from './masked-tree.ts';
+import type { MaskPredicate } from './masked-tree.ts';
 import { statViewOf } from './stat-view.ts';
 import type { TreeReader } from './tree-reader.ts';
 
@@ -52,9 +52,9 @@ function nestedKeyIn(text: string, { query, matchCase, orNestedKey }: SearchBody
 
 export interface MatchMasks {
   /** The values that this person may not search. */
-  readonly unsearched: Hides;
+  readonly unsearched: MaskPredicate;
   /** The values that nobody sees without asking for them. */
-  readonly unshown: Hides;
+  readonly unshown: MaskPredicate;
 }
 
 /** Returns those of the given znodes that a search would find. */

@@ -16,7 +16,7 @@ import { counterOf, indexAfterName, joinPath, sortByName, ZERO_ZXID } from '@viv
 import type { TreeObserver } from '@vivarium/observe';
 import { isPassing, refuse } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
-import { HIDES_NOTHING, type Hides, maskedTree } from './masked-tree.ts';
+import { HIDES_NOTHING, type MaskPredicate, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
 import {
   type AgedReplica,
@@ -67,7 +67,7 @@ export interface ZnodeReaderDeps {
 /** Reads znodes in the form that the page shows. ZooKeeper has neither paging nor sorting, so both are done here. */
 export class ZnodeReader {
   readonly #deps: ZnodeReaderDeps;
-  readonly #hides: Hides;
+  readonly #hides: MaskPredicate;
   readonly kindOf: KindSource;
   readonly #lists = new Map<string, NameList>();
 
@@ -78,7 +78,7 @@ export class ZnodeReader {
   }
 
   /** Returns a reader of the same tree that withholds masked values. */
-  masked(hides: Hides): ZnodeReader {
+  masked(hides: MaskPredicate): ZnodeReader {
     return new ZnodeReader(this.#deps, hides);
   }
 

@@ -3,7 +3,7 @@ import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { HIDES_NOTHING, type Hides } from '../../tree/masked-tree.ts';
+import { HIDES_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { isMovedUnder, pastRules } from './past-rules.ts';
 import { recordReveal } from './record-reveal.ts';
 import type { EnsembleRules } from './rules.ts';
@@ -33,7 +33,7 @@ const textOf = (declared?: DeclaredMasks): string =>
 export class Masks {
   readonly #rules: () => EnsembleRules;
   readonly #declared: () => DeclaredMasks | undefined;
-  readonly #listeners: ((isAffected: Hides) => void)[] = [];
+  readonly #listeners: ((isAffected: MaskPredicate) => void)[] = [];
   readonly #pastListeners: (() => void)[] = [];
   #known: { readonly text: string; readonly rules: EnsembleRules };
 
@@ -49,7 +49,7 @@ export class Masks {
     return this.#declared()?.mask ?? [];
   }
 
-  readonly hides: Hides = (path) => this.#known.rules.hides(path) || this.#rules().hides(path);
+  readonly hides: MaskPredicate = (path) => this.#known.rules.hides(path) || this.#rules().hides(path);
 
   /** Like `hides`, for a value that was read at `sinceMs`, and may have been moved below a mask since. */
   readonly hidesSince = (path: string, sinceMs: number): boolean =>
@@ -58,7 +58,7 @@ export class Masks {
     );
 
   /** Whether a name that was read from a value in the subtree at `path` must be hidden. */
-  readonly hidesBelow: Hides = (path) =>
+  readonly hidesBelow: MaskPredicate = (path) =>
     this.#known.rules.hidesNamesBelow(path) || this.#rules().hidesNamesBelow(path);
 
   /** The masks for earlier values, which follow moves. They also change with each move. */
@@ -81,7 +81,7 @@ export class Masks {
    * Calls `listener` after the masks have changed. Everything that keeps values that it has read must drop them then.
    * `isAffected` is true for a subtree that can contain a masked value before or after the change.
    */
-  onChange(listener: (isAffected: Hides) => void): void {
+  onChange(listener: (isAffected: MaskPredicate) => void): void {
     this.#listeners.push(listener);
   }
 
@@ -93,13 +93,17 @@ export class Masks {
     const before = this.#known;
     this.#known = { text: textOf(declared), rules: this.#rules() };
     if (this.#known.text === before.text) return;
-    const isAffected: Hides = (path) => before.rules.hidesBelow(path) || this.#rules().hidesBelow(path);
+    const isAffected: MaskPredicate = (path) =>
+      before.rules.hidesBelow(path) || this.#rules().hidesBelow(path);
     for (const listener of this.#listeners) listener(isAffected);
   }
 }
 
 /** Returns whether a znode's value stays masked for this person, who may lack the right `reveal`. */
-export function hiddenFrom({ rules, may }: Pick<MaskDeps, 'rules' | 'may'>, principal: Principal): Hides {
+export function hiddenFrom(
+  { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
+  principal: Principal,
+): MaskPredicate {
   return may(principal, 'reveal') ? HIDES_NOTHING : rules().hides;
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Transactions } from '../../source/source.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 
 /** A comparison is cached for at least `FRESH_MS`. A slow one is cached for `REST` times its computation time. */
@@ -35,10 +35,10 @@ interface PastComparison {
 /** Compares a past state of the tree with a later state or with the current tree. */
 export class Comparisons {
   readonly #transactions: Pick<Transactions, 'tree' | 'reader'>;
-  readonly #hides: Hides;
+  readonly #hides: MaskPredicate;
   readonly #compared = new WeakMap<PastTree, PastComparison>();
 
-  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, hides: Hides) {
+  constructor(transactions: Pick<Transactions, 'tree' | 'reader'>, hides: MaskPredicate) {
     this.#transactions = transactions;
     this.#hides = hides;
   }

@@ -11,7 +11,7 @@ import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import { maskedSource } from '../../source/masked-source.ts';
 import type { SnapshotSource } from '../../source/source.ts';
 import { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 
 /** The summary of a past tree includes the state of its recipes only if the tree has at most this many znodes. */
@@ -34,7 +34,7 @@ export interface PastReaders extends TreeReaders {
 /** Creates the same readers that serve the live tree, for a tree that never changes. */
 export function readersOf(
   source: SnapshotSource,
-  hides: Hides,
+  hides: MaskPredicate,
   aliasOf: (session: bigint) => string,
   declared: readonly Located[] = [],
 ): PastReaders {

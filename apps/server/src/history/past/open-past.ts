@@ -15,7 +15,7 @@ import { refuse } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { countRestore, presentOf } from '../../writes/planners/restore-plan.ts';
 import type { Activity } from '../activity/open-activity.ts';
@@ -60,7 +60,7 @@ export interface Past {
    * must not be compared for the person who asks.
    * @throws PAST_NOT_KEPT, NONODE
    */
-  restorePlan(at: string, path: string, isWhole: boolean, hides: Hides): Promise<RestorePlan>;
+  restorePlan(at: string, path: string, isWhole: boolean, hides: MaskPredicate): Promise<RestorePlan>;
 }
 
 /** The part of `Past` that needs no running ensemble. */

@@ -8,7 +8,7 @@ import type { MayHere, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type AuditSearch, checkAudit, searchAudit } from '../../storage/audit/audit-search.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { undoId } from '../../writes/undo/undoable-write.ts';
 import { implement, type Routes } from './implement.ts';
@@ -33,7 +33,7 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
           ...(deps.undo.isUndone(record.job ?? undoId(record.seq)) && { isUndone: true }),
         }),
       );
-      const hidesOf = ({ at }: AuditRecord): Hides =>
+      const hidesOf = ({ at }: AuditRecord): MaskPredicate =>
         hiddenFrom(forPast(deps, { sinceMs: Date.parse(at) }), principal);
       return { ...page, records: records.map((record) => withoutMaskedHashes(record, hidesOf(record))) };
     },
@@ -41,7 +41,7 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
   });
 
 /** Removes the hashes of a masked value. They are not salted, so guesses could be tested against them. */
-function withoutMaskedHashes(record: AuditRecord, hides: Hides): AuditRecord {
+function withoutMaskedHashes(record: AuditRecord, hides: MaskPredicate): AuditRecord {
   const { op, path, oldSha256, newSha256 } = record;
   const hasDataHash = op !== 'setACL' && (oldSha256 !== null || newSha256 !== null);
   if (!hasDataHash || path === null || !hides(path)) return record;

@@ -1,7 +1,7 @@
 import type { Identity } from '@vivarium/client';
 import type { Ask } from '@vivarium/observe';
 import type { Hub } from '../../stream/hub.ts';
-import { HIDES_NOTHING, type Hides } from '../../tree/masked-tree.ts';
+import { HIDES_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
 import type { LiveSource } from '../source.ts';
@@ -41,7 +41,7 @@ export async function watchEnsemble(
   hub: Hub,
   wallMs: () => number,
   ask?: Ask,
-  hides: Hides = HIDES_NOTHING,
+  hides: MaskPredicate = HIDES_NOTHING,
 ): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble, embedded } = watched;
   const members = [...watched.members];

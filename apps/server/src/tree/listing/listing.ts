@@ -13,7 +13,7 @@ import {
 } from '@vivarium/contract';
 import { compareNames, containsOrFits, hex64, joinPath, nameMatcher, type Stat } from '@vivarium/jute';
 import { gbk, guessCharset } from '@vivarium/values';
-import type { Hides } from '../masked-tree.ts';
+import type { MaskPredicate } from '../masked-tree.ts';
 import { isSession } from '../node-kind.ts';
 import { ChangeTimes } from './change-times.ts';
 
@@ -40,7 +40,7 @@ export interface ListingParts {
   readonly readAtMs: number;
   /** Returns the value of a child that has no `value`; null if it is unknown. It need not apply masks. */
   readonly dataOf: (name: string) => Uint8Array | null;
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
 }
 
 type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };

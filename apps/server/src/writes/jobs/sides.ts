@@ -3,7 +3,7 @@ import type { MaskDeps } from '../../auth/access/masks.ts';
 import { pastRules, type Since } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { sourceEnsembleOf } from './job-paths.ts';
@@ -43,7 +43,7 @@ export class Sides {
   }
 
   /** Returns which values of a job's source are masked: all of them, if its ensemble is no longer served. */
-  masksOfSource(spec: JobSpec, since: Since): Hides {
+  masksOfSource(spec: JobSpec, since: Since): MaskPredicate {
     const ensemble = sourceEnsembleOf(spec);
     const side = ensemble === null ? this.here : this.#served.get(ensemble);
     return side === undefined ? () => true : pastRules(side.rules(), since).hides;

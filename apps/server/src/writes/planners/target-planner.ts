@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import { createRequestBytes, OPEN_ACL, setRequestBytes } from '@vivarium/client';
 import { type AclView, isMaskedAcl, isOpenEntry, isSameAcl, type PlanWarning } from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isOpenAcl, isWider } from '../acl/acl-rules.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
@@ -21,7 +21,7 @@ export interface TargetOptions {
   /** Reads a znode of the target. */
   readonly read: (path: string) => Promise<Live>;
   /** Whether a value is masked for the author, so that comparing it would confirm a guess. */
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
   /** Null for a plan that is only counted. */
   readonly checks: StepChecks | null;
   /** A copy overwrites nothing. A restore is not held to the limits of new paths, because any client may exceed them. */

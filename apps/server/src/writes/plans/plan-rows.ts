@@ -6,7 +6,7 @@ import {
   type PlanRowsQuery,
 } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { withoutSecrets } from '../acl/acl-rules.ts';
 import { showNew, showOld, wholeOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
@@ -22,8 +22,8 @@ const WHOLE_CHARS_MAX = 1_048_576;
 export async function planRows(
   { plan, spec }: JobSteps,
   query: PlanRowsQuery,
-  hides: Hides,
-  hidesSource: Hides,
+  hides: MaskPredicate,
+  hidesSource: MaskPredicate,
   isReadable: (acl: readonly AclView[]) => boolean = () => true,
 ): Promise<PlanRows> {
   const { only } = query;
@@ -58,7 +58,7 @@ function valuesOf(step: Step): PlanRow['whole'] {
   return before === null ? undefined : { before, after: data?.after ?? '' };
 }
 
-function factsOf(step: Step, hides: Hides, hidesSource: Hides): Partial<PlanRow> {
+function factsOf(step: Step, hides: MaskPredicate, hidesSource: MaskPredicate): Partial<PlanRow> {
   switch (step.op) {
     case 'create': {
       const { path, from = path, kind, ttlMs, isMissingParent, inheritsAcl } = step;

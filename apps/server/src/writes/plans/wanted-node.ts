@@ -1,4 +1,4 @@
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { UploadNode } from '../transfer/upload-file.ts';
 import { isSameData, type LiveNode } from './live-node.ts';
 
@@ -32,7 +32,7 @@ export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: Li
 export function hasSameData(
   node: WantedNode,
   { stat, data = null }: LiveNode,
-  { hides, isExact }: { readonly hides: Hides; readonly isExact: boolean },
+  { hides, isExact }: { readonly hides: MaskPredicate; readonly isExact: boolean },
 ): boolean {
   // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
   if (hides(node.path) && stat.dataLength > 0) return node.mzxid === stat.mzxid && node.mtime === stat.mtime;

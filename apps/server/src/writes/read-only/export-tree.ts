@@ -12,7 +12,7 @@ import {
   type TextExportHead,
 } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { NodeKind } from '../../tree/node-kind.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
@@ -90,7 +90,7 @@ function withShownAcl(job: Job<'export'>, tools: ReadingTools, node: Walked): Wa
 }
 
 /** Whether an export file contains a masked value. It does if the mask was set after the export. */
-export async function containsMasked(file: string, hides: Hides): Promise<boolean> {
+export async function containsMasked(file: string, hides: MaskPredicate): Promise<boolean> {
   const input = createReadStream(file);
   try {
     for await (const line of createInterface({ input })) {

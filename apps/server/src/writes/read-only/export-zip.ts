@@ -6,7 +6,7 @@ import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { ZipWriter } from '@vivarium/values';
 import { tooLarge } from '../../base/faults.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadingTools } from '../jobs/tools.ts';
@@ -108,7 +108,7 @@ async function writeArchive(
 }
 
 /** Whether the ZIP export of `root` contains a masked value. It does if the mask was set after the export. */
-export async function zipContainsMasked(file: string, root: string, hides: Hides): Promise<boolean> {
+export async function zipContainsMasked(file: string, root: string, hides: MaskPredicate): Promise<boolean> {
   const zip = await ZipArchive.open(file);
   try {
     const { entries } = await zip.list();

@@ -2,7 +2,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import { refuse } from '../../base/faults.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import type { Hides } from '../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
@@ -36,7 +36,7 @@ interface SessionOpenerOptions {
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly replica: ReplicaSource;
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
   readonly chroot: string;
   readonly wallMs: () => number;
 }

@@ -5,7 +5,7 @@ import { type TreeChange, TreeObserver } from '@vivarium/observe';
 import type { Hub } from '../../../stream/hub.ts';
 import { changedNodes } from '../../../tree/changed-nodes.ts';
 import { clientTree } from '../../../tree/client-tree.ts';
-import type { Hides } from '../../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../../tree/masked-tree.ts';
 import type { LastKnownSource, ReplicaSource } from '../../../tree/replica.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { ZnodeReader } from '../../../tree/znode-reader.ts';
@@ -34,7 +34,7 @@ export interface TreeDeps {
   readonly replica: ReplicaSource;
   readonly lastKnown: LastKnownSource;
   /** Whether a znode's data must not be sent with its changes. */
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
   readonly onState: (state: ClientState, client: ZooKeeper) => void;
   readonly onIdentities: (identities: readonly Identity[]) => void;
   /** Called when the connection closes: the member may have stopped or lost its leader. */

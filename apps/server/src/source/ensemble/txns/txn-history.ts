@@ -4,7 +4,7 @@ import { hex64, type SessionId } from '@vivarium/jute';
 import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../../storage/session-aliases.ts';
 import type { Hub } from '../../../stream/hub.ts';
-import type { Hides } from '../../../tree/masked-tree.ts';
+import type { MaskPredicate } from '../../../tree/masked-tree.ts';
 import type { Recorded, Transactions } from '../../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
@@ -14,7 +14,7 @@ export interface ObservationOptions {
   readonly hub: Hub;
   readonly transactions: Recorded & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
-  readonly hides: Hides;
+  readonly hides: MaskPredicate;
   /** Waits a moment for the writes that a page may know of. Not needed for a history that never grows. */
   readonly catchUp?: () => Promise<unknown>;
 }
