@@ -18,7 +18,7 @@ export interface HistoryOptions {
   readonly watched: Pick<WatchedEnsemble, 'auditLogs'>;
 }
 
-export type History = Awaited<ReturnType<typeof openHistory>>;
+export type HistoryServices = Awaited<ReturnType<typeof openHistory>>;
 
 /** Creates the services that record an ensemble over time: metrics, activity and past trees. */
 export async function openHistory(

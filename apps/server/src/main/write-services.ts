@@ -30,7 +30,7 @@ import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
 import type { EnsembleContext } from './context.ts';
-import type { History } from './history-services.ts';
+import type { HistoryServices } from './history-services.ts';
 import type { Readers } from './read-services.ts';
 
 /** `--safe-mode` and `--protect`. They hold for every ensemble of the process, and never loosen its own settings. */
@@ -146,7 +146,7 @@ export async function openJobs(
     quotas,
     moves,
   }: Awaited<ReturnType<typeof openGuard>> & { readonly moves: Moves },
-  { alerts, past }: History,
+  { alerts, past }: HistoryServices,
   comparable: ReadonlyMap<string, Side>,
   { listings }: Readers,
 ) {

@@ -1,6 +1,6 @@
 import type { TxnEntry } from '@vivarium/engine';
 import { isRead } from '../history/call.ts';
-import type { History, Operation } from '../history/history.ts';
+import type { Operation, RunHistory } from '../history/history.ts';
 import { checkCycles } from './cycles/cycles.ts';
 import type { Judge } from './judge.ts';
 import { registerHistories } from './linearizability/register.ts';
@@ -14,7 +14,7 @@ import { type Sighting, witness } from './witness/witness.ts';
 const SEARCH_STEPS_MAX = 400_000;
 
 export interface RunEvidence {
-  readonly history: History;
+  readonly history: RunHistory;
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly Sighting[];

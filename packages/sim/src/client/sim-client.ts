@@ -14,7 +14,7 @@ import {
 } from '@vivarium/jute';
 import type { Schedule } from '../clock/schedule.ts';
 import { isRead, NONE, type SimCall } from '../history/call.ts';
-import type { History, Operation, SessionRecord } from '../history/history.ts';
+import type { Operation, RunHistory, SessionRecord } from '../history/history.ts';
 import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
 import type { Prng } from '../prng/prng.ts';
@@ -43,7 +43,7 @@ export class SimClient {
   private readonly options: ClientOptions;
   private readonly schedule: Schedule;
   private readonly network: Network;
-  private readonly history: History;
+  private readonly history: RunHistory;
   private readonly prng: Prng;
   private readonly writer = new ByteWriter();
   private readonly frames = new SimFrameBuffer();
@@ -62,7 +62,7 @@ export class SimClient {
   private sentUs = 0;
   private isClosing = false;
 
-  constructor(options: ClientOptions, schedule: Schedule, network: Network, history: History, prng: Prng) {
+  constructor(options: ClientOptions, schedule: Schedule, network: Network, history: RunHistory, prng: Prng) {
     this.id = options.client;
     this.options = options;
     this.schedule = schedule;

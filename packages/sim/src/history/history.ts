@@ -37,7 +37,7 @@ export interface SessionRecord {
 }
 
 /** Everything that clients did and saw in a run. */
-export class History {
+export class RunHistory {
   readonly operations: Operation[] = [];
   readonly sessions = new Map<SessionId, SessionRecord>();
 

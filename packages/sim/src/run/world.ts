@@ -2,7 +2,7 @@ import { SimClient } from '../client/sim-client.ts';
 import { MachineClock } from '../clock/machine-clock.ts';
 import { Schedule } from '../clock/schedule.ts';
 import { DiskFaults } from '../disk/disk-faults.ts';
-import { History } from '../history/history.ts';
+import { RunHistory } from '../history/history.ts';
 import { type HostObserver, type MemberFactory, MemberHost } from '../host/member-host.ts';
 import { Network } from '../links/network.ts';
 import type { Prng } from '../prng/prng.ts';
@@ -19,7 +19,7 @@ export class World {
   readonly schedule = new Schedule();
   readonly trace = new TraceHash();
   readonly violations = new Violations();
-  readonly history = new History();
+  readonly history = new RunHistory();
   readonly reached = new Reached();
   readonly network: Network;
   readonly hosts: readonly MemberHost[];

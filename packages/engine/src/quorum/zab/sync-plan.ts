@@ -9,7 +9,7 @@ export type SyncPlan =
   | { readonly type: 'snap' };
 
 /** A range of committed history, oldest first, without a gap. */
-export interface History {
+export interface CommittedRange {
   readonly zxids: readonly Zxid[];
 }
 
@@ -24,7 +24,12 @@ const SNAP: SyncPlan = { type: 'snap' };
  * A zxid with counter 0 marks a new epoch and is in no log. A learner at such a zxid is never sent a TRUNC. Source:
  * Apache's LearnerHandler.syncFollower.
  */
-export function planSync(peer: Zxid, lastProcessed: Zxid, committed: History, onDisk: History): SyncPlan {
+export function planSync(
+  peer: Zxid,
+  lastProcessed: Zxid,
+  committed: CommittedRange,
+  onDisk: CommittedRange,
+): SyncPlan {
   if (peer === lastProcessed) return { type: 'diff', zxid: peer, from: peer };
   const min = committed.zxids[0] ?? lastProcessed;
   const max = committed.zxids.at(-1) ?? lastProcessed;
