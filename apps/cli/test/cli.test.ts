@@ -8,7 +8,7 @@ import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@viv
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort } from '../../../e2e/harness/free-port.ts';
 import { type CliArguments, parseCliArguments } from '../src/cli/cli-arguments.ts';
-import { HistoryFile } from '../src/cli/history-file.ts';
+import { ShellHistoryFile } from '../src/cli/history-file.ts';
 import { UsageError } from '../src/usage-error.ts';
 import { type Ended, launcher, run } from './built.ts';
 
@@ -185,11 +185,11 @@ it('the history file is readable by its owner only, has no credentials, and star
   tags: ['needs-posix'],
 }, async () => {
   const path = join(folder, 'history');
-  const file = await HistoryFile.open(path);
+  const file = await ShellHistoryFile.open(path);
   for (const line of ['ls /', 'ls /', ' addauth digest ada:secret', '', 'get /a']) await file.add(line);
   expect(readFileSync(path, 'utf8')).toBe('ls /\nget /a\n');
   expect(statSync(path).mode & 0o777).toBe(0o600);
-  expect((await HistoryFile.open(path)).newestFirst).toEqual(['get /a', 'ls /']);
+  expect((await ShellHistoryFile.open(path)).newestFirst).toEqual(['get /a', 'ls /']);
 });
 
 it('carries the exact bytes of a value through files, standard input and standard output', async () => {

@@ -4,7 +4,7 @@ import { nullIfSystemError } from '@vivarium/platform';
 const LINES_KEPT = 1_000;
 
 /** Keeps the lines typed at the terminal between sessions, in a file that only its owner can read. */
-export class HistoryFile {
+export class ShellHistoryFile {
   readonly #path: string;
   #lines: string[];
 
@@ -14,15 +14,15 @@ export class HistoryFile {
   }
 
   /** Reads the history. If the file is missing or unreadable, the history is empty. */
-  static async open(path: string): Promise<HistoryFile> {
+  static async open(path: string): Promise<ShellHistoryFile> {
     const text = (await readFile(path, 'utf8').catch(nullIfSystemError)) ?? '';
     const lines = text.split('\n').filter((line) => line !== '');
     if (lines.length > LINES_KEPT * 2) {
       const kept = lines.slice(-LINES_KEPT);
       await writeFile(path, `${kept.join('\n')}\n`, { mode: 0o600 }).catch(nullIfSystemError);
-      return new HistoryFile(path, kept);
+      return new ShellHistoryFile(path, kept);
     }
-    return new HistoryFile(path, lines);
+    return new ShellHistoryFile(path, lines);
   }
 
   /** The history lines, newest first, as readline expects them. */

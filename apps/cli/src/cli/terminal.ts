@@ -2,7 +2,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface, cursorTo, type Interface } from 'node:readline';
 import { complete, type Shell } from '@vivarium/shell';
-import { HistoryFile } from './history-file.ts';
+import { ShellHistoryFile } from './history-file.ts';
 
 const HISTORY_FILE = '.vivarium_cli_history';
 
@@ -24,7 +24,9 @@ export class Terminal {
 
   /** Passes each line to `run`, one at a time, until `run` ends the shell or the input ends. */
   async serve(): Promise<void> {
-    const history = await HistoryFile.open(process.env.VIVARIUM_CLI_HISTORY ?? join(homedir(), HISTORY_FILE));
+    const history = await ShellHistoryFile.open(
+      process.env.VIVARIUM_CLI_HISTORY ?? join(homedir(), HISTORY_FILE),
+    );
     const readline = createInterface({
       input: process.stdin,
       output: process.stdout,
