@@ -17,7 +17,7 @@ import { CopyChip, Filter } from './cells.tsx';
 import { ChangesPane } from './changes-pane.tsx';
 import { useBacklogColumns, useProcessColumns, useUnitColumns } from './columns.tsx';
 import { useApplicationsTexts } from './en.ts';
-import { type Hold, keyOf, type Rows, useRows } from './use-rows.ts';
+import { keyOf, type RowHold, type Rows, useRows } from './use-rows.ts';
 
 /** Numbers of processes and of backlogs that are shown without scrolling. */
 const PROCESS_LINES = 8;
@@ -93,7 +93,7 @@ function useWidest<Row>(columns: readonly Column<Row>[]): number {
 
 interface LinesProps {
   readonly rows: number;
-  readonly hold: Hold;
+  readonly hold: RowHold;
   readonly children: ReactNode;
 }
 

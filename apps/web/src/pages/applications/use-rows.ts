@@ -17,10 +17,10 @@ export interface Rows<Row> {
   readonly total: number | undefined;
   /** The first page, from which the widths of the columns follow. */
   readonly first: readonly Row[];
-  readonly hold: Hold;
+  readonly hold: RowHold;
 }
 
-export interface Hold {
+export interface RowHold {
   /** Whether the server's order differs from the one that is held. */
   readonly isBehind: boolean;
   readonly begin: () => void;
@@ -78,7 +78,7 @@ export function useRows<Table extends keyof RowsOf>(
     inUse: isPointedAt && (first?.total ?? 0) > PAGE_ROWS ? Infinity : -1,
     resetKey: JSON.stringify([question, isLoaded, offsets]),
   }).rows;
-  const hold: Hold = {
+  const hold: RowHold = {
     isBehind: latest.some((row, nth) => row !== shown[nth]),
     begin: () => setPointedAt(true),
     release: () => setPointedAt(false),

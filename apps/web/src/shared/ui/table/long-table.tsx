@@ -7,7 +7,7 @@ import { isGridOf, type LineProps, TableLine, type View } from './table-line.tsx
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
 import { type Model, useModel } from './use-model.ts';
-import { type Hold, usePointerHold } from './use-pointer-hold.ts';
+import { type PointerHold, usePointerHold } from './use-pointer-hold.ts';
 
 /** Rows that the server filters, sorts and sends in pages. With `onSort`, every column is sortable. */
 export interface PagedRows<Row> {
@@ -23,7 +23,7 @@ export interface PagedRows<Row> {
   /** Reports the rows that are needed; `to` is the index after the last. */
   readonly onRange: (from: number, to: number) => void;
   /** The new rows that wait while the page holds the order, and the function that shows them. */
-  readonly held?: Pick<Hold<Row>, 'waiting' | 'release'>;
+  readonly held?: Pick<PointerHold<Row>, 'waiting' | 'release'>;
 }
 
 export interface LongTableProps<Row> extends CommonProps<Row> {
@@ -77,7 +77,7 @@ function pagedLines<Row>(
 interface WindowProps<Row> {
   readonly props: LongTableProps<Row>;
   readonly model: Model<Row>;
-  readonly hold: Hold<Row>;
+  readonly hold: PointerHold<Row>;
   readonly lines: Lines<Row>;
   readonly paged: PagedRows<Row> | undefined;
 }

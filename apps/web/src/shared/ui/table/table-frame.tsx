@@ -11,7 +11,7 @@ import css from './table.module.css';
 import { classOf, type View } from './table-line.tsx';
 import type { CommonProps } from './types.ts';
 import type { Model } from './use-model.ts';
-import type { Hold } from './use-pointer-hold.ts';
+import type { PointerHold } from './use-pointer-hold.ts';
 
 interface StatesProps<Row> {
   readonly props: CommonProps<Row>;
@@ -67,7 +67,7 @@ export function Loading({ children }: { readonly children: ReactNode }) {
 interface FrameProps<Row> {
   readonly view: View<Row>;
   readonly box: RefObject<HTMLDivElement | null>;
-  readonly hold: Hold<Row>;
+  readonly hold: PointerHold<Row>;
   /** Set for a long table. */
   readonly long?: {
     readonly count: number;

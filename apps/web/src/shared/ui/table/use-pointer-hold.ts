@@ -2,12 +2,12 @@ import { type PointerEvent, useEffect, useState } from 'react';
 import { type HeldRows, useHeldRows } from './use-held-rows.ts';
 import type { TableEntry } from './use-model.ts';
 
-export interface Hold<Row> extends HeldRows<TableEntry<Row>> {
+export interface PointerHold<Row> extends HeldRows<TableEntry<Row>> {
   readonly onPointerMove: (event: PointerEvent) => void;
 }
 
 /** Applies `useHeldRows` while the mouse is over a table. A click or a key ends that, because the user expects a change. */
-export function usePointerHold<Row>(entries: readonly TableEntry<Row>[]): Hold<Row> {
+export function usePointerHold<Row>(entries: readonly TableEntry<Row>[]): PointerHold<Row> {
   const [isHeld, setHeld] = useState(false);
   // Listen from the start: a quick click can arrive before the render that begins the hold.
   useEffect(() => {
