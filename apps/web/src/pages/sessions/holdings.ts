@@ -1,7 +1,7 @@
 import type { RecipeView } from '@vivarium/contract';
 
 /** The role of a session in a recipe, such as holding a lock or waiting in an election. */
-export interface Holding {
+export interface RecipeRole {
   readonly path: string;
   readonly part: 'holds.lock' | 'waits.lock' | 'holds.election' | 'waits.election' | 'holds.group';
   /** The client that takes over if this session ends; null if no client would, or if this session only waits. */
@@ -9,8 +9,8 @@ export interface Holding {
 }
 
 /** Returns the roles of a session in the given recipes. */
-export function holdingsOf(alias: string, recipes: readonly RecipeView[]): Holding[] {
-  return recipes.flatMap(({ path, facts }): Holding[] => {
+export function holdingsOf(alias: string, recipes: readonly RecipeView[]): RecipeRole[] {
+  return recipes.flatMap(({ path, facts }): RecipeRole[] => {
     const isIts = ({ session }: { readonly session: string | null }) => session === alias;
     if (facts.kind === 'lock') {
       // If several readers share the lock, closing one of their sessions does not pass the lock on.
