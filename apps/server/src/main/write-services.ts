@@ -7,7 +7,7 @@ import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
-import { Identity } from '../writes/acl/identity.ts';
+import { SessionLogins } from '../writes/acl/identity.ts';
 import { UnfinishedMark } from '../writes/acl/unfinished-mark.ts';
 import { Approvals } from '../writes/approval/approvals.ts';
 import { JobChecks } from '../writes/approval/job-checks.ts';
@@ -127,7 +127,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions,
       chroot: clients.chroot,
       wallMs,
     }),
-    identity: new Identity({ client, clients, audit, connection }),
+    identity: new SessionLogins({ client, clients, audit, connection }),
     members: memberActions({ source, writes, audit, connection }),
     canary: stack.use(
       new GuardedCanary({ status, writer, writes, audit, connection }, options.watched.canary),

@@ -1,6 +1,6 @@
 import { type AclView, storedAcl, type WriteGuard } from '@vivarium/contract';
 import { refuse } from '../../base/faults.ts';
-import type { Identity } from '../../writes/acl/identity.ts';
+import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { checkKept, type LockOut } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 
@@ -10,7 +10,7 @@ import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
  * @throws LOCKS_EVERYBODY, LOCKS_DASHBOARD, KEEPER_DROPS_ACL if the request has not confirmed the ACL
  */
 export async function confirmedLockOut(
-  { identity, writes }: { readonly identity: Identity; readonly writes: GuardedWrites },
+  { identity, writes }: { readonly identity: SessionLogins; readonly writes: GuardedWrites },
   { acl, guard }: { readonly acl: readonly AclView[]; readonly guard?: WriteGuard | undefined },
 ): Promise<LockOut | null> {
   const lockOut = await identity.lockOutOf(storedAcl(acl, writes.keeperRelease).acl);

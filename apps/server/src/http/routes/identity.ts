@@ -1,11 +1,11 @@
 import { refuse } from '../../base/faults.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
-import type { Identity } from '../../writes/acl/identity.ts';
+import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';
 
 interface IdentityRouteDeps {
-  readonly identity: Identity;
+  readonly identity: SessionLogins;
   readonly team: TeamSettings | null;
 }
 

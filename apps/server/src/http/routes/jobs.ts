@@ -6,7 +6,7 @@ import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.t
 import { forPast, pastRules, type Since } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { Identity } from '../../writes/acl/identity.ts';
+import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { permits, proven, type Standing } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
@@ -91,7 +91,7 @@ const NO_LOGIN: Standing = { identities: [], digestIds: [] };
 
 interface JobRouteDeps extends JobReadingDeps {
   readonly approvals: Approvals;
-  readonly identity: Identity;
+  readonly identity: SessionLogins;
   readonly undo: UndoStore;
   readonly sides: Sides;
 }

@@ -5,7 +5,7 @@ import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
-import type { Identity } from '../../writes/acl/identity.ts';
+import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { checkKept, withHashes } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
@@ -60,7 +60,7 @@ export const treeReadingRoutes = (deps: TreeReadingDeps): Routes => implementSom
 interface TreeRouteDeps extends TreeReadingDeps {
   readonly writer: ZnodeWriter;
   readonly writes: GuardedWrites;
-  readonly identity: Identity;
+  readonly identity: SessionLogins;
 }
 
 export const treeRoutes = (deps: TreeRouteDeps): Routes =>

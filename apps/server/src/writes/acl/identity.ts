@@ -20,7 +20,7 @@ export interface IdentityOptions {
  * Adds credentials (`addAuth`) to the dashboard's own ZooKeeper session. Remembers the hashes of `digest` credentials,
  * so that it can recognise them in an ACL.
  */
-export class Identity {
+export class SessionLogins {
   readonly #options: IdentityOptions;
   readonly #digestIds: string[] = [];
 

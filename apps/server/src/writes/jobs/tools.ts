@@ -3,7 +3,7 @@ import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../base/author.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import type { Identity } from '../acl/identity.ts';
+import type { SessionLogins } from '../acl/identity.ts';
 import type { UnfinishedMark } from '../acl/unfinished-mark.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
@@ -21,7 +21,7 @@ export interface Tools extends Required<Sources> {
   readonly writes: GuardedWrites;
   readonly undo: UndoStore;
   readonly moves: Moves;
-  readonly identity: Pick<Identity, 'standing'>;
+  readonly identity: Pick<SessionLogins, 'standing'>;
   readonly quotas: Quotas;
   readonly jobs: JobRunner;
   readonly uploads: Uploads;

@@ -3,7 +3,7 @@ import { Perms } from '@vivarium/jute';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { isStoredAs, withoutSecrets } from '../acl/acl-rules.ts';
-import type { Identity } from '../acl/identity.ts';
+import type { SessionLogins } from '../acl/identity.ts';
 import { permits, proven } from '../acl/lock-out.ts';
 import { type NodeInverse, readersOf } from '../undo/inverse.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
@@ -12,7 +12,7 @@ import { CHANGE_OF, isUnconfirmed } from '../undo/znode-state.ts';
 export interface ChangedValuesDeps {
   readonly undo: UndoStore;
   readonly reader: ZnodeReader;
-  readonly identity: Identity;
+  readonly identity: SessionLogins;
 }
 
 type DataStep = Exclude<NodeInverse, { op: 'setACL' }>;
@@ -59,7 +59,7 @@ async function changedData(
 }
 
 /** Whether the ACL of that time admits today's login. A login that was added on the page ends with the process. */
-async function couldRead(step: DataStep, now: NodeView | null, identity: Identity): Promise<boolean> {
+async function couldRead(step: DataStep, now: NodeView | null, identity: SessionLogins): Promise<boolean> {
   // Earlier releases did not store the ACL of an edited znode, so only that znode itself can decide.
   if (step.op === 'setData' && step.write === undefined) return now?.stat.czxid === step.czxid;
   const { readers } = step.op === 'create' ? readersOf(step.acl) : (step.write ?? {});

@@ -7,7 +7,7 @@ import type { KindSource } from '../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { ZnodeReader } from '../../tree/znode-reader.ts';
-import { type Identity, identitiesOf } from '../acl/identity.ts';
+import { identitiesOf, type SessionLogins } from '../acl/identity.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import { Quotas } from './quotas.ts';
@@ -23,7 +23,7 @@ export interface WriteSession {
   readonly tree: TreeReader;
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
-  readonly identity: Pick<Identity, 'standing'>;
+  readonly identity: Pick<SessionLogins, 'standing'>;
   readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
 }
