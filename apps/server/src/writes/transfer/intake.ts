@@ -55,7 +55,7 @@ export interface Slice {
  * Receives the nodes that are parsed from an uploaded file. Checks each node, writes it to a scratch file, and
  * remembers its offset in that file.
  */
-export class Intake implements Findings {
+export class ImportSink implements Findings {
   format: ImportFormat = 'vivarium';
   root: string | null = null;
   isWhole = true;

@@ -13,7 +13,7 @@ import { refuse, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
 import type { FormatReader, FoundNode, UploadChoice } from './found-node.ts';
 import { inOrder } from './in-order.ts';
-import { Intake, type Slice } from './intake.ts';
+import { ImportSink, type Slice } from './intake.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import { readerFor, recognise, START_BYTES } from './recognise.ts';
@@ -77,7 +77,7 @@ async function convert(
   const scratchPath = `${to}.scratch`;
   const scratch = await open(scratchPath, 'w+', 0o600);
   try {
-    const intake = new Intake(scratch, choice.requestBytesMax);
+    const intake = new ImportSink(scratch, choice.requestBytesMax);
     const reading = (await isZip(from))
       ? await readArchive(from, intake, choice)
       : await readAll(from, intake, choice, encoding);
@@ -102,7 +102,7 @@ async function isZip(path: string): Promise<boolean> {
   return ZIP_STARTS.includes((await buffer(createReadStream(path, { end: 3 }))).toString('latin1'));
 }
 
-async function readArchive(from: string, intake: Intake, choice: UploadChoice): Promise<Reading> {
+async function readArchive(from: string, intake: ImportSink, choice: UploadChoice): Promise<Reading> {
   // Each upload starts a process, and only archives need this module and the many that it imports.
   const { readZipTree } = await import('./zip-tree.ts');
   const encoding = await readZipTree(from, intake, choice);
@@ -112,7 +112,7 @@ async function readArchive(from: string, intake: Intake, choice: UploadChoice): 
 
 async function readAll(
   from: string,
-  intake: Intake,
+  intake: ImportSink,
   choice: UploadChoice,
   encoding: LegacyEncoding | null,
 ): Promise<Reading> {
@@ -145,7 +145,7 @@ async function readAll(
   };
 }
 
-async function writeAll(intake: Intake, scratch: FileHandle, to: string): Promise<UploadHead> {
+async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Promise<UploadHead> {
   const { format: source, isWhole: whole, unreadable, notes, slices } = intake;
   const root = intake.top();
   const head: UploadHead = {
