@@ -206,7 +206,7 @@ export class Job<Kind extends JobKind = JobKind> {
       this.#state = 'done';
       this.#fault = this.#isPartial ? faultOf('PARTLY_DONE') : null;
     } else if (this.signal.aborted) {
-      this.#state = this.signal.reason instanceof Interrupted ? 'interrupted' : 'cancelled';
+      this.#state = this.signal.reason instanceof JobInterruptedError ? 'interrupted' : 'cancelled';
       this.#fault = null;
     } else {
       this.#state = 'failed';
@@ -217,7 +217,7 @@ export class Job<Kind extends JobKind = JobKind> {
 
   /** Interrupts the job. Called when the dashboard server shuts down. */
   interrupt(): void {
-    this.#cancel.abort(new Interrupted());
+    this.#cancel.abort(new JobInterruptedError());
   }
 
   /** Returns the options for a reader of many znodes, which stops with the job and reports when it holds back. */
@@ -294,6 +294,6 @@ class JobCanceledError extends Error {
   override readonly name = 'Cancelled';
 }
 
-class Interrupted extends Error {
+class JobInterruptedError extends Error {
   override readonly name = 'Interrupted';
 }
