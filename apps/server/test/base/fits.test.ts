@@ -4,7 +4,7 @@ import Type, { type TSchema } from 'typebox';
 import { Value } from 'typebox/value';
 import { describe, expect, it } from 'vitest';
 import { fits } from '../../src/base/fits.ts';
-import { inverse } from '../../src/writes/undo/inverse.ts';
+import { inverse } from '../../src/writes/undo/undo-step.ts';
 
 const SAMPLES: readonly (readonly [TSchema, object])[] = [
   [pageMessage, { type: 'look', open: ['/a'], focus: null, plant: true }],

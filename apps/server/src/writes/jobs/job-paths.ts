@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { commonAncestor, isWithin, topmostPaths } from '@vivarium/jute';
-import type { Inverse } from '../undo/inverse.ts';
+import type { UndoStep } from '../undo/undo-step.ts';
 import type { JobSpec } from './job-spec.ts';
 
 /** Each check of a right or a mask reads all roots of a job. */
@@ -14,7 +14,7 @@ export function sourceEnsembleOf({ kind, query }: JobSpec): string | null {
 }
 
 /** Returns where the steps of an undo write, and what they do there. The first root contains the first step. */
-export function undoScope(steps: readonly Inverse[]): UndoScope {
+export function undoScope(steps: readonly UndoStep[]): UndoScope {
   const paths = steps.map((step) => step.path);
   const path = commonAncestor(paths);
   if (paths.includes(path)) {

@@ -5,7 +5,7 @@ import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { isStoredAs, withoutSecrets } from '../acl/acl-rules.ts';
 import type { SessionLogins } from '../acl/identity.ts';
 import { permits, proven } from '../acl/lock-out.ts';
-import { type NodeInverse, readersOf } from '../undo/inverse.ts';
+import { type NodeInverse, readersOf } from '../undo/undo-step.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import { CHANGE_OF, isUnconfirmed } from '../undo/znode-state.ts';
 

@@ -2,7 +2,7 @@ import { OPEN_ACL } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import { Perms, parentOf } from '@vivarium/jute';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import type { NodeInverse, Recreation } from '../undo/inverse.ts';
+import type { NodeInverse, Recreation } from '../undo/undo-step.ts';
 import { inheritable } from './target-planner.ts';
 
 type Acl = readonly AclView[];

@@ -12,8 +12,8 @@ import type { Planning } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { type Replaced, UndoSize } from '../plans/undo-size.ts';
 import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
-import type { Inverse, NodeInverse, Recreation } from '../undo/inverse.ts';
 import { rebased } from '../undo/rebase.ts';
+import type { NodeInverse, Recreation, UndoStep } from '../undo/undo-step.ts';
 import { planCounters } from './counter-steps.ts';
 import { withLostParents } from './lost-parents.ts';
 
@@ -139,14 +139,14 @@ export function stepOf(inverse: NodeInverse, parents: ReadonlySet<string>): Writ
 }
 
 /** Returns the parents of the znodes that these steps create. */
-export function parentsIn(steps: readonly Inverse[]): Set<string> {
+export function parentsIn(steps: readonly UndoStep[]): Set<string> {
   const parents = new Set<string>();
   for (const { op, path } of steps) if (op === 'create' && path !== '/') parents.add(parentOf(path));
   return parents;
 }
 
 /** Whether even a single step must run as a job: its write may not have been sent, or a counter can take long. */
-export function needsJob(step: Inverse): boolean {
+export function needsJob(step: UndoStep): boolean {
   return 'sentSha256' in step || 'sentAcl' in step || (step.op === 'create' && step.counter !== undefined);
 }
 
@@ -155,7 +155,7 @@ function replacedBy(inverse: NodeInverse): Replaced {
 }
 
 /** Whether an undo is too large to be undone in turn. */
-function isFinal(steps: readonly Inverse[]): boolean {
+function isFinal(steps: readonly UndoStep[]): boolean {
   const size = new UndoSize();
   const parents = parentsIn(steps);
   for (const step of steps) if (step.op !== 'setQuota') size.add(stepOf(step, parents), replacedBy(step));
@@ -164,7 +164,7 @@ function isFinal(steps: readonly Inverse[]): boolean {
 
 /** Returns what an undo cannot bring back, and how many ACLs it widens. */
 export async function undoLimits(
-  steps: readonly Inverse[],
+  steps: readonly UndoStep[],
   reader: ZnodeReader,
   mayEdit: (path: string) => boolean,
 ): Promise<
@@ -190,7 +190,7 @@ export async function undoLimits(
 }
 
 /** Returns the missing ancestors of what these steps create, up to the first that the record has not stored. */
-export async function missingParentsOf(steps: readonly Inverse[], reader: ZnodeReader): Promise<string[]> {
+export async function missingParentsOf(steps: readonly UndoStep[], reader: ZnodeReader): Promise<string[]> {
   const needed = parentsIn([...steps, ...storedParents(steps).values()]);
   for (const { op, path } of steps) if (op === 'create') needed.delete(path);
   // The record can also be shown without a connection, and the undo itself checks again.
@@ -200,7 +200,7 @@ export async function missingParentsOf(steps: readonly Inverse[], reader: ZnodeR
   return [...needed].filter((_, at) => stats?.[at] === null);
 }
 
-function countersOf(steps: readonly Inverse[]): SequenceCounters {
+function countersOf(steps: readonly UndoStep[]): SequenceCounters {
   const parents = parentsIn(steps);
   const counters = new SequenceCounters();
   for (const step of steps)

@@ -1,6 +1,6 @@
 import type { AclView, CreateKind, PlanReplacements, PlanWarning } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
-import type { UnheardCreate } from '../undo/inverse.ts';
+import type { UnheardCreate } from '../undo/undo-step.ts';
 
 /** The fields of a stat that must still have these values when a step is carried out. */
 export type ExpectedStat = {

@@ -1,7 +1,7 @@
 import { inParallel } from '@vivarium/base';
 import { parentOf, parentOrNull } from '@vivarium/jute';
 import type { NodeKind } from '../../tree/node-kind.ts';
-import type { Inverse, Recreation } from './inverse.ts';
+import type { Recreation, UndoStep } from './undo-step.ts';
 
 const IN_FLIGHT = 128;
 /** Most data that a record stores for ancestors that keep other children. No plan counts it, so it must not fill the record. */
@@ -78,7 +78,7 @@ export async function ancestorsToStore(
 }
 
 /** Returns the ancestors that these steps have stored, and that have no step of their own. */
-export function storedParents(steps: readonly Inverse[]): Map<string, Recreation> {
+export function storedParents(steps: readonly UndoStep[]): Map<string, Recreation> {
   const stored = steps.flatMap((step) => (step.op === 'create' ? (step.parents ?? []) : []));
   // The steps are newest first, and the newest state counts.
   const parents = new Map(stored.toReversed().map((parent) => [parent.path, parent]));
@@ -87,7 +87,7 @@ export function storedParents(steps: readonly Inverse[]): Map<string, Recreation
 }
 
 /** Returns the steps that an undo has left, with the parents that only its applied steps store. Newest first. */
-export function inheritParents(left: readonly Inverse[], all: readonly Inverse[]): Inverse[] {
+export function inheritParents(left: readonly UndoStep[], all: readonly UndoStep[]): UndoStep[] {
   const unstored = storedParents(all);
   for (const path of storedParents(left).keys()) unstored.delete(path);
   return left.map((step) => {

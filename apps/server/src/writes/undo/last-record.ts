@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { nullIfSystemError } from '@vivarium/platform';
-import type { Inverse } from './inverse.ts';
 import type { UndoFile } from './undo-file.ts';
+import type { UndoStep } from './undo-step.ts';
 
 /** Smaller files are parsed too quickly to be worth keeping. */
 const KEPT_FROM_BYTES = 65_536;
@@ -9,11 +9,11 @@ const KEPT_MS = 30_000;
 
 /** Keeps the steps of the large undo file that was read last. One undo needs them five times, from its preview on. */
 export class LastRecord {
-  #kept: { readonly stamp: string; readonly steps: readonly Inverse[] } | null = null;
+  #kept: { readonly stamp: string; readonly steps: readonly UndoStep[] } | null = null;
   #timer: NodeJS.Timeout | undefined;
 
   /** Like `file.read()`. A file that has changed or has a problem is read again. */
-  async read(file: UndoFile): Promise<readonly Inverse[]> {
+  async read(file: UndoFile): Promise<readonly UndoStep[]> {
     const found = await stat(file.path).catch(nullIfSystemError);
     if (found === null || found.size < KEPT_FROM_BYTES) return file.read();
     const stamp = `${file.path} ${found.ino} ${found.size} ${found.ctimeMs}`;

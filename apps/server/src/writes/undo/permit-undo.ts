@@ -2,7 +2,7 @@ import type { MaskDeps } from '../../auth/access/masks.ts';
 import { isMovedUnder } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import type { Inverse } from './inverse.ts';
+import type { UndoStep } from './undo-step.ts';
 
 /**
  * Refuses an undo without the right `reveal` if it writes a value that was moved below a mask to a path without one.
@@ -10,7 +10,7 @@ import type { Inverse } from './inverse.ts';
  *
  * @throws NO_RIGHT
  */
-export function permitUndo(deps: MaskDeps, steps: readonly Inverse[], principal: Principal): boolean {
+export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal: Principal): boolean {
   const rules = deps.rules();
   const reveals = steps
     .flatMap(withParents)
@@ -25,7 +25,7 @@ export function permitUndo(deps: MaskDeps, steps: readonly Inverse[], principal:
 }
 
 /** A stored parent has its value from the time of the step that carries it. */
-function withParents(step: Inverse): Inverse[] {
+function withParents(step: UndoStep): UndoStep[] {
   const { write = {}, parents = [] } = step.op === 'create' ? step : {};
   return [step, ...parents.map((parent) => ({ ...parent, write }))];
 }

@@ -1,4 +1,4 @@
-import type { Inverse, NodeInverse } from './inverse.ts';
+import type { NodeInverse, UndoStep } from './undo-step.ts';
 import type { FoundSteps, UndoStore } from './undo-store.ts';
 import { isUnconfirmed, stateAfter, stateBefore, type ZnodeState } from './znode-state.ts';
 
@@ -28,7 +28,7 @@ const PARTS: Readonly<Record<NodeInverse['op'], readonly Part[]>> = {
  * state under a new version, or as a new znode, so the step that expects that state follows it there. It follows only
  * confirmed undos, never equal values, so any other write still makes it fail.
  */
-export async function rebased<Step extends Inverse>(
+export async function rebased<Step extends UndoStep>(
   store: UndoStore,
   id: string,
   steps: readonly Step[],
@@ -45,7 +45,7 @@ export async function rebased<Step extends Inverse>(
   return steps.map((step) => ({ ...step, ...expectedBy(step, restored) }));
 }
 
-function expectedBy(step: Inverse, restored: Restored): ZnodeState {
+function expectedBy(step: UndoStep, restored: Restored): ZnodeState {
   if (!('czxid' in step) || step.czxid === null) return {};
   const { path, czxid, version } = step;
   const own = follow(restored, path, step.op === 'setACL' ? 'aversion' : 'version', { czxid, version });

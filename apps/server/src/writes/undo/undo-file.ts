@@ -4,7 +4,7 @@ import { UNDO_BYTES_MAX } from '@vivarium/contract';
 import { fits } from '../../base/fits.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
-import { type Inverse, inverse } from './inverse.ts';
+import { inverse, type UndoStep } from './undo-step.ts';
 
 /**
  * Maximum size of one undo file, bytes. It leaves room beyond what a plan promises, because each step also has facts for
@@ -39,8 +39,8 @@ export async function pathHashesIn(file: string): Promise<Uint32Array> {
 }
 
 /** Returns the complete steps whose paths have one of these hashes, without parsing the others. */
-export async function stepsIn(file: string, hashes: ReadonlySet<number>): Promise<Inverse[]> {
-  const steps: Inverse[] = [];
+export async function stepsIn(file: string, hashes: ReadonlySet<number>): Promise<UndoStep[]> {
+  const steps: UndoStep[] = [];
   await scan(file, (hash, line) => {
     const step = hashes.has(hash) ? parseObject(line) : null;
     if (step !== null && fits(inverse, step)) steps.push(step);

@@ -1,6 +1,6 @@
 import type { UndoOffer } from '@vivarium/contract';
 import { EncodedLines } from '../../storage/files/encoded-lines.ts';
-import { type Inverse, type WriteFacts, withFacts } from './inverse.ts';
+import { type UndoStep, type WriteFacts, withFacts } from './undo-step.ts';
 
 /** How much of the data that a job wrote is kept for the history: 6 MiB, as base64. Replaced data is always kept. */
 const WRITTEN_CHARS_MAX = 8_388_608;
@@ -10,13 +10,13 @@ const UNCONFIRMED = /,"isUnconfirmed":true|"isUnconfirmed":true,?/;
 /** The file in which an `UndoLedger` stores a job's undo steps. */
 export interface LedgerFile {
   /** Undo steps that earlier runs of this job stored. */
-  readonly earlier: readonly Inverse[];
+  readonly earlier: readonly UndoStep[];
   /** Returns the author and time of the writes that are sent next. */
   stamp(): WriteFacts | undefined;
   /** Resolves when the steps are on disk; to false if the record has no room for them. */
-  append(steps: EncodedLines<Inverse>): Promise<boolean>;
+  append(steps: EncodedLines<UndoStep>): Promise<boolean>;
   /** Replaces the stored steps with `steps`, or keeps them if that fails. */
-  close(steps: EncodedLines<Inverse>): Promise<UndoOffer | null>;
+  close(steps: EncodedLines<UndoStep>): Promise<UndoOffer | null>;
 }
 
 /** An undo record has reached its maximum size. */
@@ -33,10 +33,10 @@ export class UndoFull extends Error {
  */
 export class UndoLedger {
   readonly #file: LedgerFile | null;
-  readonly #done: EncodedLines<Inverse>;
+  readonly #done: EncodedLines<UndoStep>;
   #stamp: WriteFacts | undefined;
   /** The lines of the steps that were planned last. */
-  #planned = new Map<Inverse, string>();
+  #planned = new Map<UndoStep, string>();
   #writtenChars = 0;
   #written: ReadonlySet<string> | undefined;
   #created: ReadonlySet<string> | undefined;
@@ -52,18 +52,18 @@ export class UndoLedger {
    * Stores undo steps (`inverses`) before the job sends the writes that they would undo.
    * @throws UndoFull and the errors of the disk; the writes must not be sent then
    */
-  async plan(inverses: readonly Inverse[]): Promise<void> {
+  async plan(inverses: readonly UndoStep[]): Promise<void> {
     if (this.#file === null || inverses.length === 0) return;
     this.#stamp = this.#file.stamp();
     const facts = this.#stamp && { ...this.#stamp, isUnconfirmed: true };
     this.#planned = new Map(inverses.map((step) => [step, JSON.stringify(stamped(step, facts))]));
-    const steps = new EncodedLines<Inverse>();
+    const steps = new EncodedLines<UndoStep>();
     for (const line of this.#planned.values()) steps.pushJson(line);
     if (!(await this.#file.append(steps))) throw new UndoFull();
   }
 
   /** Records that a write of the job has completed. `inverse` is the write that would undo it, if there is one. */
-  did(inverse: Inverse | null): void {
+  did(inverse: UndoStep | null): void {
     if (this.#file === null || inverse === null) return;
     const line = this.#planned.get(inverse);
     if (line === undefined) this.#done.push(stamped(this.#withinBudget(inverse), this.#stamp));
@@ -71,7 +71,7 @@ export class UndoLedger {
   }
 
   /** Leaves out the data that the write has sent, once `WRITTEN_CHARS_MAX` is reached. */
-  #withinBudget(inverse: Inverse): Inverse {
+  #withinBudget(inverse: UndoStep): UndoStep {
     const chars = this.#writtenChars + (inverse.write?.data?.length ?? 0);
     if (chars > WRITTEN_CHARS_MAX) return withoutWritten(inverse);
     this.#writtenChars = chars;
@@ -79,7 +79,7 @@ export class UndoLedger {
   }
 
   /** Like `did`, for a write whose outcome is unknown. */
-  mayHaveDone(inverse: Inverse | null): void {
+  mayHaveDone(inverse: UndoStep | null): void {
     this.did(inverse && withFacts(inverse, { isUnconfirmed: true }));
   }
 
@@ -122,11 +122,11 @@ export class UndoLedger {
   }
 }
 
-function stamped(step: Inverse, facts: WriteFacts | undefined): Inverse {
+function stamped(step: UndoStep, facts: WriteFacts | undefined): UndoStep {
   return facts === undefined ? step : withFacts(step, facts);
 }
 
-function withoutWritten(step: Inverse): Inverse {
+function withoutWritten(step: UndoStep): UndoStep {
   const { data: _, ...write } = step.write ?? {};
   return { ...step, write };
 }

@@ -8,10 +8,10 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 import type { EncodedLines } from '../../storage/files/encoded-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
 import { inheritParents } from './emptied-ancestors.ts';
-import type { Inverse, NodeInverse, WriteFacts } from './inverse.ts';
 import { LastRecord } from './last-record.ts';
 import { pathHash, pathHashesIn, stepsIn, type UndoFile, undoFile } from './undo-file.ts';
 import { UndoLedger } from './undo-ledger.ts';
+import type { NodeInverse, UndoStep, WriteFacts } from './undo-step.ts';
 
 /** Maximum total size of the stored undo steps, bytes. Above it, the oldest are deleted first. */
 export const STORE_BYTES_MAX = 268_435_456;
@@ -39,7 +39,7 @@ export interface FoundSteps {
 
 export interface UndoRecord {
   /** The writes of the undo, in the order in which to send them. */
-  readonly steps: Inverse[];
+  readonly steps: UndoStep[];
   /** Least number of further steps that were lost, because the file is damaged. */
   readonly lost: number;
 }
@@ -121,7 +121,7 @@ export class UndoStore {
    * Stores the undo steps of a job or a single write. Pass them in the order of the original writes. Returns null if
    * there are no steps.
    */
-  async keep(id: string, inverses: readonly Inverse[]): Promise<UndoOffer | null> {
+  async keep(id: string, inverses: readonly UndoStep[]): Promise<UndoOffer | null> {
     const file = this.#file(id);
     if (this.has(id)) await file.read();
     return this.#replace(id, file, inverses);
@@ -153,7 +153,7 @@ export class UndoStore {
   async #replace(
     id: string,
     file: UndoFile,
-    steps: readonly Inverse[] | EncodedLines<Inverse>,
+    steps: readonly UndoStep[] | EncodedLines<UndoStep>,
   ): Promise<UndoOffer | null> {
     if (file.problem === 'newer') return null;
     if (steps.length + file.lost === 0) await this.forget(id);
@@ -186,7 +186,7 @@ export class UndoStore {
   }
 
   /** Returns the steps of `record`. */
-  async read(id: string): Promise<Inverse[]> {
+  async read(id: string): Promise<UndoStep[]> {
     return (await this.record(id)).steps;
   }
 
@@ -232,13 +232,13 @@ export class UndoStore {
   }
 
   /** Notes that a record's steps have been applied, except for those in `left`. The history keeps them. */
-  async markUndone(id: string, left: readonly Inverse[] = []): Promise<void> {
+  async markUndone(id: string, left: readonly UndoStep[] = []): Promise<void> {
     const stored = this.#files.get(id);
     if (stored === undefined) return;
     const [file, undone] = [this.#file(id), this.#file(id + UNDONE)];
     const steps = await this.#last.read(file);
     const keys = new Set(left.map(keyOf));
-    const isLeft = (step: Inverse): boolean => keys.size > 0 && keys.has(keyOf(step));
+    const isLeft = (step: UndoStep): boolean => keys.size > 0 && keys.has(keyOf(step));
     const applied = steps.filter((step) => !isLeft(step));
     if (applied.length === 0) return;
     const archive = async (): Promise<void> => {
@@ -274,9 +274,9 @@ export class UndoStore {
  * A resumed job stores again the steps whose writes it had not sent. A delete that is repeated stores its znode each
  * time, and only the newest of these steps counts. `steps` are newest first.
  */
-function withoutDuplicates(steps: Inverse[]): Inverse[] {
+function withoutDuplicates(steps: UndoStep[]): UndoStep[] {
   if (new Set(steps.map(({ path }) => path)).size === steps.length) return steps;
-  const newest = new Map<string, Inverse>();
+  const newest = new Map<string, UndoStep>();
   for (const step of steps) {
     const key = step.op === 'create' ? step.path : keyOf(step);
     if (!newest.has(key)) newest.set(key, step);
@@ -284,6 +284,6 @@ function withoutDuplicates(steps: Inverse[]): Inverse[] {
   return inheritParents([...newest.values()], steps);
 }
 
-function keyOf(step: Inverse): string {
+function keyOf(step: UndoStep): string {
   return JSON.stringify({ ...step, write: undefined, parents: undefined });
 }

@@ -2,7 +2,7 @@ import { nullIfSystemError } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import { mayHaveBeenApplied } from '../guard/lost-reply.ts';
-import { type Inverse, withFacts } from './inverse.ts';
+import { type UndoStep, withFacts } from './undo-step.ts';
 import type { UndoStore } from './undo-store.ts';
 
 /**
@@ -13,7 +13,7 @@ export async function undoableWrite<T>(
   writes: GuardedWrites,
   undo: UndoStore,
   planned: PlannedWrite<T>,
-  back: Inverse | null,
+  back: UndoStep | null,
   author: Author,
 ): Promise<{ value: T; seq: number }> {
   if (back === null) return writes.run(planned, author);

@@ -1,4 +1,4 @@
-import type { NodeInverse } from './inverse.ts';
+import type { NodeInverse } from './undo-step.ts';
 
 /** A state of an existing znode. A field is undefined if the undo step does not have it. */
 export interface ZnodeState {

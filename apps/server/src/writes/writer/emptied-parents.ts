@@ -3,8 +3,8 @@ import type { Stat } from '@vivarium/client';
 import { parentOf } from '@vivarium/jute';
 import type { DeleteStep } from '../plans/step.ts';
 import { ancestorsToStore, mayBeReaped } from '../undo/emptied-ancestors.ts';
-import type { Inverse, Recreation } from '../undo/inverse.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
+import type { Recreation, UndoStep } from '../undo/undo-step.ts';
 import type { JobWrite } from './job-writes.ts';
 import { recreationOf } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
@@ -25,7 +25,7 @@ export class EmptiedParents {
   readonly #parents = new Map<string, Parent>();
   /** The parents that are stored with the undo step of a descendant that the job has deleted. */
   readonly #carried = new Set<Parent>();
-  readonly #unstored: Inverse[] = [];
+  readonly #unstored: UndoStep[] = [];
 
   constructor(ledger: UndoLedger) {
     this.#ledger = ledger;
@@ -94,6 +94,6 @@ export class EmptiedParents {
   }
 }
 
-function carrying(step: Inverse | null, parents: Recreation[]): Inverse | null {
+function carrying(step: UndoStep | null, parents: Recreation[]): UndoStep | null {
   return step?.op === 'create' && parents.length > 0 ? { ...step, parents } : step;
 }

@@ -10,8 +10,8 @@ import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { cheapStat } from '../plans/live-node.ts';
 import { type ExpectedStat, mismatch } from '../plans/step.ts';
-import type { Inverse } from '../undo/inverse.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
+import type { UndoStep } from '../undo/undo-step.ts';
 import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
 import { type AtomicPart, asTransaction, ROLLED_BACK } from './atomic-writes.ts';
 import { fitsMulti, JoinedWrites, largestMulti, type Operation } from './joined-writes.ts';
@@ -39,11 +39,11 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
    *
    * @param lastZxid the newest transaction that the connection has seen
    */
-  readonly back: (lastZxid: number) => Inverse | null;
+  readonly back: (lastZxid: number) => UndoStep | null;
   /** Replaces `back` if the outcome is still unknown at the end of the batch. */
-  readonly backInDoubt?: (lastZxid: number) => Inverse | null;
+  readonly backInDoubt?: (lastZxid: number) => UndoStep | null;
   /** Returns the operation that undoes this write, once its result is known. */
-  readonly undo: (value: T) => Inverse | null;
+  readonly undo: (value: T) => UndoStep | null;
   /** Returns the result of the write if the tree shows it, and otherwise null. */
   readonly checkOutcome: (client: ZooKeeper) => Promise<{ readonly value: T } | null>;
 }

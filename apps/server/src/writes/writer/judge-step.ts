@@ -12,7 +12,7 @@ import {
   type WriteStep,
   withoutChildren,
 } from '../plans/step.ts';
-import { isUnheard } from '../undo/inverse.ts';
+import { isUnheard } from '../undo/undo-step.ts';
 
 /** Why a step is not carried out: its znode has `changed` since the plan, or the step `failed` for another reason. */
 export interface Obstacle {

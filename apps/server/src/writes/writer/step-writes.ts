@@ -18,13 +18,13 @@ import {
   type WriteStep,
 } from '../plans/step.ts';
 import {
-  type Inverse,
   type Recreation,
   readersOf,
   traitsOf,
+  type UndoStep,
   unheardCreate,
   withFacts,
-} from '../undo/inverse.ts';
+} from '../undo/undo-step.ts';
 import { createOptions } from '../znodes/create-options.ts';
 import type { JobWrite } from './job-writes.ts';
 import type { Operation } from './joined-writes.ts';
@@ -117,7 +117,7 @@ export function aclWrite(
   us: Standing,
 ): JobWrite<Stat> {
   const wanted = withoutMark(acl);
-  const inverse: Inverse | null =
+  const inverse: UndoStep | null =
     before === null || isMaskedAcl(before)
       ? null
       : {

@@ -4,7 +4,7 @@ import type { CreateBody } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
-import { sessionHash, type UnheardCreate, unheardCreate } from '../undo/inverse.ts';
+import { sessionHash, type UnheardCreate, unheardCreate } from '../undo/undo-step.ts';
 
 const COUNTER_DIGITS = 10;
 

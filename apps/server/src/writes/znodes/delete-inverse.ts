@@ -4,14 +4,14 @@ import { clientTree } from '../../tree/client-tree.ts';
 import { orNull, orRefusal } from '../../tree/tree-reader.ts';
 import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
 import { ancestorsToStore } from '../undo/emptied-ancestors.ts';
-import { type Inverse, type Recreation, traitsOf } from '../undo/inverse.ts';
+import { type Recreation, traitsOf, type UndoStep } from '../undo/undo-step.ts';
 
 /** Returns the step that undoes a delete, with the ancestors that the servers may remove; null if there is none. */
 export async function inverseOfDelete(
   client: ZooKeeper,
   reader: ZnodeReader,
   node: NodeRead,
-): Promise<Inverse | null> {
+): Promise<UndoStep | null> {
   const step = recreationOf(node);
   if (step === null) return null;
   const ancestors = await ancestorsToStore(new Set([step.path]), async (path) => {

@@ -9,7 +9,7 @@ import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
-import type { Inverse } from '../undo/inverse.ts';
+import type { UndoStep } from '../undo/undo-step.ts';
 import type { UndoStore } from '../undo/undo-store.ts';
 import { undoableWrite, undoId } from '../undo/undoable-write.ts';
 
@@ -17,7 +17,7 @@ const ROOT = '/zookeeper/quota';
 const LIMITS = 'zookeeper_limits';
 const STATS = 'zookeeper_stats';
 
-type QuotaInverse = Extract<Inverse, { op: 'setQuota' }>;
+type QuotaInverse = Extract<UndoStep, { op: 'setQuota' }>;
 
 /**
  * Stores quotas like Apache's `setquota`: as two nodes below /zookeeper/quota. Source: SetQuotaCommand,

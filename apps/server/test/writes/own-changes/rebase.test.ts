@@ -2,12 +2,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Inverse, WriteFacts } from '../../../src/writes/undo/inverse.ts';
 import { rebased } from '../../../src/writes/undo/rebase.ts';
+import type { UndoStep, WriteFacts } from '../../../src/writes/undo/undo-step.ts';
 import { UndoStore } from '../../../src/writes/undo/undo-store.ts';
 
 const WEEK_MS = 604_800_000;
-const wrote = (version: number, write: WriteFacts = {}): Inverse => ({
+const wrote = (version: number, write: WriteFacts = {}): UndoStep => ({
   op: 'setData',
   path: '/a',
   data: '',

@@ -1,7 +1,7 @@
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { expect, it } from 'vitest';
 import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
-import { isUnheard, unheardCreate } from '../../../src/writes/undo/inverse.ts';
+import { isUnheard, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
 
 it.each<[string, boolean, string, Partial<Stat>]>([
   ['that it made', true, 'sent', {}],

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ownHistory } from '../../../src/writes/own-changes/own-history.ts';
-import type { Inverse } from '../../../src/writes/undo/inverse.ts';
 import { UNDO_FILE_BYTES_MAX } from '../../../src/writes/undo/undo-file.ts';
 import { UndoFull } from '../../../src/writes/undo/undo-ledger.ts';
+import type { UndoStep } from '../../../src/writes/undo/undo-step.ts';
 import { UndoStore } from '../../../src/writes/undo/undo-store.ts';
 
 let dir: string;
@@ -16,8 +16,8 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 const open = () => UndoStore.open(dir, () => 1_000);
-const taken = (path: string): Inverse => ({ op: 'delete', path, version: 0, czxid: '0x10' });
-const unheard = (path: string): Inverse => ({
+const taken = (path: string): UndoStep => ({ op: 'delete', path, version: 0, czxid: '0x10' });
+const unheard = (path: string): UndoStep => ({
   op: 'delete',
   path,
   version: 0,
@@ -88,7 +88,14 @@ describe('stored inverses of a job', () => {
 
   it('tell a resumed job which znodes it has created and deleted', async () => {
     const store = await open();
-    const deleted: Inverse = { op: 'create', path: '/c', data: '', acl: [], kind: 'persistent', ttlMs: null };
+    const deleted: UndoStep = {
+      op: 'create',
+      path: '/c',
+      data: '',
+      acl: [],
+      kind: 'persistent',
+      ttlMs: null,
+    };
     await store.keep('job', [taken('/a'), unheard('/b'), deleted]);
     const ledger = await store.begin('job');
     expect(['/a', '/b', '/c'].map((path) => ledger.createdEarlier(path))).toEqual([true, false, false]);
@@ -174,7 +181,7 @@ describe('stored inverses of a job', () => {
     await ledger.plan([taken('/a')]);
     ledger.did(taken('/a'));
     const data = 'A'.repeat(UNDO_FILE_BYTES_MAX);
-    const large: Inverse = { op: 'create', path: '/b', data, acl: [], kind: 'persistent', ttlMs: null };
+    const large: UndoStep = { op: 'create', path: '/b', data, acl: [], kind: 'persistent', ttlMs: null };
     await expect(ledger.plan([large])).rejects.toThrow(UndoFull);
     expect(await ledger.close()).toMatchObject({ writes: 1 });
     expect(await store.record('job')).toEqual({ steps: [taken('/a')], lost: 0 });

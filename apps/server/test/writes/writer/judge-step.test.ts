@@ -7,7 +7,7 @@ import { NO_STAT } from '../../../src/writes/jobs/read-subtree.ts';
 import { stepOf } from '../../../src/writes/planners/undo-plan.ts';
 import type { LiveNode } from '../../../src/writes/plans/live-node.ts';
 import type { CreateStep } from '../../../src/writes/plans/step.ts';
-import { type NodeInverse, unheardCreate } from '../../../src/writes/undo/inverse.ts';
+import { type NodeInverse, unheardCreate } from '../../../src/writes/undo/undo-step.ts';
 import { judgeStep } from '../../../src/writes/writer/judge-step.ts';
 import {
   aclWrite,

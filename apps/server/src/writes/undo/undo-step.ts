@@ -122,11 +122,11 @@ export const inverse = Type.Union([
     left: Type.Union([quotaLimits, Type.Null()]),
   }),
 ]);
-export type Inverse = Static<typeof inverse>;
+export type UndoStep = Static<typeof inverse>;
 /** The undo step for a create whose reply has not arrived. Without the reply, the znode's czxid is unknown. */
-export type UnheardCreate = Extract<Inverse, { czxid: null }>;
+export type UnheardCreate = Extract<UndoStep, { czxid: null }>;
 /** Undo steps that write a single znode. Excludes `setQuota`, which needs several writes. */
-export type NodeInverse = Exclude<Inverse, { op: 'setQuota' }>;
+export type NodeInverse = Exclude<UndoStep, { op: 'setQuota' }>;
 
 /** Returns the optional fields of the step that creates a deleted znode again. */
 export function traitsOf(stat: Counted, { isKnown }: NodeKind): { counter?: number; kindKnown?: false } {
@@ -163,7 +163,7 @@ export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: St
   );
 }
 
-export function withFacts<Step extends Inverse>(step: Step, facts: WriteFacts): Step {
+export function withFacts<Step extends UndoStep>(step: Step, facts: WriteFacts): Step {
   // On Node.js 20, adding fields after a spread is several times slower.
   return Object.assign({}, step, { write: Object.assign({}, step.write, facts) });
 }
