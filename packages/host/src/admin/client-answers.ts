@@ -3,7 +3,7 @@ import { NO_SESSION, type SessionId } from '@vivarium/jute';
 import type { WordContext } from '../four-letter-words/context.ts';
 import { javaSocketAddress } from '../net/address.ts';
 import type { MemberPort } from '../server/member-port.ts';
-import type { Json, JsonObject } from './json-text.ts';
+import type { AdminJson, JsonObject } from './json-text.ts';
 
 /**
  * Time within which a connection must open a session, ms. Apache reports it as the `session_timeout` of a connection
@@ -53,7 +53,7 @@ function connection(view: ConnectionView, brief: boolean): JsonObject {
 
 /** Lists sessions by the time at which they expire, and ephemeral nodes by session. */
 export function dump(member: MemberPort, { quorum }: WordContext): JsonObject {
-  const expiring = new Map<number, Json[]>();
+  const expiring = new Map<number, AdminJson[]>();
   const view = quorum();
   // A learner does not know when sessions expire.
   if (view === null || view.leading !== null)
@@ -74,10 +74,13 @@ export function watches(member: MemberPort): JsonObject {
 }
 
 export function watchesByPath(member: MemberPort): JsonObject {
-  const byPath = [...member.watchesByPath()].map(([path, ids]): [string, Json] => [path, ids.map(signed)]);
+  const byPath = [...member.watchesByPath()].map(([path, ids]): [string, AdminJson] => [
+    path,
+    ids.map(signed),
+  ]);
   return { path_to_session_ids: new Map(byPath) };
 }
 
-function bySession(paths: ReadonlyMap<SessionId, readonly string[]>): ReadonlyMap<bigint, Json> {
+function bySession(paths: ReadonlyMap<SessionId, readonly string[]>): ReadonlyMap<bigint, AdminJson> {
   return new Map([...paths].map(([id, listed]) => [signed(id), listed]));
 }

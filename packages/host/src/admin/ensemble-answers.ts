@@ -2,7 +2,7 @@ import { type MemberAddress, type QuorumView, readMembership } from '@vivarium/e
 import { counterOf, epochOf, hex64 } from '@vivarium/jute';
 import type { WordContext } from '../four-letter-words/context.ts';
 import type { AdminContext } from './admin-commands.ts';
-import type { Json, JsonObject } from './json-text.ts';
+import type { AdminJson, JsonObject } from './json-text.ts';
 
 /** Answers the `leader` command. A standalone server has no leader, which Apache reports as an error. */
 export function leader({ quorum }: WordContext): JsonObject {
@@ -20,7 +20,7 @@ export function leader({ quorum }: WordContext): JsonObject {
 export function votingView(context: WordContext): JsonObject {
   const view = context.quorum();
   const voters = view === null ? [] : [...membersOf(view).values()].filter(isVoter);
-  const listed = voters.map((member): [number, Json] => [
+  const listed = voters.map((member): [number, AdminJson] => [
     member.sid,
     {
       server_addresses: [at(member.host, member.quorumPort)],

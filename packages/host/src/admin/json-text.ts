@@ -1,25 +1,25 @@
 import { JavaDouble } from '../four-letter-words/java-text.ts';
 
-export type Json =
+export type AdminJson =
   | null
   | boolean
   | number
   | bigint
   | string
   | JavaDouble
-  | readonly Json[]
+  | readonly AdminJson[]
   | JsonObject
   /** An object whose keys are numbers, such as session ids. */
-  | ReadonlyMap<string | number | bigint, Json>;
+  | ReadonlyMap<string | number | bigint, AdminJson>;
 export interface JsonObject {
-  readonly [key: string]: Json;
+  readonly [key: string]: AdminJson;
 }
 
 /**
  * Formats a value as indented JSON, as Apache's AdminServer does. 64-bit integers keep all their digits. A `JavaDouble`
  * always has a decimal point.
  */
-export function jsonText(value: Json, indent = ''): string {
+export function jsonText(value: AdminJson, indent = ''): string {
   if (value === null || typeof value === 'string') return JSON.stringify(value);
   if (typeof value !== 'object' || value instanceof JavaDouble) return String(value);
   if (Array.isArray(value)) {
