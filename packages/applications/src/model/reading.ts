@@ -50,11 +50,11 @@ export const decoded = (text: string): string => decodedName(text) ?? text;
 export const viewOf = (bytes: Uint8Array): DataView =>
   new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 
-export type JsonObject = Readonly<Record<string, unknown>>;
+export type ZnodeJson = Readonly<Record<string, unknown>>;
 
 /** Returns a value if it is a JSON object, otherwise an empty one. */
-export function objectOf(value: unknown): JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
+export function objectOf(value: unknown): ZnodeJson {
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as ZnodeJson) : {};
 }
 
 /** Returns a string or number as text, and null for any other value. */
@@ -63,9 +63,9 @@ export function textOf(value: unknown): string | null {
 }
 
 /** Returns the JSON object in a znode; null if it holds none or cannot be read. */
-export const jsonIn = (node: SampledNode | Unread): JsonObject | null => parsedJson(textIn(node));
+export const jsonIn = (node: SampledNode | Unread): ZnodeJson | null => parsedJson(textIn(node));
 
-export function parsedJson(text: string | null): JsonObject | null {
+export function parsedJson(text: string | null): ZnodeJson | null {
   try {
     const value: unknown = JSON.parse(text ?? '');
     return objectOf(value) === value ? objectOf(value) : null;

@@ -11,7 +11,7 @@ import type { MemberPort } from '../server/member-port.ts';
 import type { ReplaceMember } from '../server/server-ports.ts';
 import { connections, dump, watches, watchesByPath } from './client-answers.ts';
 import { leader, observers, resetObservers, votingView, zabState } from './ensemble-answers.ts';
-import type { JsonObject } from './json-text.ts';
+import type { AdminJsonObject } from './json-text.ts';
 import { configuration, lastSnapshot, serverStats } from './server-answers.ts';
 
 /** Server state that AdminServer commands need, in addition to the state that four-letter commands use. */
@@ -36,7 +36,7 @@ interface Command {
   readonly names: readonly [string, ...string[]];
   /** True if the command works even while the member is not serving clients. */
   readonly always?: true;
-  readonly answer: (context: AdminContext, parameters: URLSearchParams) => JsonObject;
+  readonly answer: (context: AdminContext, parameters: URLSearchParams) => AdminJsonObject;
 }
 
 /** The AdminServer commands. Their names and response fields match org.apache.zookeeper.server.admin.Commands. */
@@ -98,7 +98,7 @@ export const PRIMARY_NAMES: readonly string[] = [
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 
 /** Returns the error response to a command while the member is not serving clients. */
-export function notServing(name: string): JsonObject {
+export function notServing(name: string): AdminJsonObject {
   return { command: name, error: NOT_SERVING };
 }
 
@@ -111,7 +111,7 @@ export function answerCommand(
   name: string,
   parameters: URLSearchParams,
   context: AdminContext | null,
-): JsonObject {
+): AdminJsonObject {
   const command = BY_NAME.get(name);
   if (command === undefined) return { command: name, error: `Unknown command: ${name}` };
   if (context === null || (command.always !== true && !context.member.view().serving))
@@ -121,36 +121,36 @@ export function answerCommand(
   return 'error' in fields ? { ...fields, command: primary } : { ...fields, command: primary, error: null };
 }
 
-function resetConnections({ member }: AdminContext): JsonObject {
+function resetConnections({ member }: AdminContext): AdminJsonObject {
   member.resetConnectionStatistics();
   return {};
 }
 
-function resetStatistics({ member }: AdminContext): JsonObject {
+function resetStatistics({ member }: AdminContext): AdminJsonObject {
   member.resetStatistics();
   return {};
 }
 
-function directorySizes(context: AdminContext): JsonObject {
+function directorySizes(context: AdminContext): AdminJsonObject {
   const { data, log } = context.directorySizes();
   return { datadir_size: data, logdir_size: log };
 }
 
-function monitor({ member, quorum, metrics }: AdminContext): JsonObject {
+function monitor({ member, quorum, metrics }: AdminContext): AdminJsonObject {
   return Object.fromEntries(monitorValues(member.view(), quorum(), metrics()));
 }
 
 /** Node.js has no Java system properties, so this returns the entries of the four-letter command `envi` instead. */
-function systemProperties(): JsonObject {
+function systemProperties(): AdminJsonObject {
   return Object.fromEntries(environment().sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function watchSummary({ member }: AdminContext): JsonObject {
+function watchSummary({ member }: AdminContext): AdminJsonObject {
   const { connections: sessions, paths, total } = member.view().watchesByData;
   return { num_connections: sessions, num_paths: paths, num_total_watches: total };
 }
 
-function setTraceMask({ words }: AdminContext, parameters: URLSearchParams): JsonObject {
+function setTraceMask({ words }: AdminContext, parameters: URLSearchParams): AdminJsonObject {
   const given = parameters.get('traceMask');
   const wanted = 'setTraceMask requires long traceMask argument';
   if (given === null) return { error: wanted };
@@ -173,7 +173,7 @@ function redacted(key: string, written: string): string {
 }
 
 /** Returns the text of zoo.cfg with passwords redacted; null on an ensemble member, as in Apache. */
-function initialConfiguration({ config: { file, ensemble } }: AdminContext): JsonObject {
+function initialConfiguration({ config: { file, ensemble } }: AdminContext): AdminJsonObject {
   if (file === null || ensemble !== null) return { initial_configuration: null };
   try {
     return { initial_configuration: replaceProperties(readPlainText(file).text, redacted) };

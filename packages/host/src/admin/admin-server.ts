@@ -12,7 +12,7 @@ import type { AdminConfig } from '../config/admin-settings.ts';
 import { firstByteWithin, TLS_HANDSHAKE } from '../net/first-byte.ts';
 import { handshakeOptions, TlsFiles } from '../net/tls-options.ts';
 import { type AdminContext, answerCommand, notServing, PRIMARY_NAMES, PROTECTED } from './admin-commands.ts';
-import { type JsonObject, jsonText } from './json-text.ts';
+import { type AdminJsonObject, jsonText } from './json-text.ts';
 import { RestoreCommand } from './restore-command.ts';
 import { refuseLogin, SnapshotCommand } from './snapshot-command.ts';
 
@@ -159,7 +159,7 @@ function commandIn(path: string, commandUrl: string): string | null {
   }
 }
 
-function endJson(response: ServerResponse, status: number, fields: JsonObject): void {
+function endJson(response: ServerResponse, status: number, fields: AdminJsonObject): void {
   end(response, status, 'application/json', jsonText(fields));
 }
 

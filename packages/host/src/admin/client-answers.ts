@@ -3,7 +3,7 @@ import { NO_SESSION, type SessionId } from '@vivarium/jute';
 import type { WordContext } from '../four-letter-words/context.ts';
 import { javaSocketAddress } from '../net/address.ts';
 import type { MemberPort } from '../server/member-port.ts';
-import type { AdminJson, JsonObject } from './json-text.ts';
+import type { AdminJson, AdminJsonObject } from './json-text.ts';
 
 /**
  * Time within which a connection must open a session, ms. Apache reports it as the `session_timeout` of a connection
@@ -17,14 +17,14 @@ function signed(id: SessionId): bigint {
 }
 
 /** Lists plain and TLS connections, with their sessions unless `brief`. */
-export function connections(member: MemberPort, brief: boolean): JsonObject {
+export function connections(member: MemberPort, brief: boolean): AdminJsonObject {
   const views = member.connectionViews();
   const listed = (secure: boolean) =>
     views.filter((view) => view.secure === secure).map((view) => connection(view, brief));
   return { connections: listed(false), secure_connections: listed(true) };
 }
 
-function connection(view: ConnectionView, brief: boolean): JsonObject {
+function connection(view: ConnectionView, brief: boolean): AdminJsonObject {
   const { session } = view;
   const counts = {
     remote_socket_address: javaSocketAddress(view.address, view.port).slice(1),
@@ -52,7 +52,7 @@ function connection(view: ConnectionView, brief: boolean): JsonObject {
 }
 
 /** Lists sessions by the time at which they expire, and ephemeral nodes by session. */
-export function dump(member: MemberPort, { quorum }: WordContext): JsonObject {
+export function dump(member: MemberPort, { quorum }: WordContext): AdminJsonObject {
   const expiring = new Map<number, AdminJson[]>();
   const view = quorum();
   // A learner does not know when sessions expire.
@@ -69,11 +69,11 @@ export function dump(member: MemberPort, { quorum }: WordContext): JsonObject {
   };
 }
 
-export function watches(member: MemberPort): JsonObject {
+export function watches(member: MemberPort): AdminJsonObject {
   return { session_id_to_watched_paths: bySession(member.watchesBySession()) };
 }
 
-export function watchesByPath(member: MemberPort): JsonObject {
+export function watchesByPath(member: MemberPort): AdminJsonObject {
   const byPath = [...member.watchesByPath()].map(([path, ids]): [string, AdminJson] => [
     path,
     ids.map(signed),

@@ -2,10 +2,10 @@ import { type MemberAddress, type QuorumView, readMembership } from '@vivarium/e
 import { counterOf, epochOf, hex64 } from '@vivarium/jute';
 import type { WordContext } from '../four-letter-words/context.ts';
 import type { AdminContext } from './admin-commands.ts';
-import type { AdminJson, JsonObject } from './json-text.ts';
+import type { AdminJson, AdminJsonObject } from './json-text.ts';
 
 /** Answers the `leader` command. A standalone server has no leader, which Apache reports as an error. */
-export function leader({ quorum }: WordContext): JsonObject {
+export function leader({ quorum }: WordContext): AdminJsonObject {
   const view = quorum();
   if (view === null) return { error: 'server is not initialized' };
   const address = view.leader === null ? undefined : membersOf(view).get(view.leader);
@@ -17,7 +17,7 @@ export function leader({ quorum }: WordContext): JsonObject {
 }
 
 /** Lists the voters by their id. */
-export function votingView(context: WordContext): JsonObject {
+export function votingView(context: WordContext): AdminJsonObject {
   const view = context.quorum();
   const voters = view === null ? [] : [...membersOf(view).values()].filter(isVoter);
   const listed = voters.map((member): [number, AdminJson] => [
@@ -33,7 +33,7 @@ export function votingView(context: WordContext): JsonObject {
 }
 
 /** Answers the `zabstate` command: this member's role, addresses and ZAB state. */
-export function zabState(context: AdminContext): JsonObject {
+export function zabState(context: AdminContext): AdminJsonObject {
   const { zxid, serving } = context.member.view();
   const view = context.quorum();
   const sid = context.config.ensemble?.sid;
@@ -54,7 +54,7 @@ export function zabState(context: AdminContext): JsonObject {
 }
 
 /** Lists the observers that are connected to this member. The list is empty unless this member is the leader. */
-export function observers({ quorum, linkAddress, observersAtReset }: AdminContext): JsonObject {
+export function observers({ quorum, linkAddress, observersAtReset }: AdminContext): AdminJsonObject {
   const leading = quorum()?.leading ?? null;
   return {
     synced_observers: leading?.syncedObservers ?? 0,
@@ -73,7 +73,7 @@ export function observers({ quorum, linkAddress, observersAtReset }: AdminContex
   };
 }
 
-export function resetObservers({ quorum, observersAtReset }: AdminContext): JsonObject {
+export function resetObservers({ quorum, observersAtReset }: AdminContext): AdminJsonObject {
   observersAtReset.clear();
   for (const each of quorum()?.leading?.observers ?? []) observersAtReset.set(each.link, each);
   return {};
@@ -103,7 +103,7 @@ function at(host: string, port: number): string {
 }
 
 /** Formats a member's address as Apache's JSON does. Apache allows several addresses per member; we have one. */
-function addresses(host: string, port: number): JsonObject {
+function addresses(host: string, port: number): AdminJsonObject {
   const only = at(host, port);
   return {
     empty: false,

@@ -8,10 +8,10 @@ export type AdminJson =
   | string
   | JavaDouble
   | readonly AdminJson[]
-  | JsonObject
+  | AdminJsonObject
   /** An object whose keys are numbers, such as session ids. */
   | ReadonlyMap<string | number | bigint, AdminJson>;
-export interface JsonObject {
+export interface AdminJsonObject {
   readonly [key: string]: AdminJson;
 }
 
@@ -27,7 +27,7 @@ export function jsonText(value: AdminJson, indent = ''): string {
     return items.length === 0 ? '[ ]' : `[ ${items.join(', ')} ]`;
   }
   const inner = `${indent}  `;
-  const entries = value instanceof Map ? [...value] : Object.entries(value as JsonObject);
+  const entries = value instanceof Map ? [...value] : Object.entries(value as AdminJsonObject);
   const lines = entries.map(
     ([key, item]) => `${inner}${JSON.stringify(String(key))} : ${jsonText(item, inner)}`,
   );

@@ -6,9 +6,9 @@ import { JavaDouble } from '../four-letter-words/java-text.ts';
 import { storageFolders } from '../storage/data-directory.ts';
 import { FULL_VERSION } from '../version.ts';
 import type { AdminContext } from './admin-commands.ts';
-import type { JsonObject } from './json-text.ts';
+import type { AdminJsonObject } from './json-text.ts';
 
-export function configuration({ config, clientPort }: AdminContext): JsonObject {
+export function configuration({ config, clientPort }: AdminContext): AdminJsonObject {
   const { member } = config;
   return {
     client_port: clientPort,
@@ -24,7 +24,7 @@ export function configuration({ config, clientPort }: AdminContext): JsonObject 
   };
 }
 
-export function serverStats(context: AdminContext): JsonObject {
+export function serverStats(context: AdminContext): AdminJsonObject {
   const view = context.member.view();
   const { data, log } = context.directorySizes();
   const metrics = context.metrics();
@@ -63,12 +63,12 @@ export function serverStats(context: AdminContext): JsonObject {
   };
 }
 
-function bufferSizes({ last, min, max }: { last: number; min: number; max: number }): JsonObject {
+function bufferSizes({ last, min, max }: { last: number; min: number; max: number }): AdminJsonObject {
   return { last_buffer_size: last, min_buffer_size: min, max_buffer_size: max };
 }
 
 /** Returns the zxid of the newest snapshot on disk and its time in seconds. Both are -1 if there is no snapshot. */
-export function lastSnapshot(config: ZooConfig): JsonObject {
+export function lastSnapshot(config: ZooConfig): AdminJsonObject {
   const { snapshotDirectory } = storageFolders(config.dataDir, config.dataLogDir);
   const newest = snapshotFiles(readdirSync(snapshotDirectory)).at(-1);
   const stats =

@@ -1,6 +1,6 @@
 import { joinPath, nameOf } from '@vivarium/jute';
 import type { PartReader } from '../../model/model-tree.ts';
-import { type Child, childrenOf, type JsonObject, jsonIn, objectOf, textOf } from '../../model/reading.ts';
+import { type Child, childrenOf, jsonIn, objectOf, textOf, type ZnodeJson } from '../../model/reading.ts';
 import type { TreeSample } from '../../model/tree-sample.ts';
 
 /** Number of children that decide whether a znode is a registry. */
@@ -19,7 +19,7 @@ export interface Instance extends Omit<Child, 'name'> {
   readonly by: 'dubbo' | 'other' | null;
   readonly isEnabled: boolean;
   /** The map that Spring Cloud and Dubbo keep in the payload. */
-  readonly metadata: JsonObject;
+  readonly metadata: ZnodeJson;
 }
 
 function instanceOf(service: string, { name, path, node }: Child): Instance {

@@ -1,14 +1,14 @@
 import type { PartReader } from '../../model/model-tree.ts';
-import { childrenOf, type JsonObject, objectOf } from '../../model/reading.ts';
+import { childrenOf, objectOf, type ZnodeJson } from '../../model/reading.ts';
 import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 import { packedJsonIn } from '../../model/unpacked.ts';
 
 /** The value of every znode of Helix. */
 export interface ZnRecord {
   readonly id: unknown;
-  readonly simple: JsonObject;
-  readonly maps: JsonObject;
-  readonly lists: JsonObject;
+  readonly simple: ZnodeJson;
+  readonly maps: ZnodeJson;
+  readonly lists: ZnodeJson;
 }
 
 /** Parses the JSON of ZNRecordSerializer.java, which compresses large values. Returns null for any other value. */

@@ -1,4 +1,4 @@
-import { type JsonObject, jsonIn, objectOf } from '../../model/reading.ts';
+import { jsonIn, objectOf, type ZnodeJson } from '../../model/reading.ts';
 import type { SampledNode, Unread } from '../../model/tree-sample.ts';
 
 export interface Broker {
@@ -27,7 +27,7 @@ const isId = (value: unknown): value is number => Number.isInteger(value);
 const areIds = (value: unknown): value is number[] => Array.isArray(value) && value.every(isId);
 
 /** Returns a znode's JSON, or an empty object if its format version is not between 1 and `versionMax`. */
-function versioned(node: Node, versionMax: number): JsonObject {
+function versioned(node: Node, versionMax: number): ZnodeJson {
   const json = jsonIn(node) ?? {};
   const { version } = json;
   return isId(version) && version >= 1 && version <= versionMax ? json : {};

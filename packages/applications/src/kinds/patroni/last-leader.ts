@@ -1,4 +1,4 @@
-import { type JsonObject, textOf } from '../../model/reading.ts';
+import { textOf, type ZnodeJson } from '../../model/reading.ts';
 
 /** An entry of `history` is `[timeline, position, reason, time, new leader]`. Older releases leave the name out. */
 const LAST_PROMOTED = /\[\s*\d+\s*,\s*\d+\s*(?:,\s*"[^"]*"\s*){2},\s*"([^"\\]+)"\s*\]\s*\]\s*$/;
@@ -10,7 +10,7 @@ export function slotOf(member: string): string {
 }
 
 /** Returns the member that led last; null unless the znodes name it and agree. */
-export function lastLeaderOf(history: string, sync: JsonObject, status: JsonObject): string | null {
+export function lastLeaderOf(history: string, sync: ZnodeJson, status: ZnodeJson): string | null {
   const name = textOf(sync.leader) || LAST_PROMOTED.exec(history)?.[1];
   if (name === undefined) return null;
   // A leader can stop before it has written its name. Its slot is then ahead of that of the member named.

@@ -7,13 +7,13 @@ import {
   type Child,
   childrenOf,
   goneProcess,
-  type JsonObject,
   jsonIn,
   leadershipAt,
   objectOf,
   processAt,
   textIn,
   textOf,
+  type ZnodeJson,
 } from '../../model/reading.ts';
 import { patronictl } from './commands.ts';
 import { enTexts } from './en.ts';
@@ -31,7 +31,7 @@ const LAG_LIMIT_BYTES = 256 * 1_024 ** 2;
 const RESTART_MS = 300_000;
 
 interface Member extends Child {
-  readonly json: JsonObject;
+  readonly json: ZnodeJson;
 }
 
 const numberOf = (value: unknown): number | null => (typeof value === 'number' ? value : null);
@@ -56,8 +56,8 @@ function mayLead({ json }: Member): boolean {
 function processesOf(
   root: string,
   members: readonly Member[],
-  sync: JsonObject,
-  status: JsonObject,
+  sync: ZnodeJson,
+  status: ZnodeJson,
   lastLeader: string | null,
 ): Process[] {
   // In synchronous mode only these members may be promoted (is_healthiest_node in ha.py).
@@ -119,8 +119,8 @@ function problemsOf(
   root: string,
   processes: readonly Process[],
   replicas: readonly Member[],
-  config: JsonObject,
-  sync: JsonObject,
+  config: ZnodeJson,
+  sync: ZnodeJson,
 ): OwnProblem[] {
   const common = { level: 'soon', holdMs: RESTART_MS, copy: patronictl('list', root) } as const;
   const isSynchronous = isOn(config.synchronous_mode) || config.synchronous_mode === 'quorum';

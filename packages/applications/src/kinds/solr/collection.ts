@@ -3,7 +3,7 @@ import type { CopyState } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
-import { type JsonObject, jsonIn, namesBelow, objectOf, textOf } from '../../model/reading.ts';
+import { jsonIn, namesBelow, objectOf, textOf, type ZnodeJson } from '../../model/reading.ts';
 import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
 import { packedJsonIn } from '../../model/unpacked.ts';
 import { enTexts } from './en.ts';
@@ -15,7 +15,7 @@ const say = sayIn({ en: enTexts, zh: zhTexts });
 interface Election {
   readonly leader: SampledNode | Unread;
   /** Read only while nobody leads. */
-  readonly terms: JsonObject | null;
+  readonly terms: ZnodeJson | null;
 }
 
 export interface Collection {
@@ -97,7 +97,7 @@ function statesIn(entries: readonly string[]): Map<string, string | undefined> {
 /** Returns a collection's shards. With `perReplicaState`, `entries` hold the states and those in the JSON are stale. */
 export function shardsOf(
   { name, path, config, elections }: Omit<Collection, 'shards'>,
-  state: JsonObject,
+  state: ZnodeJson,
   entries?: readonly string[],
 ): Unit[] {
   const states = entries && statesIn(entries);
@@ -137,7 +137,7 @@ export function shardsOf(
 }
 
 /** By `canBecomeLeader` of ShardTerms.java: a recovering replica has the highest term, but not yet the data. */
-function hasNewestData(terms: JsonObject | null, replica: string): boolean {
+function hasNewestData(terms: ZnodeJson | null, replica: string): boolean {
   if (terms === null || `${replica}_recovering` in terms) return false;
   return terms[replica] === Math.max(...Object.values(terms).map(Number));
 }

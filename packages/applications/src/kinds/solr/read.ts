@@ -6,13 +6,13 @@ import {
   childrenOf,
   countBelow,
   goneProcess,
-  type JsonObject,
   jsonIn,
   leadershipAt,
   namesBelow,
   objectOf,
   processAt,
   textOf,
+  type ZnodeJson,
 } from '../../model/reading.ts';
 import { queueAt } from '../../model/recipes.ts';
 import type { SampledNode } from '../../model/tree-sample.ts';
@@ -30,7 +30,7 @@ const STATE_QUEUE_AGE_MS = 300_000;
 const REQUEST_QUEUE_LIMIT = 1_000;
 
 /** Reads `clusterstate.json`. `states` is null if it cannot be read. */
-const SHARED_STATE: PartReader<{ readonly states: JsonObject | null }> = {
+const SHARED_STATE: PartReader<{ readonly states: ZnodeJson | null }> = {
   async read(path, tree) {
     const node = await tree.node(path);
     const isEmpty = node === 'absent' || (node !== 'unknown' && node.data?.length === 0);
