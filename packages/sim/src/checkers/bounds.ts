@@ -1,5 +1,5 @@
 import type { MemberView, QuorumView } from '@vivarium/engine';
-import type { Judge } from './judge.ts';
+import type { InvariantChecker } from './invariant-checker.ts';
 
 /** Upper limits on a member's queues and connections, which must hold under any load and any faults. */
 export interface Limits {
@@ -25,7 +25,7 @@ export function checkLimits(
   sid: number,
   { view, quorum, backlog }: Views,
   limits: Limits,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   judge.looked('I32');
   const held: readonly [string, number, number][] = [
@@ -45,7 +45,7 @@ export function checkQuiet(
   sid: number,
   { view, quorum, backlog }: Views,
   guests: Guests,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   judge.looked('I32');
   const held: readonly [string, number, number][] = [
@@ -59,7 +59,7 @@ export function checkQuiet(
   reportAbove(sid, held, judge);
 }
 
-function reportAbove(sid: number, held: readonly [string, number, number][], judge: Judge): void {
+function reportAbove(sid: number, held: readonly [string, number, number][], judge: InvariantChecker): void {
   for (const [what, count, most] of held) {
     if (count > most) judge.report('I32', `member ${sid} holds ${count} ${what}, but the limit is ${most}`);
   }

@@ -2,7 +2,7 @@ import type { TxnEntry } from '@vivarium/engine';
 import { isRead } from '../history/call.ts';
 import type { Operation, RunHistory } from '../history/history.ts';
 import { checkCycles } from './cycles/cycles.ts';
-import type { Judge } from './judge.ts';
+import type { InvariantChecker } from './invariant-checker.ts';
 import { registerHistories } from './linearizability/register.ts';
 import { search } from './linearizability/search.ts';
 import { checkSessionOrder } from './sessions/session-order.ts';
@@ -34,7 +34,7 @@ export interface Searches {
 /** Runs all checks on the recorded client operations. Some of them compare the operations with the committed log. */
 export function checkClientHistory(
   { history, entries, sightings, isAlone }: RunEvidence,
-  judge: Judge,
+  judge: InvariantChecker,
 ): Searches {
   const { operations } = history;
   const effects = witness({ operations, entries, sightings, judge });
@@ -48,7 +48,7 @@ export function checkClientHistory(
   return searchAll(operations, isAlone, judge);
 }
 
-function searchAll(operations: readonly Operation[], isAlone: boolean, judge: Judge): Searches {
+function searchAll(operations: readonly Operation[], isAlone: boolean, judge: InvariantChecker): Searches {
   const searched = isAlone
     ? operations
     : [...operations.filter(({ call }) => !isRead(call)), ...syncedReads(operations)];

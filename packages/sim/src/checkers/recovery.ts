@@ -1,7 +1,7 @@
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type Recovered, recover } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
-import type { Judge } from './judge.ts';
+import type { InvariantChecker } from './invariant-checker.ts';
 import { hashOf } from './reference/engine-hash.ts';
 
 /**
@@ -13,7 +13,7 @@ export function checkRecovery(
   recovered: Recovered,
   durable: number,
   directory: SimDirectory,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   judge.looked('I28');
   const { lastZxid } = recovered;
@@ -35,7 +35,7 @@ export function checkDamaged(
   after: Recovered | null,
   durable: number,
   damage: string,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   judge.looked('I29');
   if (after === null || isSameState(before, after)) return;

@@ -3,7 +3,7 @@ import { hex64, type Zxid } from '@vivarium/jute';
 import type { Recovered } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { SimFile } from '../disk/sim-file.ts';
-import type { Judge } from './judge.ts';
+import type { InvariantChecker } from './invariant-checker.ts';
 
 interface SentTree {
   readonly zxid: Zxid;
@@ -17,10 +17,10 @@ interface SentTree {
  * own log on top of the snapshot.
  */
 export class SentTrees {
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly trees = new Map<number, SentTree>();
 
-  constructor(judge: Judge) {
+  constructor(judge: InvariantChecker) {
     this.judge = judge;
   }
 

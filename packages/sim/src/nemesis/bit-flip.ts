@@ -1,5 +1,5 @@
 import { LogError } from '@vivarium/engine';
-import { Judge } from '../checkers/judge.ts';
+import { InvariantChecker } from '../checkers/invariant-checker.ts';
 import { checkDamaged } from '../checkers/recovery.ts';
 import { type Recovered, recover } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
@@ -16,7 +16,7 @@ export function flipAndLook(host: MemberHost, prng: Prng, report: (message: stri
   const { directory } = host;
   const before = attempt(directory);
   if (before === null) return;
-  const judge = new Judge((_, message) => report(message));
+  const judge = new InvariantChecker((_, message) => report(message));
   for (let i = 0; i < FLIPS; i++) {
     const name = prng.pick(directory.names());
     const file = directory.file(name);

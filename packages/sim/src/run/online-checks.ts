@@ -3,7 +3,7 @@ import { ByteReader, hex64, OpCode, type SessionId, Xid, ZERO_ZXID, type Zxid } 
 import { checkLimits, checkQuiet } from '../checkers/bounds.ts';
 import { Electorate } from '../checkers/ensemble/electorate.ts';
 import { EnsembleChecks } from '../checkers/ensemble/ensemble-checks.ts';
-import { Judge } from '../checkers/judge.ts';
+import { InvariantChecker } from '../checkers/invariant-checker.ts';
 import { checkRecovery } from '../checkers/recovery.ts';
 import { hashOf } from '../checkers/reference/engine-hash.ts';
 import { SentTrees } from '../checkers/sent-trees.ts';
@@ -32,7 +32,7 @@ const BACKLOG_MAX = 100_000;
 /** Checks that have to run during the simulation, because the state that they examine is gone afterwards. */
 export class OnlineChecks implements HostObserver {
   readonly sightings: Sighting[] = [];
-  readonly judge = new Judge((invariant, message) => this.world?.protest(invariant, message));
+  readonly judge = new InvariantChecker((invariant, message) => this.world?.protest(invariant, message));
   readonly ensemble: EnsembleChecks;
   private readonly sentTrees = new SentTrees(this.judge);
   world: World | null = null;

@@ -19,7 +19,7 @@ import {
 import { checkLimits } from '../../src/checkers/bounds.ts';
 import { checkCycles } from '../../src/checkers/cycles/cycles.ts';
 import { EnsembleChecks, type Step } from '../../src/checkers/ensemble/ensemble-checks.ts';
-import type { Judge } from '../../src/checkers/judge.ts';
+import type { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { checkDamaged, checkRecovery } from '../../src/checkers/recovery.ts';
 import { bare, statOf } from '../../src/checkers/reference/reference-tree.ts';
 import { checkSessionOrder } from '../../src/checkers/sessions/session-order.ts';
@@ -41,7 +41,7 @@ const zxid = (epoch: number, counter: number): Zxid => (epoch * 2 ** 32 + counte
 class Ensemble {
   readonly checks: EnsembleChecks;
 
-  constructor(judge: Judge) {
+  constructor(judge: InvariantChecker) {
     this.checks = new EnsembleChecks(judge, [1, 2, 3]);
   }
 
@@ -101,7 +101,7 @@ const B = record(zxid(1, 2));
 const C = record(zxid(1, 3));
 const NEXT = record(zxid(2, 1));
 
-export function led(judge: Judge): Ensemble {
+export function led(judge: InvariantChecker): Ensemble {
   const ensemble = new Ensemble(judge);
   ensemble.serves(1, 1, 1);
   return ensemble;
@@ -141,7 +141,7 @@ const ended = (at: number): TxnEntry => entry(at, 0, OpCode.closeSession, { path
 const OPENED = entry(1, 0, OpCode.createSession);
 
 function testify(
-  judge: Judge,
+  judge: InvariantChecker,
   seen: readonly Operation[],
   entries: readonly TxnEntry[],
   sightings: readonly Sighting[] = [],
@@ -150,12 +150,12 @@ function testify(
 }
 
 /** Passes the checks a history in which a create of `/a` at zxid 2 gets the reply `result`, followed by `more`. */
-function created(judge: Judge, result: Result, ...more: Operation[]): void {
+function created(judge: InvariantChecker, result: Result, ...more: Operation[]): void {
   const made = operation(create('/a'), 2, result);
   testify(judge, [made, ...more], [entry(2, made.xid, OpCode.create2)]);
 }
 
-function session(judge: Judge, stream: StreamItem[]): void {
+function session(judge: InvariantChecker, stream: StreamItem[]): void {
   const times = { openedUs: 0, touchedUs: 0, timeoutMs: 4000 };
   const record = { id: SESSION, client: 1, isExpired: false, ...times, stream } as SessionRecord;
   checkSessionOrder(record, judge);
@@ -184,7 +184,7 @@ class Deaf extends EnsembleMember {
   }
 }
 
-function multi(judge: Judge): void {
+function multi(judge: InvariantChecker): void {
   const stat = (at: number, version: number): Stat => statAt(at, { version });
   const set = (path: string) => ({ type: 'setData' as const, path, value: 'w', version: -1 });
   const results = ['/a', '/b'].map(() => ({
@@ -199,7 +199,7 @@ function multi(judge: Judge): void {
   checkCycles([both, after, before], false, judge);
 }
 
-export const BAD_RUNS: Readonly<Record<InvariantId, (judge: Judge) => void>> = {
+export const BAD_RUNS: Readonly<Record<InvariantId, (judge: InvariantChecker) => void>> = {
   I1: (judge) => led(judge).serves(2, 2, 1),
   I2: (judge) => {
     const ensemble = led(judge);
@@ -326,7 +326,7 @@ export const BAD_RUNS: Readonly<Record<InvariantId, (judge: Judge) => void>> = {
 };
 
 /** Creates a link on which a learner has connected, accepted the epoch, and received a history that ends at `last`. */
-function synced(judge: Judge, last: number) {
+function synced(judge: InvariantChecker, last: number) {
   const ensemble = led(judge);
   const link = ensemble.checks.link(2, 1);
   const say = (isUp: boolean, ...args: Parameters<typeof packet>): void => {
@@ -344,7 +344,7 @@ function synced(judge: Judge, last: number) {
 const { proposal, commit, newLeader, ack } = PacketType;
 
 /** One run for each way to violate invariant I10, which forbids unexpected Zab packets. */
-export const RAISED_FLAGS: Readonly<Record<string, (judge: Judge) => void>> = {
+export const RAISED_FLAGS: Readonly<Record<string, (judge: InvariantChecker) => void>> = {
   messageIllegal: (judge) => synced(judge, 0).say(false, PacketType.ping, 0),
   proposalInconsistent: (judge) => {
     const { ensemble, say } = synced(judge, 0);
@@ -375,7 +375,7 @@ export const RAISED_FLAGS: Readonly<Record<string, (judge: Judge) => void>> = {
 };
 
 /** Sends a valid sequence of packets over a link. */
-export function soundLink(judge: Judge): void {
+export function soundLink(judge: InvariantChecker): void {
   const ensemble = new Ensemble(judge);
   const link = ensemble.checks.link(2, 1);
   const say = (isUp: boolean, ...args: Parameters<typeof packet>): void => {

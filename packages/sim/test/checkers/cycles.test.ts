@@ -1,7 +1,7 @@
 import type { SessionId, Stat, Zxid } from '@vivarium/jute';
 import { expect, it } from 'vitest';
 import { checkCycles } from '../../src/checkers/cycles/cycles.ts';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { bare, statOf } from '../../src/checkers/reference/reference-tree.ts';
 import { NONE, type OneCall, type Result, type SimCall } from '../../src/history/call.ts';
 import type { Operation } from '../../src/history/history.ts';
@@ -29,7 +29,7 @@ it('treats a version as new if its znode was created again within one multi', ()
   const outcomes = results.map((result) => ({ err: 0, result }));
   const set: SimCall = { type: 'setData', path, value: 'fourth', version: -1 };
   const reports: string[] = [];
-  const judge = new Judge((_, text) => reports.push(text));
+  const judge = new InvariantChecker((_, text) => reports.push(text));
   checkCycles(
     [
       operation(1, CREATED, { type: 'multi', ops }, { type: 'multi', results: outcomes }),

@@ -1,12 +1,15 @@
 import { makeZxid, PacketType } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { EnsembleChecks } from '../../src/checkers/ensemble/ensemble-checks.ts';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { A, led, packet, zxidOf } from './bad-runs.ts';
 
 function judged() {
   const found: string[] = [];
-  return { found, judge: new Judge((invariant, message) => found.push(`${invariant} ${message}`)) };
+  return {
+    found,
+    judge: new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`)),
+  };
 }
 
 /**

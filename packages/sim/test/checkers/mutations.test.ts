@@ -3,7 +3,7 @@
 import type { TxnEntry } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { checkRealTime } from '../../src/checkers/witness/real-time.ts';
 import { witness } from '../../src/checkers/witness/witness.ts';
 import { isRead, isWrite, type Reply } from '../../src/history/call.ts';
@@ -121,7 +121,7 @@ function tampered({ operations, entries }: Witnessed, prng: Prng): Witnessed & {
 
 function testify({ operations, entries }: Witnessed): string[] {
   const found: string[] = [];
-  const judge = new Judge((invariant, message) => found.push(`${invariant} ${message}`));
+  const judge = new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`));
   witness({ operations, entries, sightings: [], judge });
   checkRealTime(operations, true, judge);
   return found;

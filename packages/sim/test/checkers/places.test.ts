@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { PLACES } from '../../src/checkers/places.ts';
 import { INVARIANTS, type InvariantId, simulate } from '../../src/index.ts';
 import { BAD_RUNS, RAISED_FLAGS, soundLink } from './bad-runs.ts';
@@ -29,7 +29,7 @@ describe('the 32 invariants', () => {
     'include %s, which is reported in a run that breaks it',
     (id) => {
       const found = new Set<InvariantId>();
-      BAD_RUNS[id](new Judge((invariant) => found.add(invariant)));
+      BAD_RUNS[id](new InvariantChecker((invariant) => found.add(invariant)));
       expect([...found]).toContain(id);
     },
     300_000,
@@ -37,13 +37,13 @@ describe('the 32 invariants', () => {
 
   it.each(Object.keys(RAISED_FLAGS))('include I10, which reports %s in a run that raises it', (flag) => {
     const found: string[] = [];
-    RAISED_FLAGS[flag]?.(new Judge((invariant, message) => found.push(`${invariant} ${message}`)));
+    RAISED_FLAGS[flag]?.(new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`)));
     expect(found.join()).toContain(`I10 ${flag}`);
   });
 
   it('are not reported for a valid sequence of packets', () => {
     const found: string[] = [];
-    soundLink(new Judge((invariant, message) => found.push(`${invariant} ${message}`)));
+    soundLink(new InvariantChecker((invariant, message) => found.push(`${invariant} ${message}`)));
     expect(found).toEqual([]);
   });
 

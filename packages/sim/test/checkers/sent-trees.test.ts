@@ -10,7 +10,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { describe, expect, test } from 'vitest';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { SentTrees } from '../../src/checkers/sent-trees.ts';
 import { Schedule } from '../../src/clock/schedule.ts';
 import { DiskFaults } from '../../src/disk/disk-faults.ts';
@@ -88,7 +88,7 @@ function runs(isNoted: boolean): { readonly complaints: number; readonly states:
   for (let lostAfterUs = 0; lostAfterUs <= OVER_US; lostAfterUs += STEP_US) {
     const machine = new Machine(lostAfterUs);
     const { directory } = machine;
-    const trees = new SentTrees(new Judge(() => complaints++));
+    const trees = new SentTrees(new InvariantChecker(() => complaints++));
     trees.storing(1, TREE, HELD, directory);
     const recovered = machine.take(isNoted, lostAfterUs);
     const { tree, lastZxid } = recovered;

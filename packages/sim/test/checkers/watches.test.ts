@@ -1,6 +1,6 @@
 import { ErrorCode, EventType, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { Judge } from '../../src/checkers/judge.ts';
+import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { Effects } from '../../src/checkers/witness/effects.ts';
 import { checkWatches } from '../../src/checkers/witness/watches.ts';
 import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
@@ -31,7 +31,7 @@ function reportsOf(
   if (isCreatedAgain) effects.note([{ type: 'created', path: '/a', ownedBy }], 5 as Zxid);
   const stream = [watch('getData', 1), watch('exists', 3, ErrorCode.noNode), ...more];
   const reports: string[] = [];
-  const judge = new Judge((_, message) => reports.push(message));
+  const judge = new InvariantChecker((_, message) => reports.push(message));
   checkWatches({ id: 1n, client: 1, stream } as SessionRecord, effects, judge);
   return reports;
 }

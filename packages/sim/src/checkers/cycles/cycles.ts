@@ -1,7 +1,7 @@
 import { ErrorCode, type SessionId, type Stat } from '@vivarium/jute';
 import { isRead, type OneCall, type Outcome, type ReadCall, type SetAclCall } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { name } from '../witness/real-time.ts';
 import { OrderGraph } from './graph.ts';
 
@@ -22,7 +22,7 @@ interface Version {
 export function checkCycles(
   operations: readonly Operation[],
   readsAreLinearizable: boolean,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   new CycleCheck(operations, readsAreLinearizable, judge).run();
 }
@@ -30,12 +30,12 @@ export function checkCycles(
 class CycleCheck {
   private readonly operations: readonly Operation[];
   private readonly readsAreLinearizable: boolean;
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly graph = new OrderGraph();
   /** Versions of each znode, keyed by path and czxid, so that a recreated znode starts a new list. */
   private readonly znodes = new Map<string, Version[]>();
 
-  constructor(operations: readonly Operation[], readsAreLinearizable: boolean, judge: Judge) {
+  constructor(operations: readonly Operation[], readsAreLinearizable: boolean, judge: InvariantChecker) {
     this.operations = operations.filter(({ reply }) => reply !== null);
     this.readsAreLinearizable = readsAreLinearizable;
     this.judge = judge;

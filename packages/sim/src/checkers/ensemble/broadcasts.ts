@@ -1,5 +1,5 @@
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Logged } from './member-log.ts';
 
 interface Primary {
@@ -10,13 +10,13 @@ interface Primary {
 
 /** Records the proposals of primaries (established leaders) when they are made, not when others receive them. */
 export class Broadcasts {
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly primaries = new Map<number, Primary>();
   private readonly places = new Map<Zxid, number>();
   /** The newest epoch with a proposal. */
   newestEpoch = 0;
 
-  constructor(judge: Judge) {
+  constructor(judge: InvariantChecker) {
     this.judge = judge;
   }
 

@@ -1,6 +1,6 @@
 import { readEntry, type TxnEntry } from '@vivarium/engine';
 import { ByteReader, epochOf, hex64, type Zxid } from '@vivarium/jute';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Broadcasts } from './broadcasts.ts';
 import { type Logged, MemberLog, placeAfter } from './member-log.ts';
 
@@ -24,10 +24,10 @@ export class AgreedLog {
   /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */
   private readonly deliveredIn: number[] = [];
   private readonly places = new Map<Zxid, number>();
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly broadcasts: Broadcasts;
 
-  constructor(judge: Judge, broadcasts: Broadcasts) {
+  constructor(judge: InvariantChecker, broadcasts: Broadcasts) {
     this.judge = judge;
     this.broadcasts = broadcasts;
   }

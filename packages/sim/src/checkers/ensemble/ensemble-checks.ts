@@ -1,6 +1,6 @@
 import type { QuorumView } from '@vivarium/engine';
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { Broadcasts } from './broadcasts.ts';
 import { AgreedLog } from './committed-log.ts';
 import { Electorate, isMajority } from './electorate.ts';
@@ -36,7 +36,7 @@ export class EnsembleChecks {
   readonly log: AgreedLog;
   /** Number of elections that led to an established leader. */
   established = 0;
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   readonly electorate: Electorate;
   private readonly broadcasts: Broadcasts;
   private readonly parts = new Map<number, Part>();
@@ -58,7 +58,7 @@ export class EnsembleChecks {
    * store a snapshot from its leader.
    */
   constructor(
-    judge: Judge,
+    judge: InvariantChecker,
     voters: Electorate | readonly number[],
     acceptedOnDisk: (sid: number) => number = () => Number.POSITIVE_INFINITY,
     treeTaken: (sid: number, zxid: Zxid) => void = () => {},

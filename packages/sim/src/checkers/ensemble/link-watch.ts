@@ -1,5 +1,5 @@
 import { counterOf, epochOf, hex64, PacketType, type Zxid } from '@vivarium/jute';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { type Packet, QuorumPackets } from './quorum-packets.ts';
 
 /** State of the ensemble that is needed to judge the packets on a link. */
@@ -66,7 +66,7 @@ const NAMES = new Map<number, string>(Object.entries(PacketType).map(([name, typ
 export class LinkWatch {
   private readonly learner: number;
   private readonly leader: number;
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly around: Surroundings;
   private readonly up = new Lane();
   private readonly down = new Lane();
@@ -87,7 +87,7 @@ export class LinkWatch {
   private configuration: Uint8Array | null = null;
   private readonly open = { pings: 0, revalidations: 0, requests: 0 };
 
-  constructor(learner: number, leader: number, judge: Judge, around: Surroundings) {
+  constructor(learner: number, leader: number, judge: InvariantChecker, around: Surroundings) {
     this.learner = learner;
     this.leader = leader;
     this.judge = judge;

@@ -1,5 +1,5 @@
 import type { QuorumView } from '@vivarium/engine';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 
 /** A member's role and epochs, as the checks last saw them. */
 export interface Part {
@@ -12,7 +12,12 @@ export interface Part {
 }
 
 /** Checks invariant I15 (TypeOK): the values that a member reports are consistent, and its epochs never decrease. */
-export function checkTypes(sid: number, view: QuorumView, before: Part | undefined, judge: Judge): void {
+export function checkTypes(
+  sid: number,
+  view: QuorumView,
+  before: Part | undefined,
+  judge: InvariantChecker,
+): void {
   judge.looked('I15');
   const { state, phase, serving, epoch, acceptedEpoch, leader, leading } = view;
   const isLeading = state === 'leading';

@@ -1,13 +1,13 @@
 import { hex64, type Zxid } from '@vivarium/jute';
 import { isWrite } from '../../history/call.ts';
 import type { SessionRecord } from '../../history/history.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 
 /**
  * Checks one session over all its connections. The zxids of replies must never decrease (I20). Replies must arrive in
  * the order of the requests, and no reply may show a state older than an acknowledged write of this session (I21).
  */
-export function checkSessionOrder(session: SessionRecord, judge: Judge): void {
+export function checkSessionOrder(session: SessionRecord, judge: InvariantChecker): void {
   let seen = 0 as Zxid;
   let written = 0 as Zxid;
   let xid = 0;

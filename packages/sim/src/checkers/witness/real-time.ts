@@ -1,7 +1,7 @@
 import { hex64, ZERO_ZXID } from '@vivarium/jute';
 import { isRead, isWrite, type Reply } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 
 /**
  * Checks real-time order. A write must have a higher zxid than every reply that arrived before it was invoked (I18). If
@@ -10,7 +10,7 @@ import type { Judge } from '../judge.ts';
 export function checkRealTime(
   operations: readonly Operation[],
   readsAreLinearizable: boolean,
-  judge: Judge,
+  judge: InvariantChecker,
 ): void {
   const answered = operations.filter((each) => each.reply !== null && each.reply.zxid > 0);
   const byReturn = [...answered].sort((a, b) => a.returnedUs - b.returnedUs);

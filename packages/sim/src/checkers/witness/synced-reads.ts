@@ -1,14 +1,14 @@
 import { counterOf, hex64, type SessionId, type Zxid } from '@vivarium/jute';
 import { isRead, type Reply } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { name } from './real-time.ts';
 
 /**
  * Checks invariant I19 for ensembles. If a session syncs and then reads, the read must reflect everything that was
  * acknowledged to any client before the sync was requested.
  */
-export function checkSyncedReads(operations: readonly Operation[], judge: Judge): void {
+export function checkSyncedReads(operations: readonly Operation[], judge: InvariantChecker): void {
   const answered = operations.filter(({ reply }) => reply !== null);
   const byReturn = [...answered].sort((a, b) => a.returnedUs - b.returnedUs);
   /** For each session, the minimum zxid that its reads must show, as guaranteed by its latest successful sync. */

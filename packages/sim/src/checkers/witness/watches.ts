@@ -1,7 +1,7 @@
 import { ErrorCode, EventType, hex64, NO_ZXID, type Zxid } from '@vivarium/jute';
 import { isRead } from '../../history/call.ts';
 import type { SessionRecord, StreamItem } from '../../history/history.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Effects, TxnEffect } from './effects.ts';
 import { StandingWatches } from './standing-watches.ts';
 
@@ -36,20 +36,20 @@ interface ArmedWatch {
  * watch must fire once, with the zxid of the first change after it was set. Its event must arrive before any reply that
  * shows a later state. After a reconnect, missed events must arrive before the watches are restored.
  */
-export function checkWatches(session: SessionRecord, effects: Effects, judge: Judge): void {
+export function checkWatches(session: SessionRecord, effects: Effects, judge: InvariantChecker): void {
   new WatchChecker(session, effects, judge).run();
 }
 
 class WatchChecker {
   private readonly session: SessionRecord;
   private readonly effects: Effects;
-  private readonly judge: Judge;
+  private readonly judge: InvariantChecker;
   private readonly armed = new Map<string, ArmedWatch>();
   private readonly standing: StandingWatches;
   /** Existing znodes whose missed changes the member has reported on the current connection. */
   private missedPaths: string[] = [];
 
-  constructor(session: SessionRecord, effects: Effects, judge: Judge) {
+  constructor(session: SessionRecord, effects: Effects, judge: InvariantChecker) {
     this.session = session;
     this.effects = effects;
     this.judge = judge;

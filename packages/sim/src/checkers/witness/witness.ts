@@ -11,7 +11,7 @@ import {
 } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
 import type { InvariantId } from '../../run/violation.ts';
-import type { Judge } from '../judge.ts';
+import type { InvariantChecker } from '../invariant-checker.ts';
 import { execute, read } from '../reference/execute.ts';
 import { ReferenceTree } from '../reference/reference-tree.ts';
 import { Effects } from './effects.ts';
@@ -31,7 +31,7 @@ export interface Testimony {
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
   readonly sightings: readonly Sighting[];
-  readonly judge: Judge;
+  readonly judge: InvariantChecker;
 }
 
 /** Errors for requests that never became a transaction. */

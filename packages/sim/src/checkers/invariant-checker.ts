@@ -6,7 +6,7 @@ export type Report = (invariant: InvariantId, message: string) => void;
  * Collects violations and counts how often each invariant was checked. A check is counted only in a situation in which
  * the invariant could have been violated.
  */
-export class Judge {
+export class InvariantChecker {
   readonly looks = new Map<InvariantId, number>();
   readonly report: Report;
 
