@@ -6,7 +6,7 @@ import { isSession } from './node-kind.ts';
 /** Number of similar siblings from which empty parents count as what locks leave behind. */
 export const SIBLINGS_MIN = 100;
 
-export interface Judged {
+export interface NodeWithStat {
   readonly path: string;
   readonly stat: Stat;
 }
@@ -35,18 +35,18 @@ export class UnusedJudge {
   }
 
   /** Counts a znode among its siblings; call it for all before judging any. In a sample, one stands for `weight`. */
-  see({ path, stat }: Judged, weight = 1): void {
+  see({ path, stat }: NodeWithStat, weight = 1): void {
     if (!isEmptyParent(stat)) return;
     const family = familyOf(path);
     this.#families.set(family, (this.#families.get(family) ?? 0) + weight);
   }
 
   /** Whether a znode looks like the parent of a lock, in use or not: one of many similar ones without data. */
-  isLockParent({ path, stat }: Judged): boolean {
+  isLockParent({ path, stat }: NodeWithStat): boolean {
     return isEmptyParent(stat) && (this.#families.get(familyOf(path)) ?? 0) >= SIBLINGS_MIN;
   }
 
-  verdictOf(node: Judged, owner: Owner | null): Verdict {
+  verdictOf(node: NodeWithStat, owner: Owner | null): Verdict {
     const { stat } = node;
     if (stat.numChildren > 0 || isSession(BigInt.asUintN(64, stat.ephemeralOwner))) return 'inUse';
     if (owner !== null) return whyOwned(owner);

@@ -1,5 +1,5 @@
 import type { Owner } from '@vivarium/applications';
-import { familyOf, type Judged } from '../../tree/unused.ts';
+import { familyOf, type NodeWithStat } from '../../tree/unused.ts';
 import type { Job } from '../jobs/job.ts';
 
 const APPLICATIONS_MAX = 20;
@@ -36,8 +36,8 @@ export class CleanupNotes {
   }
 
   /** Lists znodes that are as different as possible: one of each family first, and those with data before the others. */
-  samples(nodes: readonly Judged[]): void {
-    const [withData, empty] = [new Map<string, Judged>(), new Map<string, Judged>()];
+  samples(nodes: readonly NodeWithStat[]): void {
+    const [withData, empty] = [new Map<string, NodeWithStat>(), new Map<string, NodeWithStat>()];
     for (const node of nodes) (node.stat.dataLength > 0 ? withData : empty).set(familyOf(node.path), node);
     const families = [withData, empty].flatMap((some) => spread([...some.values()], SAMPLES_MAX));
     const chosen = new Set([...families, ...spread(nodes, SPREAD_SAMPLES)]);
@@ -46,7 +46,10 @@ export class CleanupNotes {
   }
 }
 
-function spread(nodes: readonly Judged[], most: number): Judged[] {
+function spread(nodes: readonly NodeWithStat[], most: number): NodeWithStat[] {
   const size = Math.min(nodes.length, most);
-  return Array.from({ length: size }, (_, at) => nodes[Math.floor((at * nodes.length) / size)] as Judged);
+  return Array.from(
+    { length: size },
+    (_, at) => nodes[Math.floor((at * nodes.length) / size)] as NodeWithStat,
+  );
 }

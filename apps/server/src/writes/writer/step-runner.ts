@@ -35,7 +35,7 @@ import type { JobWritten } from './write-tracker.ts';
 const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 
 /** A step with its znode as it was just read. */
-interface Judged<Step extends WriteStep = WriteStep> {
+interface StepWithNode<Step extends WriteStep = WriteStep> {
   readonly step: Step;
   readonly now: Live;
   readonly verdict: Verdict;
@@ -112,7 +112,7 @@ export class StepRunner {
     while (again.length > 0) await this.run(again.splice(0, WRITES_AT_ONCE));
   }
 
-  async #judge(steps: readonly WriteStep[]): Promise<Judged[]> {
+  async #judge(steps: readonly WriteStep[]): Promise<StepWithNode[]> {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
@@ -123,7 +123,7 @@ export class StepRunner {
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<Live>>();
     const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
-    const judged = steps.map(async (step): Promise<Judged> => {
+    const judged = steps.map(async (step): Promise<StepWithNode> => {
       const now = missing.has(step.path) ? null : await this.#maker.read(step);
       const verdict = this.#verdictOf(step, now);
       if (verdict.is !== 'due' || step.op !== 'create' || step.parent === undefined)
@@ -138,7 +138,7 @@ export class StepRunner {
   }
 
   /** Writes what is due of a judged batch. Changes come first, because a new ACL may permit the creates. */
-  async #write(batch: readonly Judged[]): Promise<void> {
+  async #write(batch: readonly StepWithNode[]): Promise<void> {
     const changes: DueStep<ChangeStep>[] = [];
     const creates: CreateStep[] = [];
     const deletes: DueStep<DeleteStep>[] = [];

@@ -11,7 +11,7 @@ export interface ControlEffect {
 }
 
 type Outcome = Consequence['outcome'] | 'notInSync';
-type Judged = Omit<Consequence, 'outcome'> & { readonly outcome: Outcome };
+type ResolvedConsequence = Omit<Consequence, 'outcome'> & { readonly outcome: Outcome };
 
 /** Outcomes from harmless to severe. For several actions, only the most severe outcome is shown. */
 const GRAVITY: readonly Outcome[] = [
@@ -33,7 +33,7 @@ export function effectOf(
   const ids = ensemble.members.map(({ id }) => id);
   let cuts: readonly CutLink[] = ensemble.standing.cuts;
   let gravest: Outcome = 'nothing';
-  let last: Judged | null = null;
+  let last: ResolvedConsequence | null = null;
   for (const control of controls) {
     last = judge(ensemble, cuts, control);
     if (GRAVITY.indexOf(last.outcome) > GRAVITY.indexOf(gravest)) gravest = last.outcome;
@@ -52,7 +52,7 @@ export function effectOf(
   return { text: told.join(ct('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
 }
 
-function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: ControlBody): Judged {
+function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: ControlBody): ResolvedConsequence {
   const { members, standing } = ensemble;
   const { leader } = standing;
   const isRestart = control.action === 'restart' && isRunning(ensemble, control.member);
