@@ -4,7 +4,7 @@ export interface Timed<T> {
 }
 
 /** The samples that a series keeps. The latest one is always among them. */
-export interface Keeping {
+export interface SampleRetention {
   /** Maximum number of samples. */
   readonly kept?: number;
   /** Time that the samples cover, ms. Only one sample is this old or older. */
@@ -15,10 +15,10 @@ export interface Keeping {
 
 /** Keeps a series of samples for each key, oldest first, from which rates are computed. */
 export class Samples<T> {
-  readonly #keeping: Keeping;
+  readonly #keeping: SampleRetention;
   readonly #series = new Map<string, readonly Timed<T>[]>();
 
-  constructor(keeping: Keeping) {
+  constructor(keeping: SampleRetention) {
     this.#keeping = keeping;
   }
 

@@ -1,4 +1,4 @@
-import { type Keeping, reasonText, Samples } from '@vivarium/base';
+import { reasonText, type SampleRetention, Samples } from '@vivarium/base';
 import type { Word } from '@vivarium/contract';
 import type {
   AnswerCost,
@@ -17,7 +17,7 @@ import { isServing, unanswered } from './status.ts';
 /** For this long after a page was opened, commands skip the queue, so that rates are known soon. It may stay open for weeks. */
 const AT_ONCE_MS = 35_000;
 
-export interface CommandCollectorOptions<T> extends Pick<Keeping, 'kept' | 'apartMs'> {
+export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'kept' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<Pace, number>>;
