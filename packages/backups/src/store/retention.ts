@@ -7,7 +7,7 @@ import type { StoredBackup } from './backup-store.ts';
 /** 1 January 1970 was a Thursday; weeks begin on Monday. */
 const WEEK_OFFSET_MS = 3 * DAY_MS;
 
-type Kept = Pick<BackupView, 'tier' | 'keptUntilMs'>;
+type RetentionStatus = Pick<BackupView, 'tier' | 'keptUntilMs'>;
 
 export const dayOf = (atMs: number): number => Math.floor(atMs / DAY_MS);
 export const weekOf = (atMs: number): number => Math.floor((atMs + WEEK_OFFSET_MS) / (7 * DAY_MS));
@@ -23,7 +23,7 @@ export function planRetention(
   backups: readonly StoredBackup[],
   keep: BackupRetention | null,
   nowMs: number,
-): Map<StoredBackup, Kept> {
+): Map<StoredBackup, RetentionStatus> {
   if (keep === null) return new Map(backups.map((each) => [each, { tier: 'all', keptUntilMs: null }]));
   const changes = treeChangesOf(backups);
   const intact = backups.filter((each) => stateOf(each).state !== 'damaged');
@@ -36,7 +36,7 @@ export function planRetention(
   const spared = new Set(lastResorts(backups, nowMs));
   const newest = intact.find(({ manifest }) => manifest.atMs <= nowMs);
   const isChanged = [newest, intact[0]].some((each) => each !== undefined && changes.has(each));
-  const plan = new Map<StoredBackup, { readonly tier: Kept['tier']; untilMs: number }>();
+  const plan = new Map<StoredBackup, { readonly tier: RetentionStatus['tier']; untilMs: number }>();
   for (const backup of backups) {
     const { atMs } = backup.manifest;
     // Its transactions cannot be restored without it, so the first period counts from their end.

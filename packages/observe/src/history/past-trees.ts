@@ -64,7 +64,7 @@ export interface PastTreesPorts {
   readonly hashSeed: number;
 }
 
-interface Kept {
+interface CachedTree {
   readonly tree: Promise<PastTree | null>;
   usedAtMs: number;
   bytes: number;
@@ -77,7 +77,7 @@ interface Kept {
 export class PastTrees implements TxnListener {
   readonly #ports: PastTreesPorts;
   /** LRU cache by zxid or by the key of a stored tree, most recently used last. */
-  readonly #kept = new Map<number | string, Kept>();
+  readonly #kept = new Map<number | string, CachedTree>();
   readonly #cleaning: ReturnType<typeof setInterval>;
   /** Queue that rebuilds past trees one at a time, to limit memory use. */
   #opening: Promise<unknown> = Promise.resolve();
@@ -151,7 +151,7 @@ export class PastTrees implements TxnListener {
    * Hides a znode in a cached tree by setting a deny-all ACL on it. Also evicts the tree, because callers may have
    * cached data from it.
    */
-  async #close(key: number | string, opening: Kept['tree'], path: string): Promise<void> {
+  async #close(key: number | string, opening: CachedTree['tree'], path: string): Promise<void> {
     const past = await opening.catch(() => null);
     if (past !== null && hideIn(past, path)) this.#kept.delete(key);
   }
