@@ -17,9 +17,9 @@ type Missing = (key: {
 }) => string | ConfigError;
 
 /** The type that a field reads. */
-export type ValueOf<F extends Key> = NonNullable<ReturnType<F['read']>>;
+export type ValueOf<F extends FieldDeclaration> = NonNullable<ReturnType<F['read']>>;
 
-export interface Key<T = unknown> {
+export interface FieldDeclaration<T = unknown> {
   readonly schema: Schema;
   /** @throws ConfigError with line, column and fix */
   readonly read: (at: YamlValue) => T;
@@ -30,7 +30,7 @@ export interface Key<T = unknown> {
   readonly alternative?: string;
 }
 
-type Values<Keys extends Record<string, Key>> = {
+type Values<Keys extends Record<string, FieldDeclaration>> = {
   readonly [K in keyof Keys as Keys[K] extends { property: infer Name extends string }
     ? Name
     : K]: ReturnType<Keys[K]['read']>;
@@ -40,7 +40,7 @@ type Values<Keys extends Record<string, Key>> = {
  * The declaration of a key: its JSON Schema, its reader, and through the reader its type. Null means not set.
  * It does not use TypeBox, because every command and member thread would load that library at its start.
  */
-export class Field<T> implements Key<T> {
+export class Field<T> implements FieldDeclaration<T> {
   readonly schema: Schema;
   readonly read: (at: YamlValue) => T;
   readonly missing: Missing | null;
@@ -85,7 +85,7 @@ export class Field<T> implements Key<T> {
   }
 
   /** Lets a required key be missing if the mapping has the key `other`. */
-  unless(other: string): Key<T | null> {
+  unless(other: string): FieldDeclaration<T | null> {
     return { ...this, alternative: other };
   }
 
@@ -95,7 +95,7 @@ export class Field<T> implements Key<T> {
   }
 
   /** Stores the value in a property whose name differs from the key. */
-  as<Name extends string>(property: Name): Key<T> & { readonly property: Name } {
+  as<Name extends string>(property: Name): FieldDeclaration<T> & { readonly property: Name } {
     return { ...this, property };
   }
 
@@ -105,12 +105,12 @@ export class Field<T> implements Key<T> {
 }
 
 /** Declares a mapping, which reads its keys in this order and then rejects all others. */
-export function mapping<Keys extends Record<string, Key>>(
+export function mapping<Keys extends Record<string, FieldDeclaration>>(
   description: string,
   keys: Keys,
 ): Field<Values<Keys>> {
   const known = Object.keys(keys);
-  const entries = Object.entries<Key>(keys);
+  const entries = Object.entries<FieldDeclaration>(keys);
   const properties = Object.fromEntries(entries.map(([name, { schema }]) => [name, schema]));
   const required = known.filter(
     (name) => keys[name]?.missing !== null && keys[name]?.alternative === undefined,

@@ -1,14 +1,14 @@
 import { Link, useLocation } from '@tanstack/react-router';
 import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
-import { type Key, useTranslate } from '../shared/i18n/language.ts';
+import { type MessageKey, useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { lastTreePlace } from '../shared/stores/last-tree-place.ts';
 import { linkBack } from './link-back.ts';
 import css from './page-tabs.module.css';
 import { type BadgeSource, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
 
-const GROUPS: readonly { readonly group: MenuGroup; readonly name: Key | null }[] = [
+const GROUPS: readonly { readonly group: MenuGroup; readonly name: MessageKey | null }[] = [
   { group: 'main', name: null },
   { group: 'diagnose', name: 'rail.diagnose' },
   { group: 'tools', name: 'rail.tools' },

@@ -16,7 +16,7 @@ import {
   SquareTerminal,
   Timer,
 } from 'lucide-react';
-import type { Key } from '../shared/i18n/language.ts';
+import type { MessageKey } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { sourceHas } from '../shared/source.ts';
 import { here } from '../shared/wire/address.ts';
@@ -43,9 +43,9 @@ export interface Page extends BadgeSource {
   readonly kind?: RecipePageName;
   /** Value of the query parameter `view`, for pages that share a path. */
   readonly view?: 'sizes';
-  readonly name: Key;
+  readonly name: MessageKey;
   /** Text of its tab, if that differs from `name`. */
-  readonly tab?: Key;
+  readonly tab?: MessageKey;
   /** Marks a page that is not among the tabs of its entry. Shortcuts and the palette still open it. */
   readonly hasNoTab?: true;
   /** Marks a page that has a tab only while it is open, and at a past moment, where nothing else leads to it. */
@@ -62,7 +62,7 @@ export type MenuGroup = 'main' | 'diagnose' | 'tools';
 export interface MenuEntry extends BadgeSource {
   readonly group: MenuGroup;
   /** Defaults to the name of the first page. */
-  readonly name?: Key;
+  readonly name?: MessageKey;
   readonly icon: LucideIcon;
   /** Whether phones show it in the bottom bar, which has room for four, instead of under More. */
   readonly isOnPhone?: true;
@@ -218,4 +218,4 @@ export function entryOf(page: Page | undefined): MenuEntry | undefined {
   return MENU.find(({ pages }) => pages.some((each) => each === page));
 }
 
-export const nameOfEntry = ({ name, pages }: MenuEntry): Key => name ?? pages[0].name;
+export const nameOfEntry = ({ name, pages }: MenuEntry): MessageKey => name ?? pages[0].name;

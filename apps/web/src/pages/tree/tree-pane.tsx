@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
-import { type Key, useTranslate } from '../../shared/i18n/language.ts';
+import { type MessageKey, useTranslate } from '../../shared/i18n/language.ts';
 import { lineageOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
@@ -112,7 +112,7 @@ function TreeMenu() {
   };
   const t = useTranslate();
   const navigate = useNavigate();
-  const page = (id: Key, to: '/c/$conn/search' | '/c/$conn/compare', search = {}) => ({
+  const page = (id: MessageKey, to: '/c/$conn/search' | '/c/$conn/compare', search = {}) => ({
     id,
     group: 'pages',
     text: t(id),

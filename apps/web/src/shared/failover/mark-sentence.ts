@@ -1,5 +1,5 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
-import type { Explain, Key, Translate } from '../i18n/language.ts';
+import type { Explain, MessageKey, Translate } from '../i18n/language.ts';
 import { shortNames } from '../short-names.ts';
 import type { GlyphKind } from '../ui/glyph.tsx';
 import { isPolledEnd } from './key-marks.ts';
@@ -14,7 +14,7 @@ export function namesOf(view: FailoverView): NameOf {
 }
 
 /** States of an embedded member's thread. */
-const THREADS: ReadonlyMap<string, Key> = new Map([
+const THREADS: ReadonlyMap<string, MessageKey> = new Map([
   ['starting', 'mark.thread.starting'],
   ['running', 'mark.thread.running'],
   ['paused', 'mark.thread.paused'],

@@ -6,12 +6,12 @@ import { en } from './en.ts';
 import { type Fill, type Message, translate } from './message.ts';
 
 export type Language = 'en' | 'zh';
-export type Key = keyof typeof en;
-export type Translate = (key: Key, fill?: Fill) => string;
+export type MessageKey = keyof typeof en;
+export type Translate = (key: MessageKey, fill?: Fill) => string;
 
 interface Locale {
   readonly language: Language;
-  readonly messages: Record<Key, Message>;
+  readonly messages: Record<MessageKey, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
   readonly faults: ((fault: Fault) => FaultText) | null;
   /** Translated failure reasons. Null for English, because the English texts come from `plainReason` or the server. */

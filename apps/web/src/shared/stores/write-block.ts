@@ -1,10 +1,10 @@
 import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
-import { type Key, type Translate, useTranslate } from '../i18n/language.ts';
+import { type MessageKey, type Translate, useTranslate } from '../i18n/language.ts';
 import { isWithin, visible } from '../path.ts';
 import { type Live, useLive } from './live.ts';
 
-type Block = Extract<Key, `write.${string}`>;
+type Block = Extract<MessageKey, `write.${string}`>;
 
 /** Returns what a person lacks for an action with `right` on the subtrees at `paths`; null if nothing. */
 function rightBlockOf(access: AccessHere | undefined, right: Right, paths: readonly string[]): Block | null {
