@@ -1,6 +1,10 @@
 import { PLANT_NODES_MAX, type PlantNode, type PlantView } from '@vivarium/contract';
 import { joinPath, nameOf, parentOrNull } from '@vivarium/jute';
-import { type Known, type KnownNodes, LISTED_CHILDREN_MAX } from '../features/outline/known-nodes.ts';
+import {
+  type CachedOutlineNode,
+  type KnownNodes,
+  LISTED_CHILDREN_MAX,
+} from '../features/outline/known-nodes.ts';
 import { Recency } from '../features/outline/recency.ts';
 import { Redrawer } from '../features/outline/redrawer.ts';
 import type { Hub } from '../stream/hub.ts';
@@ -76,7 +80,7 @@ export class Plant {
     return alive;
   }
 
-  #branches(path: string, { stat, names }: Known, alive: ReadonlySet<string>): string[] {
+  #branches(path: string, { stat, names }: CachedOutlineNode, alive: ReadonlySet<string>): string[] {
     if (names === null) return [];
     if (stat.numChildren <= LISTED_CHILDREN_MAX)
       return chooseChildren(path, [...names], this.#recency, alive).map((name) => joinPath(path, name));

@@ -9,7 +9,7 @@ import {
   pathWordsOf,
 } from '@vivarium/jute';
 import { IndexFullError } from './index/entry-store.ts';
-import { failureOf, isRead } from './index/known.ts';
+import { failureOf, isRead } from './index/index-result.ts';
 import type { TreeIndex } from './index/tree-index.ts';
 import type { View } from './index/view.ts';
 import type { Replica, ReplicaSource } from './replica.ts';

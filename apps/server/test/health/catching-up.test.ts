@@ -7,7 +7,7 @@ import { isOutOfSight } from '../../src/health/engine/out-of-sight.ts';
 import { defineRule } from '../../src/health/engine/rule.ts';
 import { noLeader } from '../../src/health/rules/members/no-leader.ts';
 import { outstanding } from '../../src/health/rules/members/outstanding.ts';
-import type { Known } from '../../src/tree/index/known.ts';
+import type { IndexResult } from '../../src/tree/index/index-result.ts';
 import { member, settingOf, statusOf } from './rule-bench.ts';
 
 const text = (en: string) => ({ en, zh: en });
@@ -19,7 +19,7 @@ const gapAt = (second: number): MissingData => ({
 
 /** Returns the seconds of two minutes in which the verdict was withheld. A read of null never ends. */
 async function withheld(
-  answerAt: (second: number) => Reading<1> | Known<Reading<1>> | null,
+  answerAt: (second: number) => Reading<1> | IndexResult<Reading<1>> | null,
 ): Promise<number[]> {
   let second = 0;
   const read = async () => answerAt(second) ?? new Promise<never>(() => undefined);

@@ -13,7 +13,7 @@ import type { Rule } from '../../src/health/engine/rule.ts';
 import type { MemberAnswer } from '../../src/health/facts/member-history.ts';
 import { type StatusFact, status } from '../../src/health/facts/status.ts';
 import { attentionOf } from '../../src/released/attention.ts';
-import type { Age } from '../../src/tree/index/known.ts';
+import type { Age } from '../../src/tree/index/index-result.ts';
 
 export const settingOf = (rule: Rule, limit = rule.limit ?? null): RuleSetting => ({
   rule,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isRead } from '../../src/tree/index/known.ts';
+import { isRead } from '../../src/tree/index/index-result.ts';
 import { SPOT_CHECK_MS, TreeIndex, type TreeIndexDeps } from '../../src/tree/index/tree-index.ts';
 import { maskedTree } from '../../src/tree/masked-tree.ts';
 import { orThrow, type TreeReader } from '../../src/tree/tree-reader.ts';

@@ -50,7 +50,7 @@ export function pathOf({ right, path }: Question): string | undefined {
   return isWrite(right) ? path : undefined;
 }
 
-export interface Known {
+export interface AccessContext {
   readonly people: readonly KnownPerson[];
   readonly isHere: (person: KnownPerson) => boolean;
   /** Whether the caller may see when other people were last online. */
@@ -58,7 +58,12 @@ export interface Known {
 }
 
 /** Returns whether and why an action is allowed. If it is not, also lists people who have the right. */
-export function answer(team: DeclaredTeam, person: Person, question: Question, known: Known): AccessAnswer {
+export function answer(
+  team: DeclaredTeam,
+  person: Person,
+  question: Question,
+  known: AccessContext,
+): AccessAnswer {
   const asked = { ...question, path: pathOf(question) };
   const isYes = isAllowed(team, person, asked.right, asked.ensemble, asked.path);
   return {
@@ -72,7 +77,7 @@ export function answer(team: DeclaredTeam, person: Person, question: Question, k
 export function helpersFor(
   team: DeclaredTeam,
   { right, ensemble, path }: Question,
-  { people, isHere, showsSeen }: Known,
+  { people, isHere, showsSeen }: AccessContext,
 ): AccessHelper[] {
   const ids = new Set(people.map(({ id }) => id));
   const named = [...new Set(team.access.flatMap(({ to }) => to.map((name) => name.toLowerCase())))]

@@ -4,7 +4,7 @@ import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
-import { type Age, failureOf, isRead } from '../../tree/index/known.ts';
+import { type Age, failureOf, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';

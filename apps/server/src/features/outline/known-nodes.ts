@@ -9,7 +9,7 @@ import type { Recency } from './recency.ts';
 /** If a node has more children than this, their names are not read. */
 export const LISTED_CHILDREN_MAX = 1_000;
 
-export interface Known {
+export interface CachedOutlineNode {
   readonly stat: Pick<Stat, 'numChildren' | 'dataLength' | 'ephemeralOwner'>;
   readonly made: NodeKind;
   /** Names of the children; null if the ACL denies `getChildren`. Empty if there are too many children to fetch. */
@@ -17,7 +17,7 @@ export interface Known {
 }
 
 /** Placeholder for a znode whose stat the dashboard is not allowed to read. It counts as empty and persistent. */
-const CLOSED: Known = {
+const CLOSED: CachedOutlineNode = {
   stat: { numChildren: 0, dataLength: 0, ephemeralOwner: NO_SESSION },
   made: nodeKind(NO_SESSION),
   names: null,
@@ -34,7 +34,7 @@ export class KnownNodes {
   }
 
   /** Returns null if the node does not exist. */
-  async read(path: string): Promise<Known | null> {
+  async read(path: string): Promise<CachedOutlineNode | null> {
     const stat = await this.#tree.stat(path);
     if (stat === 'NONODE') return null;
     if (stat === 'NOAUTH') return CLOSED;
@@ -46,7 +46,7 @@ export class KnownNodes {
   }
 
   /** Removes ClickHouse Keeper's system tree from the root's children. On ZooKeeper, `/keeper` is an ordinary znode. */
-  async #withoutKeeper(root: Known): Promise<Known> {
+  async #withoutKeeper(root: CachedOutlineNode): Promise<CachedOutlineNode> {
     const names = new Set(root.names);
     if (!names.delete(nameOf(KEEPER_SYSTEM_PATH))) return root;
     const stat = await this.#tree.stat(KEEPER_SYSTEM_PATH);
@@ -55,7 +55,7 @@ export class KnownNodes {
   }
 
   /** Converts a znode to the form that pages draw. */
-  async draw(path: string, { stat, made, names }: Known, recency: Recency): Promise<PlantNode> {
+  async draw(path: string, { stat, made, names }: CachedOutlineNode, recency: Recency): Promise<PlantNode> {
     const isEphemeral = made.kind === 'ephemeral';
     const siblings = isEphemeral ? (await this.read(parentOf(path)))?.names : null;
     return {

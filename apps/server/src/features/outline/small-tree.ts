@@ -2,7 +2,7 @@ import { OUTLINE_NODES_MAX, type PlantNode } from '@vivarium/contract';
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { collect } from '../../tree/walk.ts';
 import { OWN_NODES } from './choose-applications.ts';
-import type { Known, KnownNodes } from './known-nodes.ts';
+import type { CachedOutlineNode, KnownNodes } from './known-nodes.ts';
 import type { Recency } from './recency.ts';
 import type { PartSize, TreeSource } from './tree-source.ts';
 
@@ -36,7 +36,7 @@ export async function readSmallTree(known: KnownNodes, recency: Recency): Promis
 }
 
 /** Builds a `TreeSource` by summing subtree sizes over the znodes that were read. */
-function sourceOf(read: readonly { readonly path: string; readonly found: Known }[]): TreeSource {
+function sourceOf(read: readonly { readonly path: string; readonly found: CachedOutlineNode }[]): TreeSource {
   const sizes = new Map<string, { -readonly [K in keyof PartSize]: NonNullable<PartSize[K]> }>();
   for (const { path, found } of read) {
     const { stat, made, names } = found;

@@ -15,7 +15,7 @@ import { detach } from '../../base/detach.ts';
 import { FaultError, refuse } from '../../base/faults.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum/quorum-observer.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { type Age, ageOf, failureOf, isRead, type Known } from '../../tree/index/known.ts';
+import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
@@ -132,7 +132,7 @@ export class RecipeRegistry {
   }
 
   /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
-  async survey(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
+  async survey(demand: Demand, isForced: boolean): Promise<IndexResult<Surveyed>> {
     const wereReadsCheap = this.#areReadsCheap;
     const surveyed = await this.#survey.read(demand, isForced);
     // Health keeps the recipes of a lost replica until this search has replaced them. Otherwise they would seem gone.

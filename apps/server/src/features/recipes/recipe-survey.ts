@@ -2,7 +2,7 @@ import type { Recognised } from '@vivarium/applications';
 import { type FoundRecipes, RECIPE_SEARCH_NODES_MAX, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import { IndexFullError } from '../../tree/index/entry-store.ts';
-import { basedOn, failureOf, isRead, type Known, mapKnown } from '../../tree/index/known.ts';
+import { basedOn, failureOf, type IndexResult, isRead, mapKnown } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
@@ -118,7 +118,7 @@ export class RecipeSurvey {
    * Reads the locks, queues and large znodes of the last search. With `isForced`, it searches first in any case. The
    * lists are empty while there is a replica, because `onFound` then gets all recipes.
    */
-  async read(demand: Demand, isForced: boolean): Promise<Known<Surveyed>> {
+  async read(demand: Demand, isForced: boolean): Promise<IndexResult<Surveyed>> {
     if (this.#replica() !== null)
       return mapKnown(await this.#whole.read(isForced), () => ({ locks: [], queues: [], large: [] }));
     const searched = await this.#search.read(
@@ -133,7 +133,7 @@ export class RecipeSurvey {
     return basedOn(await this.#followed.read(demand), searched);
   }
 
-  #searchWidely(priority: Demand['priority'], restMs: number): Promise<Known<Searched>> {
+  #searchWidely(priority: Demand['priority'], restMs: number): Promise<IndexResult<Searched>> {
     this.#listedAtMs = this.#wallMs();
     const { latest } = this.#search;
     if (!this.#isWide || !('value' in latest)) {

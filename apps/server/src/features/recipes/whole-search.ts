@@ -1,6 +1,6 @@
 import type { FoundRecipes } from '@vivarium/contract';
 import { ExpiringCache } from '../../base/expiring-cache.ts';
-import type { Known } from '../../tree/index/known.ts';
+import type { IndexResult } from '../../tree/index/index-result.ts';
 import type { Searched } from './search-recipes.ts';
 
 /** Shortest time between two searches that no user has asked for, ms. */
@@ -41,7 +41,7 @@ export class WholeSearch {
   }
 
   /** Searches if the last result is stale and has rested, and with `isForced` in any case. @throws as `list` */
-  async read(isForced: boolean): Promise<Known<FoundRecipes>> {
+  async read(isForced: boolean): Promise<IndexResult<FoundRecipes>> {
     if (isForced) this.#cached.clear();
     const last = this.#last;
     const isKept =

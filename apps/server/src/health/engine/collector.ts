@@ -8,7 +8,7 @@ import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
-import type { Known } from '../../tree/index/known.ts';
+import type { IndexResult } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 
 /** Why a fact, or a part of it, is missing. */
@@ -57,7 +57,7 @@ export interface FactReader<T> {
   /** Time between two reads, ms. */
   readonly everyMs: number | Readonly<Record<Pace, number>>;
   /** A failure is thrown. The last reading then stays valid for three intervals. A reader of the index returns its age too. */
-  read(round: Round): Reading<T> | Known<Reading<T>> | Promise<Reading<T> | Known<Reading<T>>>;
+  read(round: Round): Reading<T> | IndexResult<Reading<T>> | Promise<Reading<T> | IndexResult<Reading<T>>>;
   /** Drops znode data that it has kept, because the masks have changed. */
   forgetValues?(): void;
   close?(): void;

@@ -1,7 +1,7 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { CheckCost, HealthView } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
-import { type Age, ageOf, failureOf, isRead, type Known } from '../../tree/index/known.ts';
+import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps, FactReader, MissingData, Pace, Reading, Round } from './collector.ts';
 import { sayCommon } from './say.ts';
 
@@ -119,7 +119,7 @@ export class FactStore {
       // A reading that needs no I/O is available in the same step.
       const answer = result instanceof Promise ? await result : result;
       if (each.current !== round) return;
-      const known: Known<Reading<unknown>> = 'is' in answer ? answer : { is: 'current', value: answer };
+      const known: IndexResult<Reading<unknown>> = 'is' in answer ? answer : { is: 'current', value: answer };
       if (!isRead(known)) throw failureOf(known);
       const reading = known.value;
       // Asking again does not help against a setting.

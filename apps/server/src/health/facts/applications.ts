@@ -9,7 +9,7 @@ import { isWithin } from '@vivarium/jute';
 import { DEMO_ROOT, isDemoMark } from '@vivarium/scenarios';
 import { type ApplicationState, isComplete } from '../../features/applications/tracker/state.ts';
 import { hasHiddenZnodes, mayHideOutage, unreadOf } from '../../features/applications/views/summary.ts';
-import { asOldAs, type Known } from '../../tree/index/known.ts';
+import { asOldAs, type IndexResult } from '../../tree/index/index-result.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, MissingData, Reading } from '../engine/collector.ts';
 import { say } from '../rules/applications/say.ts';
@@ -43,7 +43,7 @@ function withAge<T>(
   reading: Reading<T>,
   states: readonly ApplicationState[],
   { applications }: CollectorDeps,
-): Known<Reading<T>> {
+): IndexResult<Reading<T>> {
   const known = asOldAs(reading, [applications.searchAge, ...states.map(({ age }) => age)]);
   if (known.is !== 'stale' || known.overdueSinceMs === null) return known;
   const oldest = states.find(({ age }) => age?.overdueSinceMs === known.overdueSinceMs);

@@ -1,7 +1,7 @@
 import { Samples, type Timed } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { isRead } from '../../tree/index/known.ts';
+import { isRead } from '../../tree/index/index-result.ts';
 import type { Collector, FactReader, Round } from '../engine/collector.ts';
 import { demandAt } from './indexed.ts';
 import { mntr } from './mntr.ts';

@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
-import { type Age, asOldAs, mapKnown } from '../../tree/index/known.ts';
+import { type Age, asOldAs, mapKnown } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';

@@ -2,7 +2,7 @@ import type { Owner } from '@vivarium/applications';
 import { sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
-import { failureOf, isRead } from '../../tree/index/known.ts';
+import { failureOf, isRead } from '../../tree/index/index-result.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';

@@ -2,7 +2,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
 import { DAY_MS } from '@vivarium/timeline';
-import { mapKnown } from '../../tree/index/known.ts';
+import { mapKnown } from '../../tree/index/index-result.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector, Reading } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';

@@ -4,7 +4,7 @@ import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 
 const NAME_MAX = 200;
 
-interface Known {
+interface RecipeSnapshot {
   /**
    * Value that is compared between reads to detect a change: the time of a group's last join or leave, the token of an
    * election's leader, or the version of a configuration.
@@ -15,11 +15,11 @@ interface Known {
 
 /** Compares recipes with their previous state to report new leaders, joins, leaves and configuration changes. */
 export class RecipeNotices {
-  #known = new Map<string, Known>();
+  #known = new Map<string, RecipeSnapshot>();
 
   update(views: readonly RecipeView[], departureOf?: DepartureOf): NoticeFacts[] {
     const notices: NoticeFacts[] = [];
-    const known = new Map<string, Known>();
+    const known = new Map<string, RecipeSnapshot>();
     for (const view of views) {
       const before = this.#known.get(view.path);
       const { last, found } = compared(view, before, departureOf);
@@ -34,7 +34,7 @@ export class RecipeNotices {
 
 function compared(
   { path, facts }: RecipeView,
-  before: Known | undefined,
+  before: RecipeSnapshot | undefined,
   departureOf: DepartureOf | undefined,
 ): { readonly last: string | number | null; readonly found: readonly NoticeFacts[] } {
   if (facts.kind === 'group') {

@@ -28,7 +28,7 @@ const knownShape = Type.Object({
    */
   trees: Type.Array(treeFacts),
 });
-type Known = Static<typeof knownShape>;
+type KnownEnsemble = Static<typeof knownShape>;
 
 /** Returns the file that describes the ensemble whose folder is `dir`. */
 export function ensembleFile(dir: string): JsonFile<typeof knownShape> {
@@ -61,7 +61,7 @@ export interface Recognised {
 export class KnownEnsembles {
   readonly #dataDir: string;
   readonly #wallMs: () => number;
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, KnownEnsemble>();
   readonly #files = new Map<string, JsonFile<typeof knownShape>>();
 
   private constructor(dataDir: string, wallMs: () => number) {
@@ -239,7 +239,7 @@ export class KnownEnsembles {
 
   /** Returns the start of `EnsembleStorage.browserScope`. Assigns an id if an earlier release stored none. */
   async #scopeOf(name: string): Promise<string> {
-    let known = this.#known.get(name) as Known;
+    let known = this.#known.get(name) as KnownEnsemble;
     if (known.id === undefined) {
       known = { ...known, id: randomName(), isIdLate: true };
       await this.#store(known);
@@ -300,7 +300,7 @@ export class KnownEnsembles {
     this.#known.set(name, { hosts: [], seenAtMs: 0, trees: [], ...stored, name });
   }
 
-  async #store(known: Known): Promise<void> {
+  async #store(known: KnownEnsemble): Promise<void> {
     const file = this.#files.get(known.name) ?? ensembleFile(ensembleFolder(this.#dataDir, known.name));
     this.#files.set(known.name, file);
     this.#known.set(known.name, known);
@@ -314,7 +314,7 @@ export class KnownEnsembles {
   }
 }
 
-function fitOf({ trees }: Known, tree: TreeSight | null): { fit: TreeMatch; isSameSetUp: boolean } {
+function fitOf({ trees }: KnownEnsemble, tree: TreeSight | null): { fit: TreeMatch; isSameSetUp: boolean } {
   const earlier = trees.find(({ root }) => root === tree?.root) ?? trees[0];
   if (tree === null || earlier === undefined) return { fit: 'unknown', isSameSetUp: false };
   const isSameSetUp = earlier.servers.length > 0 && earlier.servers.join() === tree.servers.join();
@@ -327,7 +327,7 @@ function fitBetween(a: TreeFacts, b: TreeFacts): TreeMatch {
   return compareTrees(earlier, { ...later, isSynced: false });
 }
 
-function noteOf(name: string, like: Known, fit: TreeMatch): string {
+function noteOf(name: string, like: KnownEnsemble, fit: TreeMatch): string {
   const why =
     fit === 'other'
       ? `The servers of "${like.name}" now hold a different tree`

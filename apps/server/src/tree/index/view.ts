@@ -4,7 +4,7 @@ import type { TreeReader } from '../tree-reader.ts';
 import { Computation } from './computation.ts';
 import type { EntryUser, IndexEntry } from './entry.ts';
 import { type EntryStore, IndexFullError } from './entry-store.ts';
-import type { Known } from './known.ts';
+import type { IndexResult } from './index-result.ts';
 import { type PartSource, Parts } from './parts.ts';
 
 /** While changes are not reported, znodes are checked at this age, ms. For parts, it grows with the index. */
@@ -72,7 +72,7 @@ export class View<T> {
   }
 
   /** The present answer, without any read. */
-  get latest(): Known<T> {
+  get latest(): IndexResult<T> {
     const { store } = this.#deps;
     store.checkFeed();
     const [own, error] = [this.#own, this.#error];
@@ -112,7 +112,7 @@ export class View<T> {
   }
 
   /** Reads what has changed, and returns the answer. A failed read is part of the answer. @throws the function's bugs */
-  async read(demand: Demand): Promise<Known<T>> {
+  async read(demand: Demand): Promise<IndexResult<T>> {
     const { store, admits } = this.#deps;
     store.checkFeed();
     if (this.#isClosed || !admits(demand)) return this.latest;

@@ -1,6 +1,6 @@
 import { ownerKind } from '../../shared/owner-kind.ts';
 import { parentOf, readable } from '../../shared/path.ts';
-import type { NodeRow, Row } from '../../shared/stores/known.ts';
+import type { NodeRow, Row } from '../../shared/stores/loaded-node.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';
 
 /** Actions that have the same shortcut in the tree and in tables. */

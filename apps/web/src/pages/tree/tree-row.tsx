@@ -7,7 +7,7 @@ import { nameOf, parentOf, readable } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
 import { useHasDraft } from '../../shared/stores/drafts.ts';
-import type { NodeRow, NoteRow, Row } from '../../shared/stores/known.ts';
+import type { NodeRow, NoteRow, Row } from '../../shared/stores/loaded-node.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { SiblingName } from '../../shared/ui/sibling-name.tsx';
 import { useNodeTexts } from './en.ts';

@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { isWithin, lineageOf, parentOf } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
-import type { Row } from '../../shared/stores/known.ts';
+import type { Row } from '../../shared/stores/loaded-node.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';

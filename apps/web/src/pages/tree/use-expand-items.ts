@@ -1,4 +1,4 @@
-import { statOf } from '../../shared/stores/known.ts';
+import { statOf } from '../../shared/stores/loaded-node.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { say } from '../../shared/ui/toast.ts';

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useState } from 'react';
 import { isWithin } from '../../shared/path.ts';
-import type { Row } from '../../shared/stores/known.ts';
+import type { Row } from '../../shared/stores/loaded-node.ts';
 import { treePlace } from '../../shared/stores/tree-place.ts';
 import type { RowWindow } from '../../shared/ui/use-row-window.ts';
 

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useMemo, useState } from 'react';
-import type { Row } from '../../shared/stores/known.ts';
+import type { Row } from '../../shared/stores/loaded-node.ts';
 
 /**
  * Returns a key that changes when a branch above the cursor loads, which can push the cursor out of view.

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
-import type { Row } from '../../shared/stores/known.ts';
+import type { Row } from '../../shared/stores/loaded-node.ts';
 import { readNodeAhead } from '../../shared/stores/node-query.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPlace } from '../../shared/ui/popup.tsx';

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react';
-import type { Row } from '../../shared/stores/known.ts';
+import type { Row } from '../../shared/stores/loaded-node.ts';
 import css from './tree-pane.module.css';
 import { rowId } from './tree-row.tsx';
 

@@ -1,7 +1,16 @@
 import type { ChildRow, ChildrenPage, Fault, StatView } from '@vivarium/contract';
 import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
-import { blank, type Known, type Mark, type NoteRow, type Row, rowOf, statOf, unlistedOf } from './known.ts';
+import {
+  blank,
+  type LoadedNode,
+  type Mark,
+  type NoteRow,
+  type Row,
+  rowOf,
+  statOf,
+  unlistedOf,
+} from './loaded-node.ts';
 import { type ZnodeReport, ZnodeStore } from './znodes.ts';
 
 /** Sort order of children: by name, by creation (newest or oldest first), or by last data change (newest first). */
@@ -12,12 +21,12 @@ export type ChildrenOrder = 'name' | 'newest' | 'oldest' | 'changed';
  * changes and timestamps. It keeps the structure, and the stats are in a `ZnodeStore`.
  */
 export class TreeModel {
-  readonly #known = new Map<string, Known>();
+  readonly #known = new Map<string, LoadedNode>();
   readonly #listeners = new Set<() => void>();
   #rows: readonly Row[] | null = null;
   /** Nodes that changed after `#rows` was computed. Their rows must be rebuilt. */
-  readonly #redrawn = new Set<Known>();
-  readonly #marked = new Set<Known>();
+  readonly #redrawn = new Set<LoadedNode>();
+  readonly #marked = new Set<LoadedNode>();
   #isTelling = false;
   #order: ChildrenOrder = 'name';
 
@@ -49,7 +58,7 @@ export class TreeModel {
     return this.#known.get(path)?.open ?? false;
   }
 
-  node(path: string): Readonly<Known> | undefined {
+  node(path: string): Readonly<LoadedNode> | undefined {
     return this.#known.get(path);
   }
 
@@ -247,7 +256,7 @@ export class TreeModel {
     return next;
   }
 
-  #ensure(path: string): Known {
+  #ensure(path: string): LoadedNode {
     let node = this.#known.get(path);
     if (node === undefined) {
       node = blank(path, this.#znodes.entry(path));
@@ -268,7 +277,7 @@ export class TreeModel {
     }
   }
 
-  #place(parent: string, row: ChildRow, isNews: boolean, nowMs: number): Known {
+  #place(parent: string, row: ChildRow, isNews: boolean, nowMs: number): LoadedNode {
     const path = joinPath(parent, row.name);
     const known = this.#known.get(path);
     const node = known ?? blank(path, this.#znodes.entry(path));
@@ -304,7 +313,7 @@ export class TreeModel {
   }
 
   /** Appends a page of children without iterating over the names already loaded, of which there may be 100,000. */
-  #append(node: Known, page: ChildrenPage, nowMs: number): void {
+  #append(node: LoadedNode, page: ChildrenPage, nowMs: number): void {
     const wasWhole = !node.more;
     node.names ??= [];
     for (const row of page.rows) {
@@ -316,14 +325,14 @@ export class TreeModel {
     this.#changed();
   }
 
-  #kidsOf(node: Known): readonly Known[] {
+  #kidsOf(node: LoadedNode): readonly LoadedNode[] {
     if (node.kids !== null) return node.kids;
     node.kids = (node.names ?? []).map((name) => this.#ensure(joinPath(node.path, name)));
     return node.kids;
   }
 
   /** Appends a page of children that is sorted by time. The first page replaces the children loaded so far. */
-  #placeInOrder(node: Known, page: ChildrenPage, after: string | undefined, nowMs: number): void {
+  #placeInOrder(node: LoadedNode, page: ChildrenPage, after: string | undefined, nowMs: number): void {
     const before = node.names ?? [];
     const listed = new Set(after === undefined ? [] : before);
     const added = page.rows.filter(({ name }) => !listed.has(name));
@@ -344,14 +353,14 @@ export class TreeModel {
     return at >= 0 ? at : this.#order === 'oldest' ? names.length : 0;
   }
 
-  #mark(node: Known, kind: Mark, nowMs: number): void {
+  #mark(node: LoadedNode, kind: Mark, nowMs: number): void {
     node.mark = kind;
     node.markedAtMs = nowMs;
     this.#marked.add(node);
   }
 
   /** Marks the row of a single node as changed. */
-  #redraw(node: Known): void {
+  #redraw(node: LoadedNode): void {
     this.#redrawn.add(node);
     this.#tell();
   }
@@ -389,7 +398,7 @@ export class TreeModel {
     return rows;
   }
 
-  #flattenInto(rows: Row[], node: Known, depth: number, position: number, setSize: number): void {
+  #flattenInto(rows: Row[], node: LoadedNode, depth: number, position: number, setSize: number): void {
     node.at = rows.push(rowOf(node, depth, position, setSize)) - 1;
     if (!node.open) return;
     const note = (kind: NoteRow['kind'], left: number): void => {

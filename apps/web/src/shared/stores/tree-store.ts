@@ -4,7 +4,7 @@ import { fetchChildLists, fetchChildren } from '../api/tree.ts';
 import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
-import { statOf } from './known.ts';
+import { statOf } from './loaded-node.ts';
 import { Session } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 import { type ZnodeNews, ZnodeView } from './znode-view.ts';

@@ -1,7 +1,7 @@
 import type { StatView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import { treeAct } from '../../../src/pages/tree/tree-keys.ts';
-import type { NodeRow } from '../../../src/shared/stores/known.ts';
+import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 
 const row = (path: string, depth: number, open = false, numChildren = 0): NodeRow => ({
   kind: 'node',

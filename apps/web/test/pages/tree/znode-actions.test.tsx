@@ -10,7 +10,7 @@ import { leaveSelection, selected } from '../../../src/pages/tree/selection/sele
 import { NOTHING, withRows } from '../../../src/pages/tree/selection/selection.ts';
 import { useTicks } from '../../../src/pages/tree/selection/use-ticks.ts';
 import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
-import type { NodeRow } from '../../../src/shared/stores/known.ts';
+import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
 import { say, toast } from '../../../src/shared/ui/toast.ts';

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { hitOf, recordMatches } from '../../../src/pages/tree/search/hit.ts';
 import { changes } from '../../../src/shared/stores/changes.ts';
-import { statOf } from '../../../src/shared/stores/known.ts';
+import { statOf } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 import { type ZnodeNews, ZnodeView } from '../../../src/shared/stores/znode-view.ts';
 import { znodes } from '../../../src/shared/stores/znodes.ts';

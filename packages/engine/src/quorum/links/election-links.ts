@@ -52,7 +52,7 @@ interface Address {
 }
 
 /** Addresses of all ensemble members, and this server's own address. */
-type Known = Pick<Membership, 'members'> & { readonly own: MemberAddress | undefined };
+type MemberAddresses = Pick<Membership, 'members'> & { readonly own: MemberAddress | undefined };
 
 export interface ElectionLinkPorts {
   /** Monotonic clock. */
@@ -72,7 +72,7 @@ export interface ElectionLinkPorts {
  */
 export class ElectionLinks {
   private readonly self: number;
-  private readonly membership: Known;
+  private readonly membership: MemberAddresses;
   private readonly ports: ElectionLinkPorts;
   private readonly links = new Map<LinkId, ElectionLink>();
   private readonly bySid = new Map<number, ElectionLink>();
@@ -87,7 +87,7 @@ export class ElectionLinks {
   /** Addresses of members outside the configuration that contacted us; null if unknown. */
   private readonly strangers = new Map<number, Address | null>();
 
-  constructor(self: number, membership: Known, ports: ElectionLinkPorts) {
+  constructor(self: number, membership: MemberAddresses, ports: ElectionLinkPorts) {
     this.self = self;
     this.membership = membership;
     this.ports = ports;

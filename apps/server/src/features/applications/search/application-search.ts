@@ -1,6 +1,6 @@
 import { idOf, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { isWithin } from '@vivarium/jute';
-import { type Age, ageOf, failureOf } from '../../../tree/index/known.ts';
+import { type Age, ageOf, failureOf } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';

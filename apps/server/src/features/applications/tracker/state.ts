@@ -1,6 +1,6 @@
 import type { FailedCheck, Located, Process, Situation } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
-import type { Age } from '../../../tree/index/known.ts';
+import type { Age } from '../../../tree/index/index-result.ts';
 
 /** How many subtrees a model has asked for, and how many of them are not read yet. */
 export interface Coverage {

@@ -8,7 +8,7 @@ import {
   type Model,
   statusOfUnit,
 } from '@vivarium/applications';
-import { ageOf, failureOf, isRead, type Known } from '../../../tree/index/known.ts';
+import { ageOf, failureOf, type IndexResult, isRead } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
@@ -144,7 +144,7 @@ export class TrackedApplication {
     return before === null ? [] : unitChangesOf(before, after);
   }
 
-  #addTimed(nowMs: number, known: Known<ReadModel>): void {
+  #addTimed(nowMs: number, known: IndexResult<ReadModel>): void {
     if (this.#state === null) return;
     const timed = this.#history.failedChecksOf(this.#state.model, nowMs);
     const isGone = this.#standing[0]?.kind === 'gone';

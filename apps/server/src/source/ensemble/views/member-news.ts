@@ -11,7 +11,7 @@ import {
 } from '@vivarium/timeline';
 import type { Hub } from '../../../stream/hub.ts';
 
-interface Known {
+interface MemberSnapshot {
   readonly name: string;
   readonly what: 'memberUp' | 'memberDown' | 'memberUnreachable';
   readonly mode: Mode | null;
@@ -21,7 +21,7 @@ interface Known {
 /** Adds an entry to the event list when a member goes up, down or out of reach, or changes its mode. */
 export class MemberNews {
   readonly #hub: Hub;
-  readonly #known = new Map<number, Known>();
+  readonly #known = new Map<number, MemberSnapshot>();
 
   constructor(hub: Hub) {
     this.#hub = hub;

@@ -11,7 +11,7 @@ import {
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
 import { remembered } from '../../../shared/remembered.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
-import { type Known, statOf, unlistedOf } from '../../../shared/stores/known.ts';
+import { type LoadedNode, statOf, unlistedOf } from '../../../shared/stores/loaded-node.ts';
 import { CHARS_MAX } from './layout.ts';
 
 /** Znodes of ZooKeeper and of Vivarium, which are not drawn. */
@@ -44,7 +44,7 @@ export interface Branch {
 }
 
 export interface BranchSource {
-  readonly node: (path: string) => Readonly<Known> | undefined;
+  readonly node: (path: string) => Readonly<LoadedNode> | undefined;
   readonly isOpen: (id: string) => boolean;
   readonly rowsOf: (path: string) => number;
   /** Whether a znode is drawn however many siblings it has. */
@@ -80,7 +80,7 @@ function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(pat
   };
 }
 
-function childrenOf(node: Readonly<Known>, source: BranchSource): Branch[] {
+function childrenOf(node: Readonly<LoadedNode>, source: BranchSource): Branch[] {
   const { path, names, fault } = node;
   if (fault?.code === 'NOAUTH') return [{ ...PLAIN, id: `${path}//denied`, kind: 'denied', path }];
   // Children that could not be read again stay, but do not pass for current.
@@ -158,7 +158,7 @@ function groupLabel(paths: readonly string[]): string {
   return /\p{L}/u.test(pattern) ? pattern : `${labelOf(nameOf(first))} … ${labelOf(nameOf(last))}`;
 }
 
-function isEphemeral(node: Readonly<Known> | undefined): boolean {
+function isEphemeral(node: Readonly<LoadedNode> | undefined): boolean {
   const stat = statOf(node);
   return stat !== null && ownerKind(stat.ephemeralOwner) === 'session';
 }

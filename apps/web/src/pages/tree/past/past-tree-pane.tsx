@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useMemo, useSyncExternalStore } from 'react';
 import { pastChangesQuery, pastNodeQuery } from '../../../shared/api/past.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import type { Row } from '../../../shared/stores/known.ts';
+import type { Row } from '../../../shared/stores/loaded-node.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';

@@ -1,5 +1,5 @@
 import { compareNames, isWithin, lineageOf, nameOf, parentOf } from '../../../shared/path.ts';
-import type { NodeRow, Row } from '../../../shared/stores/known.ts';
+import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
 import type { Hit } from './hit.ts';
 
 export interface SearchState {

@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import { isWithin, parentOf } from '../../../shared/path.ts';
-import type { NodeRow, Row } from '../../../shared/stores/known.ts';
+import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
 import { say } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';

@@ -17,37 +17,37 @@ export interface Age {
  * An answer of the index. `error` is the failure of the last attempt to read. `current` means that every reported
  * change is included. Only the tap reports changes of ACLs, so a caller that judges ACLs must set `Demand.maxAgeMs`.
  */
-export type Known<T> =
+export type IndexResult<T> =
   | { readonly is: 'current'; readonly value: T }
   | (Age & { readonly is: 'stale'; readonly value: T; readonly error?: Error })
   | { readonly is: 'denied' }
   | { readonly is: 'unread'; readonly error?: Error };
 
 /** An answer whose last read has succeeded. It may be stale. */
-type Read<T> = Extract<Known<T>, { readonly value: T }> & { readonly error?: never };
+type Read<T> = Extract<IndexResult<T>, { readonly value: T }> & { readonly error?: never };
 
-export function isRead<T>(known: Known<T>): known is Read<T> {
+export function isRead<T>(known: IndexResult<T>): known is Read<T> {
   return known.is === 'current' || (known.is === 'stale' && known.error === undefined);
 }
 
 /** Returns why an answer could not be read. */
-export function failureOf(known: Known<unknown>): Error {
+export function failureOf(known: IndexResult<unknown>): Error {
   if (known.is === 'denied') return new ZooKeeperError(ErrorCode.noAuth);
   return (known.is === 'current' ? undefined : known.error) ?? refuse('CONNECTIONLOSS');
 }
 
 /** Converts the value of an answer, and keeps its age. */
-export function mapKnown<T, U>(known: Known<T>, convert: (value: T) => U): Known<U> {
+export function mapKnown<T, U>(known: IndexResult<T>, convert: (value: T) => U): IndexResult<U> {
   return 'value' in known ? { ...known, value: convert(known.value) } : known;
 }
 
 /** Returns null if the answer is current or has no value. */
-export function ageOf(known: Known<unknown>): Age | null {
+export function ageOf(known: IndexResult<unknown>): Age | null {
   return known.is === 'stale' ? { sinceMs: known.sinceMs, overdueSinceMs: known.overdueSinceMs } : null;
 }
 
 /** Returns a value that was computed from several answers, and so is as old as the oldest of them. */
-export function asOldAs<T>(value: T, ages: readonly (Age | null)[]): Known<T> {
+export function asOldAs<T>(value: T, ages: readonly (Age | null)[]): IndexResult<T> {
   const stale = ages.filter((age) => age !== null);
   if (stale.length === 0) return { is: 'current', value };
   const overdue = stale.flatMap(({ overdueSinceMs }) => overdueSinceMs ?? []);
@@ -60,7 +60,7 @@ export function asOldAs<T>(value: T, ages: readonly (Age | null)[]): Known<T> {
 }
 
 /** Returns an answer that was computed from `basis`. It is at least as old, and has failed if either has. */
-export function basedOn<T>(known: Known<T>, basis: Known<unknown>): Known<T> {
+export function basedOn<T>(known: IndexResult<T>, basis: IndexResult<unknown>): IndexResult<T> {
   if (!('value' in known) || basis.is === 'current') return known;
   if (known.is === 'current' || basis.is !== 'stale') return mapKnown(basis, () => known.value);
   return { ...basis, ...known, ...asOldAs(known.value, [known, basis]) };

@@ -5,7 +5,7 @@ import type { ZnodeEntry } from './znodes.ts';
 export type Mark = 'created' | 'changed' | 'deleted';
 
 /** A znode that the tree view has loaded. */
-export interface Known {
+export interface LoadedNode {
   readonly path: string;
   readonly entry: Readonly<ZnodeEntry>;
   /** Set for a znode that only an event has named. Its stat is read when it comes into view. */
@@ -17,7 +17,7 @@ export interface Known {
   /** Sorted names of the children fetched so far; null until the node is expanded. */
   names: string[] | null;
   /** Cached nodes for `names`, in the same order; null when they must be looked up again. */
-  kids: Known[] | null;
+  kids: LoadedNode[] | null;
   /** True if the node has further children that have not been fetched yet. */
   more: boolean;
   /** Name of one such child that has a row nevertheless, because it was selected by its path. */
@@ -68,17 +68,17 @@ export interface NoteRow {
 export type Row = NodeRow | NoteRow;
 
 /** Returns the stat to draw. While a new znode is unread, the store may still have that of its predecessor. */
-export function statOf(node: Readonly<Known> | undefined): StatView | null {
+export function statOf(node: Readonly<LoadedNode> | undefined): StatView | null {
   return node === undefined || node.isUnread ? null : node.entry.lastStat;
 }
 
 /** Returns the number of children that have not been fetched. */
-export function unlistedOf({ more, total, names }: Readonly<Known>): number {
+export function unlistedOf({ more, total, names }: Readonly<LoadedNode>): number {
   return more ? Math.max(0, total - (names?.length ?? 0)) : 0;
 }
 
 /** Returns the existing row if nothing has changed, so that components can compare it by identity. */
-export function rowOf(node: Known, depth: number, position: number, setSize: number): NodeRow {
+export function rowOf(node: LoadedNode, depth: number, position: number, setSize: number): NodeRow {
   const { path, since, mark, open, row } = node;
   const stat = statOf(node);
   const loading = node.loading || node.isUnread;
@@ -98,7 +98,7 @@ export function rowOf(node: Known, depth: number, position: number, setSize: num
   return node.row;
 }
 
-export function blank(path: string, entry: Readonly<ZnodeEntry>): Known {
+export function blank(path: string, entry: Readonly<ZnodeEntry>): LoadedNode {
   return {
     path,
     entry,
