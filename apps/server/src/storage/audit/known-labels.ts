@@ -6,7 +6,7 @@ import { JsonLines } from '../files/json-lines.ts';
 const labelLine = Type.Object({ label: Type.String(), ensembles: Type.Array(Type.String()) });
 type LabelLine = Static<typeof labelLine>;
 
-export interface Labelled {
+export interface EnsembleLabel {
   /** Name of the ensemble. */
   readonly name: string;
   /** Its title and tag, or its connect string. */
@@ -42,7 +42,7 @@ export class KnownLabels {
    * Assigns each unknown label to all of the given ensembles that have it. A known label keeps its ensembles, so that
    * taking over the title of another ensemble does not take over its records.
    */
-  async add(ensembles: readonly Labelled[]): Promise<void> {
+  async add(ensembles: readonly EnsembleLabel[]): Promise<void> {
     const added = new Map<string, string[]>();
     for (const { name, label } of ensembles)
       if (!this.#ensembles.has(label)) added.set(label, [...new Set([...(added.get(label) ?? []), name])]);
