@@ -51,7 +51,7 @@ export interface Absence {
   readonly forMs: number;
 }
 
-export interface Lane {
+export interface ChartLane {
   readonly id: number;
   readonly name: string;
   /** Undefined if the member has left the ensemble, and for a former address. */
@@ -67,7 +67,7 @@ export interface Lane {
 }
 
 export interface FailoverChartData {
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly ChartLane[];
   readonly writes: readonly ChartBand<WriteState>[];
   readonly writeState: WriteState;
   readonly live: LiveAxis | null;
@@ -90,7 +90,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
   const present = view.lanes.map((lane) => ensemble.members.find(({ name }) => name === lane.name));
   const seats = view.lanes.flatMap(({ member: id }, at) => (present[at] ? { ...present[at], id } : []));
   const { members, writes } = recordedLanes(view, seats.length === present.length ? seats : undefined);
-  const lanes = members.map(({ id, changes: recorded }, at): Lane => {
+  const lanes = members.map(({ id, changes: recorded }, at): ChartLane => {
     const later = (view.lanes[at]?.laterChanges ?? []).map((each) => ({
       tMs: each.sinceMs - view.summary.startedAtMs,
       state: drawnState(each),
@@ -139,7 +139,7 @@ export function liveChart(ensemble: EnsembleView, nowMs: number, lostAtMs: numbe
       }),
     );
   const names = diagramNames(ensemble.members.map(({ name }) => name));
-  const lanes = ensemble.members.map((member, at): Lane => {
+  const lanes = ensemble.members.map((member, at): ChartLane => {
     const changes = drawn.members[at]?.changes ?? [];
     const counts = (member.clientCounts ?? []).map(({ sinceMs, count }) => ({ tMs: sinceMs, state: count }));
     if (lostAtMs !== null) counts.push({ tMs: lostAtMs, state: null });

@@ -11,7 +11,7 @@ import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { type FailoverChartData, type Lane, recordedChart } from './chart.ts';
+import { type ChartLane, type FailoverChartData, recordedChart } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import type { Step } from './explanation.ts';
 import css from './failover.module.css';
@@ -59,7 +59,7 @@ export function DiagramPane(props: DiagramPaneProps) {
     setCutting(false);
     act(...controls);
   };
-  const beside = ({ member }: Lane): ReactNode =>
+  const beside = ({ member }: ChartLane): ReactNode =>
     member !== undefined && hasControls ? (
       <PowerButton {...{ ensemble, member, block }} onControl={control} />
     ) : null;

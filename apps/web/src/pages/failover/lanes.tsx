@@ -7,7 +7,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import type { ChartBand, FailoverChartData, Lane } from './chart.ts';
+import type { ChartBand, ChartLane, FailoverChartData } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './lanes.module.css';
 import { Absences, Bands, ClientBars, OutageLengths, type Ruler } from './track.tsx';
@@ -22,7 +22,7 @@ interface LanesProps {
   readonly label: string;
 
   /** Returns the cells to the right of a member's lane. */
-  readonly beside?: (lane: Lane) => ReactNode;
+  readonly beside?: (lane: ChartLane) => ReactNode;
   /** Further parts of the grid, such as the axis. */
   readonly children?: ReactNode;
 }
@@ -31,7 +31,7 @@ interface LanesProps {
 export function Lanes({ chart: { lanes, writes, writeState, live }, label, beside, children }: LanesProps) {
   const t = useTranslate();
   const ft = useFailoverTexts();
-  const wordFor = ({ member }: Lane, state: DrawnState): string =>
+  const wordFor = ({ member }: ChartLane, state: DrawnState): string =>
     member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
   const [track, { width }] = useSize<HTMLDivElement>({ width: 700, height: 0 });
   const pen = usePen();
@@ -46,7 +46,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
     const took = outage(band);
     return took === null ? ft(`writes.${band.state}`) : ft('writes.blockedFor', { took });
   };
-  const bandText = (lane: Lane, { state, forMs }: ChartBand<DrawnState>): string =>
+  const bandText = (lane: ChartLane, { state, forMs }: ChartBand<DrawnState>): string =>
     [wordFor(lane, state), state === 'behind' && forMs ? formatTook(forMs, t) : []].flat().join(' ');
   const highest = Math.max(
     SCALE_MIN,
@@ -121,7 +121,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
 }
 
 /** Shows the clients of some lanes together, and in a record also their number before it. */
-function ClientFigure({ lanes, isLive }: { readonly lanes: readonly Lane[]; readonly isLive: boolean }) {
+function ClientFigure({ lanes, isLive }: { readonly lanes: readonly ChartLane[]; readonly isLive: boolean }) {
   const sumOf = (counts: readonly (number | null)[]): string =>
     counts.includes(null) ? '–' : formatCount(counts.reduce<number>((sum, count) => sum + (count ?? 0), 0));
   return (
