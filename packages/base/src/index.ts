@@ -16,13 +16,13 @@ export { type SampleRetention, Samples, type Timed } from './samples.ts';
 export {
   bytes,
   count,
-  type Language,
   type Local,
   many,
   plain,
   reasonText,
   sayIn,
   span,
+  type TextLanguage,
   type Wording,
 } from './texts.ts';
 export { dueIn, type Trend, Trends } from './trends.ts';

@@ -1,8 +1,8 @@
 import type { LocalText } from '@vivarium/contract';
 import { DAY_MS, englishReason, HOUR_MS, type Reason, textOf, zhReasons } from '@vivarium/timeline';
 
-export type Language = keyof LocalText;
-export type Local<T> = Readonly<Record<Language, T>>;
+export type TextLanguage = keyof LocalText;
+export type Local<T> = Readonly<Record<TextLanguage, T>>;
 
 /** The texts of one finding. `text` names the cause in one line, without a full stop; `source` is a short phrase. */
 export interface Wording {
@@ -16,7 +16,7 @@ export interface Wording {
 /** Returns a function that renders a text of these catalogues in every language: `say((t) => t.title)`. */
 export function sayIn<Texts>(
   catalogues: Local<Texts>,
-): <T>(pick: (t: Texts, language: Language) => T) => Local<T> {
+): <T>(pick: (t: Texts, language: TextLanguage) => T) => Local<T> {
   return (pick) => ({ en: pick(catalogues.en, 'en'), zh: pick(catalogues.zh, 'zh') });
 }
 
@@ -57,7 +57,7 @@ const UNITS = [
 const SECONDS = { ms: 1_000, en: 's', zh: '秒' } as const;
 
 /** Formats a duration in the largest unit of which it has at least two: "90 s", "5 min". */
-export function span(ms: number, language: Language): string {
+export function span(ms: number, language: TextLanguage): string {
   const unit = UNITS.find((each) => ms >= 2 * each.ms) ?? SECONDS;
   return `${count(ms / unit.ms)} ${unit[language]}`;
 }

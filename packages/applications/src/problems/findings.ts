@@ -1,4 +1,4 @@
-import { bytes, type Language, type Local, span, type Wording } from '@vivarium/base';
+import { bytes, type Local, span, type TextLanguage, type Wording } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
@@ -31,7 +31,7 @@ export interface Subject extends Situation {
 }
 
 type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
-type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: Language) => Omit<Wording, 'source'>;
+type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: TextLanguage) => Omit<Wording, 'source'>;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
@@ -60,7 +60,7 @@ export function findingsOf(
 }
 
 /** Makes sure that a text names the application, and its root if that is unusual. */
-function titled(subject: Subject, text: string, t: typeof en, language: Language): string {
+function titled(subject: Subject, text: string, t: typeof en, language: TextLanguage): string {
   const [name, label] = [productOf(subject.application)[language], labelOf(subject, language)];
   if (!text.startsWith(name)) return t.about(label, text);
   return label === name || text.includes(subject.root) ? text : `${text} (${subject.root})`;
@@ -113,7 +113,7 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
   };
 }
 
-const roleOf = ({ application }: Subject, role: string, language: Language): string =>
+const roleOf = ({ application }: Subject, role: string, language: TextLanguage): string =>
   application.words[language].leaders?.[role] ?? role;
 
 function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): ApplicationFinding {

@@ -1,4 +1,4 @@
-import { count, type Language, sayIn } from '@vivarium/base';
+import { count, sayIn, type TextLanguage } from '@vivarium/base';
 import { isWithin, nameOf } from '@vivarium/jute';
 import { type Located, type Noun, productOf, type Words } from '../application.ts';
 import { en } from './en.ts';
@@ -20,7 +20,7 @@ export function nounsOf({ process, unit, copy }: Words, t: typeof en): Nouns {
 }
 
 /** Returns the product's name, and its root unless that says nothing more: "Solr", "Patroni /service/pg". */
-export function labelOf({ application, root }: Omit<Located, 'certainty'>, language: Language): string {
+export function labelOf({ application, root }: Omit<Located, 'certainty'>, language: TextLanguage): string {
   const name = productOf(application)[language];
   const isUsual = isWithin('/', root) || (nameOf(root) === name.toLowerCase() && root.lastIndexOf('/') === 0);
   return isUsual ? name : `${name} ${root}`;

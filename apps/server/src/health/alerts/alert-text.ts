@@ -1,4 +1,4 @@
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { AlertView, Finding } from '@vivarium/contract';
 import { sayCommon } from '../engine/say.ts';
 import { fixLines, type Line } from '../report/fix-lines.ts';
@@ -20,12 +20,12 @@ export function hasOwnText(rule: string): boolean {
 }
 
 /** Returns a description of an alert's problem, without a full stop. */
-export function alertText(alert: AlertView, language: Language = 'en'): string {
+export function alertText(alert: AlertView, language: TextLanguage = 'en'): string {
   return (alert.text ?? say((t) => t.own[alert.rule]?.(alert) ?? alert.rule))[language];
 }
 
 /** Returns the first line of a message: the severity or the end, and the problem. */
-export function alertHeading(alert: AlertView, language: Language): string {
+export function alertHeading(alert: AlertView, language: TextLanguage): string {
   const { level = 'now', endedMs, isUnconfirmed } = alert;
   return say((t) => {
     const state = endedMs === null ? t.levels[level] : isUnconfirmed ? t.unconfirmed : t.resolved;
@@ -34,7 +34,11 @@ export function alertHeading(alert: AlertView, language: Language): string {
 }
 
 /** Returns the ensemble of an alert, with its start or how long it lasted. */
-export function alertPlace({ sinceMs, endedMs }: AlertView, ensemble: string, language: Language): string {
+export function alertPlace(
+  { sinceMs, endedMs }: AlertView,
+  ensemble: string,
+  language: TextLanguage,
+): string {
   const minutes = Math.max(1, Math.round(((endedMs ?? sinceMs) - sinceMs) / 60_000));
   const since = new Date(sinceMs).toISOString();
   return say((t) => t.where(ensemble, endedMs === null ? t.since(since) : t.after(minutes)))[language];
@@ -44,7 +48,7 @@ export function alertPlace({ sinceMs, endedMs }: AlertView, ensemble: string, la
 export function alertDetails(
   { newUnits, spreads }: AlertView,
   findings: readonly Finding[],
-  language: Language,
+  language: TextLanguage,
 ): Details {
   const [cause, ...symptoms] = reportedFindings(findings, language);
   const t = say((texts) => texts)[language];

@@ -1,5 +1,5 @@
 import { createHmac } from 'node:crypto';
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { AlertDestinationKind } from '@vivarium/contract';
 import type { Rate } from './send-rate.ts';
 
@@ -8,7 +8,7 @@ export interface ChatText {
   readonly heading: string;
   readonly lines: readonly string[];
   readonly link: { readonly text: string; readonly url: string };
-  readonly language: Language;
+  readonly language: TextLanguage;
 }
 
 /** An HTTP request to a destination. */

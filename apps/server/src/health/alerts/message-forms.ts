@@ -1,4 +1,4 @@
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
 import type { Line } from '../report/fix-lines.ts';
@@ -127,7 +127,7 @@ export function testMessageFor({ kind, language = 'en' }: Target, sender: Sender
 }
 
 /** Returns ever shorter choices of lines. A fix is whole or absent, because half of its steps could do harm. */
-function choicesOf({ facts, fix }: Details, language: Language): (readonly Line[])[] {
+function choicesOf({ facts, fix }: Details, language: TextLanguage): (readonly Line[])[] {
   const note = fix.length === 0 ? [] : [{ text: say((t) => t.longFix)[language] }];
   return [[...facts, ...fix], [...facts, ...note], note];
 }
@@ -137,7 +137,7 @@ function chatMessage(
   alert: AlertView,
   details: Details,
   sender: Sender,
-  language: Language,
+  language: TextLanguage,
 ) {
   const heading = alertHeading(alert, language);
   const place = alertPlace(alert, clipped(visible(sender.title), TITLE_MAX), language);
@@ -148,7 +148,12 @@ function chatMessage(
 }
 
 /** Every heading begins with "Vivarium", so that a bot can have it as its keyword. */
-function chatText(heading: string, lines: readonly string[], sender: Sender, language: Language): ChatText {
+function chatText(
+  heading: string,
+  lines: readonly string[],
+  sender: Sender,
+  language: TextLanguage,
+): ChatText {
   const link = { text: say((t) => t.open)[language], url: `${pageOf(sender)}/health` };
   return { heading: `[Vivarium] ${clipped(visible(heading), HEADING_MAX)}`, lines, link, language };
 }
@@ -158,7 +163,7 @@ function slackText(
   details: Details,
   title: string,
   url: string,
-  language: Language,
+  language: TextLanguage,
 ): string {
   const { level = 'now', endedMs, isUnconfirmed } = alert;
   const sign =

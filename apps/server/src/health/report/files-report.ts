@@ -1,5 +1,5 @@
 import { say } from '@vivarium/backups';
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { FileCheck, FilesVerdict } from '@vivarium/contract';
 import type { Report } from './report.ts';
 
@@ -19,7 +19,7 @@ export interface FilesReport extends Report {
 
 export function filesReport(
   { verdict, atMs }: { verdict: FilesVerdict; atMs: number },
-  language: Language,
+  language: TextLanguage,
 ): FilesReport {
   const { copies, advice, checks, headline } = verdict;
   const t = say((texts) => texts)[language];

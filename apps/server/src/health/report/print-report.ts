@@ -1,4 +1,4 @@
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import { sayCommon } from '../engine/say.ts';
 import { failingClient } from '../rules/clients/failing-client.ts';
 import { fixLines } from './fix-lines.ts';
@@ -67,12 +67,16 @@ const STYLES = {
   },
 } satisfies Record<string, Style>;
 
-const textsIn = (language: Language) => sayCommon((t) => t.report)[language];
+const textsIn = (language: TextLanguage) => sayCommon((t) => t.report)[language];
 const isFlag = (setting: string): boolean => setting.startsWith('--');
 type Texts = ReturnType<typeof textsIn>;
 
 /** Returns a whole report as text for a terminal, or as Markdown for a ticket. */
-export function printReport(report: Report, format: keyof typeof STYLES, language: Language = 'en'): string {
+export function printReport(
+  report: Report,
+  format: keyof typeof STYLES,
+  language: TextLanguage = 'en',
+): string {
   const style: Style = STYLES[format];
   const t = textsIn(language);
   const { passed, unchecked, coverage, ended = [] } = report;

@@ -1,4 +1,4 @@
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type {
   CheckCost,
   Finding,
@@ -84,7 +84,7 @@ export interface CheckUpView extends Omit<HealthView, 'findings'> {
   readonly ended?: readonly SeenFinding[];
 }
 
-export function reportOf(view: CheckUpView, ensemble: string, language: Language): Report {
+export function reportOf(view: CheckUpView, ensemble: string, language: TextLanguage): Report {
   return {
     ensemble,
     at: iso(view.checkedAtMs),
@@ -111,7 +111,10 @@ export function reportOf(view: CheckUpView, ensemble: string, language: Language
 }
 
 /** Returns findings in one language. The list must have the cause of each symptom. */
-export function reportedFindings(findings: readonly SeenFinding[], language: Language): ReportedFinding[] {
+export function reportedFindings(
+  findings: readonly SeenFinding[],
+  language: TextLanguage,
+): ReportedFinding[] {
   return findings.map((finding) => {
     const cause = findings.find(({ id }) => id === finding.symptomOf);
     return {
@@ -121,7 +124,7 @@ export function reportedFindings(findings: readonly SeenFinding[], language: Lan
   });
 }
 
-function reported(finding: SeenFinding, language: Language): ReportedFinding {
+function reported(finding: SeenFinding, language: TextLanguage): ReportedFinding {
   const { rule, level, subject, copy, procedure, sinceMs, dueMs, lastSeenMs, times, mute } = finding;
   return {
     rule,

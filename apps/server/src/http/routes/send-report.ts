@@ -1,4 +1,4 @@
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { FastifyReply } from 'fastify';
 import { printReport } from '../../health/report/print-report.ts';
 import type { Report } from '../../health/report/report.ts';
@@ -8,7 +8,7 @@ export function sendReport(
   reply: FastifyReply,
   report: Report,
   format: 'json' | 'markdown' | undefined,
-  language: Language,
+  language: TextLanguage,
 ): FastifyReply {
   return format === 'markdown'
     ? reply.type('text/markdown; charset=utf-8').send(printReport(report, format, language))

@@ -20,7 +20,7 @@ import { boundTimes } from '../failover/start-text.ts';
 import { authorName } from '../i18n/author-name.ts';
 import { capital } from '../i18n/capital.ts';
 import { formatTime, formatTook } from '../i18n/format.ts';
-import type { Explain, Language, Translate } from '../i18n/language.ts';
+import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
 import { readable, shortPath, visible } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
@@ -49,7 +49,7 @@ export interface EntryTexts {
   readonly demo: DemoTranslate;
   readonly explain: Explain;
   readonly shorten: Shorten;
-  readonly language: Language;
+  readonly language: UiLanguage;
 }
 
 /** Display texts of an entry. */

@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { Language } from '../i18n/language.ts';
+import type { UiLanguage } from '../i18n/language.ts';
 import { get, getText, postMutation } from '../wire/call.ts';
 
 const POLL_MS = 500;
@@ -13,7 +13,7 @@ export const filesQuery = queryOptions({
 });
 
 export const filesReportMutation = mutationOptions({
-  mutationFn: (query: { format: 'json' | 'markdown'; language: Language }) =>
+  mutationFn: (query: { format: 'json' | 'markdown'; language: UiLanguage }) =>
     getText('/api/files/report', query),
 });
 

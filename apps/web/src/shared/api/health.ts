@@ -1,6 +1,6 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
 import type { MuteBody } from '@vivarium/contract';
-import type { Language } from '../i18n/language.ts';
+import type { UiLanguage } from '../i18n/language.ts';
 import { get, getText, post } from '../wire/call.ts';
 
 const POLL_MS = 5_000;
@@ -35,6 +35,6 @@ export const explainMutation = mutationOptions({
 });
 
 export const reportMutation = mutationOptions({
-  mutationFn: (query: { format: 'json' | 'markdown'; language: Language }) =>
+  mutationFn: (query: { format: 'json' | 'markdown'; language: UiLanguage }) =>
     getText('/api/health/report', query),
 });

@@ -1,6 +1,6 @@
 import type { ApplicationClient, EndedSession, RecognisedApplications } from '@vivarium/contract';
 import { useMemo } from 'react';
-import { type Language, type Translate, useLanguage, useTranslate } from '../i18n/language.ts';
+import { type Translate, type UiLanguage, useLanguage, useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { useApplications, useRoleNames } from './use-applications.ts';
 
@@ -17,7 +17,7 @@ export interface SessionRole {
 export interface RoleWords {
   /** Undefined until the server has sent them. */
   readonly roles: RecognisedApplications['roles'] | undefined;
-  readonly language: Language;
+  readonly language: UiLanguage;
   readonly t: Translate;
 }
 
@@ -41,7 +41,7 @@ export function useSessionRoles({ isLive = false, isEnabled = true } = {}): Read
  */
 export function rolesIn(
   list: RecognisedApplications | undefined,
-  language: Language,
+  language: UiLanguage,
   t: Translate,
 ): ReadonlyMap<string, SessionRole> {
   const roles = new Map<string, SessionRole>();

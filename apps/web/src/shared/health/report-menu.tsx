@@ -1,7 +1,7 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
 import { Download } from 'lucide-react';
 import { useSubmit } from '../api/use-submit.ts';
-import { type Language, useFaultText, useLanguage } from '../i18n/language.ts';
+import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts';
 import { Menu } from '../ui/menu.tsx';
 import { saveText } from '../ui/save-file.ts';
 import { say } from '../ui/toast.ts';
@@ -16,7 +16,7 @@ const FORMATS = [
 interface ReportMenuProps {
   /** The beginning of the file's name. */
   readonly name: string;
-  readonly mutation: UseMutationOptions<string, Error, { format: 'json' | 'markdown'; language: Language }>;
+  readonly mutation: UseMutationOptions<string, Error, { format: 'json' | 'markdown'; language: UiLanguage }>;
 }
 
 /** Downloads a report of findings as Markdown or JSON. */

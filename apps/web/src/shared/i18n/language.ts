@@ -5,12 +5,12 @@ import { createStore, useStore } from '../store.ts';
 import { en } from './en.ts';
 import { type Fill, type Message, translate } from './message.ts';
 
-export type Language = 'en' | 'zh';
+export type UiLanguage = 'en' | 'zh';
 export type MessageKey = keyof typeof en;
 export type Translate = (key: MessageKey, fill?: Fill) => string;
 
 interface Locale {
-  readonly language: Language;
+  readonly language: UiLanguage;
   readonly messages: Record<MessageKey, Message>;
   /** Translated error texts; null for English, because the server sends English texts with each error. */
   readonly faults: ((fault: Fault) => FaultText) | null;
@@ -47,10 +47,10 @@ export async function withWords<T>(code: Promise<T>): Promise<T> {
   return loaded;
 }
 
-let chosen: Language = 'en';
+let chosen: UiLanguage = 'en';
 
 /** Switches the language. All Chinese texts are loaded before the switch, so that nothing flickers. */
-export async function speak(language: Language, remember: boolean): Promise<void> {
+export async function speak(language: UiLanguage, remember: boolean): Promise<void> {
   chosen = language;
   // Store the choice first, so that it survives a reload while the texts are loading.
   if (remember) lastingStorage.set('vivarium.language', language);
@@ -70,11 +70,11 @@ export async function speak(language: Language, remember: boolean): Promise<void
 }
 
 /** The language that `theme.js` set before the first paint. */
-export function languageAtStart(): Language {
+export function languageAtStart(): UiLanguage {
   return document.documentElement.lang.startsWith('zh') ? 'zh' : 'en';
 }
 
-export function useLanguage(): Language {
+export function useLanguage(): UiLanguage {
   return useStore(locale, (now) => now).language;
 }
 

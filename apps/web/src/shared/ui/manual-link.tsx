@@ -1,5 +1,5 @@
 import type { Procedure } from '@vivarium/contract';
-import { type Language, useLanguage, useTranslate } from '../i18n/language.ts';
+import { type UiLanguage, useLanguage, useTranslate } from '../i18n/language.ts';
 import { base } from '../wire/address.ts';
 import css from './fault-note.module.css';
 
@@ -22,7 +22,7 @@ export type ManualTopic =
   | 'metrics'
   | 'recipes';
 
-export const manualAddress = (topic: ManualTopic, language: Language): string =>
+export const manualAddress = (topic: ManualTopic, language: UiLanguage): string =>
   `${base}${import.meta.env.MANUAL_FOLDER}/to-${topic}.${language}.html`;
 
 /** Links to a section of the manual. It opens a new tab, so that an open form keeps its input. */

@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { en } from '../../../src/shared/i18n/en.ts';
-import { currentTranslate, type Language, speak } from '../../../src/shared/i18n/language.ts';
+import { currentTranslate, speak, type UiLanguage } from '../../../src/shared/i18n/language.ts';
 import { zh } from '../../../src/shared/i18n/zh.ts';
 
-const LANGUAGES: Language[] = ['en', 'zh'];
+const LANGUAGES: UiLanguage[] = ['en', 'zh'];
 const ORDERS = LANGUAGES.flatMap((first) =>
   LANGUAGES.flatMap((second) => LANGUAGES.map((last) => [first, second, last] as const)),
 );

@@ -7,7 +7,7 @@ import {
   say,
   type Unit,
 } from '@vivarium/applications';
-import type { Language } from '@vivarium/base';
+import type { TextLanguage } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { ApplicationState } from './state.ts';
 
@@ -36,7 +36,7 @@ export interface Moves {
   readonly joined: readonly { readonly process: Process; readonly isBack: boolean }[];
 }
 
-type Wording = (t: typeof en, language: Language, isMasked: boolean) => string;
+type Wording = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
 type Part = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly words: Wording };
 
 /** Returns the changes of processes and leaders. */

@@ -1,10 +1,10 @@
-import { count, type Language } from '@vivarium/base';
+import { count, type TextLanguage } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 
 const NAMED_MAX = 3;
 
 /** Returns the first few different names, and how many more there are. */
-export function listing(names: readonly (string | LocalText)[], language: Language): string {
+export function listing(names: readonly (string | LocalText)[], language: TextLanguage): string {
   const all = [...new Set(names.map((name) => (typeof name === 'string' ? name : name[language])))];
   const more = all.length - NAMED_MAX;
   if (language === 'zh')

@@ -1,4 +1,4 @@
-import { type Language, sayIn, span } from '@vivarium/base';
+import { sayIn, span, type TextLanguage } from '@vivarium/base';
 import type { EnsembleAtChange, FailoverSummary } from '@vivarium/contract';
 import type { EnsemblePast, Spell } from './ensemble-past.ts';
 
@@ -105,7 +105,7 @@ export function describeEnsembleAt({
   forMs,
   beforeMs,
 }: EnsembleAt): EnsembleAtChange {
-  const ago = (language: Language) => (beforeMs < 1_000 ? null : span(beforeMs, language));
+  const ago = (language: TextLanguage) => (beforeMs < 1_000 ? null : span(beforeMs, language));
   return {
     state,
     failover,
