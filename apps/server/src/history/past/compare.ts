@@ -18,11 +18,11 @@ const FRESH_MS = 1_000;
 const REST = 20;
 
 /** State of the tree that a past state is compared with: either a later past state or the current one. */
-export type Later = Pick<PastTree, 'zxid' | 'tree' | 'reader' | 'origin'>;
+export type LaterTree = Pick<PastTree, 'zxid' | 'tree' | 'reader' | 'origin'>;
 
 export interface TreePair {
   readonly then: PastTree;
-  readonly later: Later;
+  readonly later: LaterTree;
 }
 
 interface PastComparison {
@@ -44,7 +44,7 @@ export class Comparisons {
   }
 
   /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
-  present(): Later {
+  present(): LaterTree {
     const { tree, reader } = this.#transactions;
     if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
     return { tree, reader, zxid: reader.zxid };
@@ -101,7 +101,7 @@ export class Comparisons {
     return { ...counts, removed: then.counts.of(path)?.nodes ?? 1, isCut, list };
   }
 
-  #of(then: PastTree, { tree, zxid, origin }: Later): Promise<TreeDifference> {
+  #of(then: PastTree, { tree, zxid, origin }: LaterTree): Promise<TreeDifference> {
     const known = this.#compared.get(then);
     const startedMs = performance.now();
     const isFresh = known !== undefined && (known.zxid === zxid || startedMs < known.untilMs);
@@ -121,7 +121,7 @@ export class Comparisons {
 }
 
 /** Returns a znode's stat from the earlier tree, or from the later tree if it did not exist yet. @throws NONODE */
-function statOf(then: PastTree, later: Later, path: string) {
+function statOf(then: PastTree, later: LaterTree, path: string) {
   try {
     return then.reader.node(path).stat;
   } catch (error) {

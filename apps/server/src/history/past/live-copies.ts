@@ -9,7 +9,7 @@ import type { Writer } from '../../source/source.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import { NO_STAT } from '../../writes/jobs/read-subtree.ts';
-import type { Later } from './compare.ts';
+import type { LaterTree } from './compare.ts';
 import { within } from './within.ts';
 
 /** After a walk, the next one waits this many times its duration, to limit the load on the ensemble. */
@@ -27,7 +27,7 @@ interface CopiedNode {
 
 interface Entry {
   /** The last finished copy, and the session that read it; null if the last walk failed. */
-  copy: (Later & { readonly client: ZooKeeper }) | null;
+  copy: (LaterTree & { readonly client: ZooKeeper }) | null;
   running: Promise<void> | null;
   znodes: number;
   tookMs: number;
@@ -49,7 +49,7 @@ export class LiveCopies {
   }
 
   /** Returns the live tree, which may be some time old if it is large; null if the ensemble cannot be read. */
-  async of(backup: PastTree): Promise<Later | null> {
+  async of(backup: PastTree): Promise<LaterTree | null> {
     const entry = this.#entries.get(backup) ?? {
       copy: null,
       running: null,

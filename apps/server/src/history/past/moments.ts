@@ -5,7 +5,7 @@ import type { PastTree, PastTrees } from '@vivarium/observe';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import type { Recorded, Transactions, Writer } from '../../source/source.ts';
 import { backupTree } from './backup-tree.ts';
-import type { Later } from './compare.ts';
+import type { LaterTree } from './compare.ts';
 import { LiveCopies } from './live-copies.ts';
 import { readMoment } from './past-time.ts';
 import { within } from './within.ts';
@@ -52,7 +52,7 @@ export class Moments {
   }
 
   /** Returns the live tree for a tree that `isWalked`; null if it cannot be read. */
-  async liveTree(tree: PastTree): Promise<Later | null> {
+  async liveTree(tree: PastTree): Promise<LaterTree | null> {
     return this.#copies?.of(tree) ?? null;
   }
 

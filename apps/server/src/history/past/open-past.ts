@@ -19,7 +19,7 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { countRestore, presentOf } from '../../writes/planners/restore-plan.ts';
 import type { Activity } from '../activity/open-activity.ts';
-import { Comparisons, type Later } from './compare.ts';
+import { Comparisons, type LaterTree } from './compare.ts';
 import { membersThen } from './members-then.ts';
 import { type PastReaders, readersOf } from './moment.ts';
 import { Moments, type MomentsDeps } from './moments.ts';
@@ -126,7 +126,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
     return known;
   };
   /** `later` is null if a backup is compared with an ensemble that cannot be read. */
-  const bothOf = async (asked: ComparedMoments): Promise<{ then: PastTree; later: Later | null }> => {
+  const bothOf = async (asked: ComparedMoments): Promise<{ then: PastTree; later: LaterTree | null }> => {
     const then = await moments.keptAt(asked.at);
     if (asked.with === undefined) {
       const later = moments.isWalked(then) ? await moments.liveTree(then) : comparisons.present();
