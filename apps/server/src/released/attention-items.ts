@@ -1,7 +1,7 @@
 import { candidateName, unitName } from '@vivarium/applications';
 import { type AttentionItem, hostOf } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import type { HealthCheck, Latest } from '../health/engine/checks.ts';
+import type { FactLookup, HealthCheck } from '../health/engine/checks.ts';
 import { applicationStates, applications } from '../health/facts/applications.ts';
 import { conf, cons } from '../health/facts/commands.ts';
 import { heldLocks, largeZnodes, queues } from '../health/facts/recipes.ts';
@@ -13,7 +13,7 @@ import { limitOf } from '../health/rules/tree/large-znode.ts';
 const TOPICS_NAMED = 3;
 
 /** Looks a finding's subject up in the facts. Returns null if the message has no form for it, as for a summary. */
-type ItemOf = (check: HealthCheck, latest: Latest, limit: number) => AttentionItem | null;
+type ItemOf = (check: HealthCheck, latest: FactLookup, limit: number) => AttentionItem | null;
 
 /** The rules whose findings the `attention` message has, by their ids. */
 export const ITEM_OF_RULE: Readonly<Record<string, ItemOf>> = {

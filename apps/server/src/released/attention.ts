@@ -1,5 +1,5 @@
 import type { AttentionItem, Finding } from '@vivarium/contract';
-import type { Latest, RuleResult } from '../health/engine/checks.ts';
+import type { FactLookup, RuleResult } from '../health/engine/checks.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import type { Hub } from '../stream/hub.ts';
 import { ITEM_OF_RULE } from './attention-items.ts';
@@ -8,7 +8,7 @@ import { ITEM_OF_RULE } from './attention-items.ts';
 export function attentionOf(
   results: readonly RuleResult[],
   findings: readonly Finding[],
-  latest: Latest,
+  latest: FactLookup,
 ): AttentionItem[] {
   return findings.flatMap(({ id, rule, mute, isUnconfirmed }) => {
     const itemOf = ITEM_OF_RULE[rule];

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Checks, type Latest } from '../../src/health/engine/checks.ts';
+import { Checks, type FactLookup } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, MissingData, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
@@ -70,7 +70,7 @@ it('recognises a known gap by its code and members, whatever its text says', () 
 
 it('stays healthy during a spike of requests, until it has lasted', () => {
   const checks = new Checks([settingOf(outstanding)]);
-  const latest = (() => ({ value: statusOf([member(1, { outstanding: 500 })]) })) as Latest;
+  const latest = (() => ({ value: statusOf([member(1, { outstanding: 500 })]) })) as FactLookup;
   const stateAt = (nowMs: number) =>
     healthOf({ results: checks.step(latest, nowMs), muteOf: () => null, isUnreachable: false }).verdict.state;
   expect([0, 29_000, 30_000].map(stateAt)).toEqual(['healthy', 'healthy', 'now']);
@@ -80,7 +80,7 @@ it('withholds the verdict as soon as it is unknown whether a leader serves', () 
   const checks = new Checks([settingOf(noLeader)]);
   const states = ['standalone', 'unknown'].map((kind, second) => {
     const value = statusOf([member(1)], { standing: { verdict: { kind }, reasons: [] } });
-    const results = checks.step((() => ({ value })) as Latest, 1_000 * second);
+    const results = checks.step((() => ({ value })) as FactLookup, 1_000 * second);
     return healthOf({ results, muteOf: () => null, isUnreachable: false }).verdict.state;
   });
   expect(states).toEqual(['healthy', 'checking']);

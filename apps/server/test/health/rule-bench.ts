@@ -1,5 +1,5 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
-import { Checks, type Latest, type RuleSetting } from '../../src/health/engine/checks.ts';
+import { Checks, type FactLookup, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type {
   Collector,
   CollectorDeps,
@@ -101,7 +101,7 @@ export class RuleBench {
   async run(nowMs: number): Promise<readonly AttentionItem[]> {
     this.#nowMs = nowMs;
     await this.facts.readDue('watched');
-    const latest: Latest = (each) =>
+    const latest: FactLookup = (each) =>
       Object.is(each, status) && !this.#hasStatus ? {} : this.facts.latest(each);
     const results = this.#checks.step(latest, nowMs);
     this.findings = healthOf({ results, muteOf: () => null, isUnreachable: false }).findings;

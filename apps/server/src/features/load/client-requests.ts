@@ -22,7 +22,7 @@ interface ClientRate {
   readonly perSecond: number;
 }
 
-interface Latest extends Measurement<ClientRate> {
+interface RequestRates extends Measurement<ClientRate> {
   readonly hosts: readonly (readonly [host: string, { clients: number; perSecond: number }])[];
   readonly unmeasured: number;
   readonly ownSessions: number;
@@ -35,7 +35,7 @@ export class ClientRequests {
   readonly #hosts = new RateHistory(null);
   readonly #own = new RateHistory(null);
   readonly #isOwn: (line: ConnectionLine) => boolean;
-  #latest: Latest | null = null;
+  #latest: RequestRates | null = null;
 
   constructor(isOwn: (session: bigint) => boolean = () => false) {
     this.#isOwn = ({ session, timeoutMs }) => isOwn(session) || isOwnTimeout(timeoutMs);
@@ -114,7 +114,7 @@ export class ClientRequests {
   }
 }
 
-function byHost(rows: readonly ClientRate[]): Latest['hosts'] {
+function byHost(rows: readonly ClientRate[]): RequestRates['hosts'] {
   const hosts = new Map<string, { clients: number; perSecond: number }>();
   for (const { line, perSecond } of rows) {
     const host = hostOf(line.address);

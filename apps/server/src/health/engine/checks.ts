@@ -65,7 +65,7 @@ export function collectorsOf(settings: readonly RuleSetting[]): Collector<unknow
   return [...settings.flatMap(({ rule }) => Object.values({ ...rule.needs, ...rule.uses })), status];
 }
 
-export type Latest = <T>(collector: Collector<T>) => Reading<T>;
+export type FactLookup = <T>(collector: Collector<T>) => Reading<T>;
 type Group = [ProblemState<UnitCheck>, ...ProblemState<UnitCheck>[]];
 type MuteOfUnit = (id: string, unit: string) => MuteView | null;
 
@@ -98,7 +98,7 @@ export class Checks {
     this.#waitMaxMs = waitMaxMs;
   }
 
-  step(latest: Latest, nowMs: number, muteOf: MuteOfUnit = () => null): RuleResult[] {
+  step(latest: FactLookup, nowMs: number, muteOf: MuteOfUnit = () => null): RuleResult[] {
     this.#startedMs ??= nowMs;
     const watchedMs = nowMs - this.#startedMs;
     const waitMs = (ms: number): number => Math.min(ms, this.#waitMaxMs);
@@ -144,7 +144,7 @@ export class Checks {
     }
   }
 
-  #judge(track: Track, latest: Latest, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
+  #judge(track: Track, latest: FactLookup, context: RuleContext, muteOf: MuteOfUnit): RuleResult {
     const { setting, cycle, ended } = track;
     const outcome = outcomeOf(setting.rule, latest, context);
     const { found = [], failures = [], gaps = [], isUnknown, ...rest } = outcome;
@@ -212,7 +212,7 @@ function unitChecksOf(
 }
 
 /** Whether a finding is about a member that does not answer. Silence refutes nothing, whatever the rule says. */
-function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, latest: Latest): boolean {
+function lacksWitness({ value: { witness }, phase }: ProblemState<UnitCheck>, latest: FactLookup): boolean {
   if (witness === undefined || phase !== 'firing') return false;
   return latest(status).value?.members.some((each) => each.name === witness && isSilent(each)) === true;
 }
@@ -256,7 +256,7 @@ function unitsOf(courses: readonly ProblemState<UnitCheck>[]): string[] {
   return [...new Set(courses.flatMap(({ value }) => value.unit ?? []))];
 }
 
-function withAdvice(found: FindingDraft, rule: Rule, latest: Latest): FindingDraft {
+function withAdvice(found: FindingDraft, rule: Rule, latest: FactLookup): FindingDraft {
   const { procedure = rule.procedure, ...rest } = found;
   const { members = [], kubeTarget } = latest(status).value ?? {};
   if (!hasZooCfg(members)) return rest;
@@ -266,7 +266,7 @@ function withAdvice(found: FindingDraft, rule: Rule, latest: Latest): FindingDra
   return { ...advised, copy: inPodLog(advised.copy, kubeTarget, member?.name ?? '') };
 }
 
-function outcomeOf(rule: Rule, latest: Latest, context: RuleContext): Outcome {
+function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): Outcome {
   const needed = Object.values(rule.needs).map(latest);
   const gaps = needed.flatMap((reading) => reading.gaps ?? []);
   if (needed.some(({ value }) => value === undefined))

@@ -3,7 +3,7 @@ import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contra
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
-import { Checks, collectorsOf, type Latest, type RuleResult, type RuleSetting } from './checks.ts';
+import { Checks, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectorDeps, Pace } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
@@ -71,7 +71,7 @@ export class HealthEngine {
   }
 
   /** The readings from which the findings come. */
-  get latest(): Latest {
+  get latest(): FactLookup {
     return this.#facts.latest;
   }
 

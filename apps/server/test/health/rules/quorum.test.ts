@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import type { MemberView } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Checks, type Latest } from '../../../src/health/engine/checks.ts';
+import { Checks, type FactLookup } from '../../../src/health/engine/checks.ts';
 import { healthOf } from '../../../src/health/engine/health-view.ts';
 import { explainLines } from '../../../src/health/explain-lines.ts';
 import { electionPorts } from '../../../src/health/facts/election-ports.ts';
@@ -106,7 +106,7 @@ describe('last-error', () => {
         const latest = (collector: unknown) => ({
           value: collector === status ? facts.status : facts.serverLogs,
         });
-        return checks.step(latest as Latest, NOW_MS + at * 60_000)[0]?.checks.length;
+        return checks.step(latest as FactLookup, NOW_MS + at * 60_000)[0]?.checks.length;
       });
       expect(counts).toEqual([ids.length, 0]);
     });
@@ -119,8 +119,8 @@ describe('last-error', () => {
           value: collector === status ? facts.status : facts.serverLogs.slice(0, crashes),
         });
         const checks = new Checks([settingOf(lastError), settingOf(memberSilent)], 0);
-        checks.step(latest as Latest, NOW_MS);
-        const results = checks.step(latest as Latest, NOW_MS + 60_000);
+        checks.step(latest as FactLookup, NOW_MS);
+        const results = checks.step(latest as FactLookup, NOW_MS + 60_000);
         const { findings } = healthOf({ results, muteOf: () => null, isUnreachable: false });
         const missed = findings.filter(({ rule }) => rule === 'member-silent');
         expect(missed.map(({ symptomOf }) => symptomOf !== undefined)).toEqual([crashes === n]);

@@ -7,7 +7,7 @@ import { gunzipSync } from 'node:zlib';
 import { isWindows } from '@vivarium/platform';
 import { HOUR_MS } from '@vivarium/timeline';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Checks, type Latest } from '../../../src/health/engine/checks.ts';
+import { Checks, type FactLookup } from '../../../src/health/engine/checks.ts';
 import { status } from '../../../src/health/facts/status.ts';
 import { LOG_RULES } from '../../../src/health/rules/logs/list.ts';
 import { repeatedElections } from '../../../src/health/rules/logs/repeated-elections.ts';
@@ -153,7 +153,7 @@ describe('the log of a serving member', () => {
       const writer = member(1, { mode });
       const facts = (collector: object) =>
         collector === status ? statusOf([writer]) : [{ ...report, path: 'zk.log', member: writer }];
-      const latest = ((collector: object) => ({ value: facts(collector) })) as Latest;
+      const latest = ((collector: object) => ({ value: facts(collector) })) as FactLookup;
       return checks.step(latest, report.untilMs! + laterMs)[0]?.checks.map(({ phase }) => phase);
     };
     expect(phasesAt('leader', 0)).toEqual(['firing']);
