@@ -24,7 +24,7 @@ interface Serving {
   readonly margin?: number | null;
 }
 
-interface Leaderless {
+interface LeaderlessVerdict {
   /** Set if it is unknown whether the ensemble serves, because that depends on members that are not observed. */
   readonly isUncertain?: true;
 }
@@ -51,13 +51,13 @@ export type Verdict =
     } & Serving &
       Count)
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
-  | ({ readonly kind: 'leaderUnseen' } & Serving & Leaderless & Count)
+  | ({ readonly kind: 'leaderUnseen' } & Serving & LeaderlessVerdict & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
-  | ({ readonly kind: 'electing' } & ResponderCount & Leaderless & Count)
+  | ({ readonly kind: 'electing' } & ResponderCount & LeaderlessVerdict & Count)
   /** Too few voters answer or reach each other to elect a leader. */
-  | ({ readonly kind: 'noQuorum' } & ResponderCount & Leaderless & Count)
+  | ({ readonly kind: 'noQuorum' } & ResponderCount & LeaderlessVerdict & Count)
   /** No member answers. */
-  | ({ readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] } & Leaderless)
+  | ({ readonly kind: 'unreachable'; readonly silent: readonly SilentMember[] } & LeaderlessVerdict)
   /** The servers are not one ensemble: those that were seen run standalone, or there are several leaders. */
   | { readonly kind: 'split'; readonly standalone: readonly number[]; readonly leaders: readonly number[] };
 
