@@ -22,7 +22,7 @@ interface Options {
  * Asks the leader of an external ensemble to hand over leadership. The request goes through the client port and needs
  * the same permission as `reconfig`.
  */
-export class Leadership {
+export class LeaderTransfer {
   readonly #options: Options;
 
   constructor(options: Options) {

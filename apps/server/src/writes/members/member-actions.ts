@@ -6,7 +6,7 @@ import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { MemberChanges } from './change-members.ts';
 import { EnsembleControls } from './controls.ts';
-import { Leadership } from './leadership.ts';
+import { LeaderTransfer } from './leadership.ts';
 
 /** The actions on members of an ensemble, and their results. */
 export interface MemberActions {
@@ -38,7 +38,7 @@ export function memberActions({ source, writes, audit, connection }: MemberActio
       : new EnsembleControls(source.controls, viewModel, audit, connection, client);
   const changes = new MemberChanges({ client, serverIds, writes, observed: members });
   const serverOf = (member: number) => changes.serverOf(member);
-  const leadership = new Leadership({ client, writes, viewModel, serverOf });
+  const leadership = new LeaderTransfer({ client, writes, viewModel, serverOf });
   return {
     failover: (id) => viewModel.failover(id),
     async control(body, author) {
