@@ -12,7 +12,7 @@ const GRACE_MS = 1000;
 const ASK_EVERY_MS = 500;
 
 /** The parts of the local leader that `DissentTracker` uses. */
-interface Leading {
+interface LocalLeader {
   readonly phase: LeaderPhase;
   readonly handlers: ReadonlyMap<LinkId, Pick<LearnerHandler, 'sid' | 'phase'>>;
   readonly epochAcks: ReadonlySet<number>;
@@ -74,7 +74,7 @@ export class DissentTracker {
   }
 
   /** Makes a newly elected leader give up if it can no longer gather a quorum of followers. */
-  judge(leader: Leading, nowMs: number): void {
+  judge(leader: LocalLeader, nowMs: number): void {
     if (leader.phase === 'broadcast') return;
     const learners = countingLearners(leader);
     if (leader.phase === 'discovery') this.ask(learners, nowMs);
@@ -118,7 +118,7 @@ export class DissentTracker {
  * Returns the connected learners that can still give a leader its quorum. A learner acknowledges an epoch only once. If
  * that ACKEPOCH was lost with its link, it can only wait for a quorum of others, or for a new epoch.
  */
-function countingLearners({ phase, handlers, epochAcks }: Leading): Set<number> {
+function countingLearners({ phase, handlers, epochAcks }: LocalLeader): Set<number> {
   const counting = [...handlers.values()].filter(
     (learner) => phase !== 'acknowledging' || learner.phase !== 'ready' || epochAcks.has(learner.sid),
   );

@@ -10,7 +10,7 @@ import type { Proposals } from './proposals.ts';
 import type { RolePorts } from './role-ports.ts';
 
 /** The parts of `Leader` that a hand-over uses. */
-interface Leading {
+interface HandOverLeader {
   readonly phase: LeaderPhase;
   readonly over: Reason | null;
   readonly ports: RolePorts;
@@ -31,7 +31,7 @@ interface Leading {
 export class HandOver {
   /** True while a hand-over is in progress. If it fails, this member stays the leader. */
   isRunning = false;
-  private readonly leader: Leading;
+  private readonly leader: HandOverLeader;
   /** The follower chosen as the next leader; null until a candidate has answered its ping. */
   private successor: LearnerHandler | null = null;
   /** Sequence number of the ping that each candidate must answer to become the successor. */
@@ -39,7 +39,7 @@ export class HandOver {
   /** When to give up, monotonic ms. */
   private untilMs = 0;
 
-  constructor(leader: Leading) {
+  constructor(leader: HandOverLeader) {
     this.leader = leader;
   }
 
