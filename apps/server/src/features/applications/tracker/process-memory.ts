@@ -7,7 +7,7 @@ import { keyOf } from './state.ts';
 const REMEMBERED_MS = DAY_MS;
 const REMEMBERED_MAX = 1_000;
 
-interface Left {
+interface DepartedProcess {
   readonly process: Process;
   readonly atMs: number;
 }
@@ -19,7 +19,7 @@ export class ProcessMemory {
   #present: Map<string, Process> | null = null;
   #wasComplete = false;
   /** Earliest first. */
-  readonly #left = new Map<string, Left>();
+  readonly #left = new Map<string, DepartedProcess>();
   /** The units that have had copies, by path. Kept only if they vanish with their last process. */
   readonly #units = new Map<string, Unit>();
 
