@@ -4,7 +4,7 @@ import { CALL } from '../option-names.ts';
 import { readOptions, warnOfStray } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
-import { inOrder, type Line, Place, theOneAhead } from './line.ts';
+import { inOrder, Place, theOneAhead, type WaitingLine } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
 import { absent, type RecipeOptions, Term, within } from './term.ts';
 
@@ -46,7 +46,7 @@ export interface Participant {
 export class LeaderElection {
   readonly id: string;
   private readonly client: ZooKeeper;
-  private readonly line: Line;
+  private readonly line: WaitingLine;
   private readonly listeners = new Set<(state: CandidateState) => void>();
   private readonly ending = new AbortController();
   private current: CandidateState = { name: 'entering' };

@@ -12,7 +12,7 @@ import { hasCode, Term } from './term.ts';
 const NUMBER_DIGITS = 10;
 
 /** A waiting line of sequential ephemeral nodes below one parent, used by locks and elections. */
-export interface Line {
+export interface WaitingLine {
   readonly path: string;
   /** Start of a new node's name, before the number that the server appends, such as `lock-`. */
   readonly prefix: string;
@@ -27,7 +27,7 @@ export interface Line {
 }
 
 /** Returns the children that belong to the waiting line, sorted by the text after their name prefix, as in Curator. */
-export function inOrder(line: Pick<Line, 'prefixes'>, children: readonly string[]): string[] {
+export function inOrder(line: Pick<WaitingLine, 'prefixes'>, children: readonly string[]): string[] {
   return children
     .map((name) => ({ name, number: numberIn(line, name) }))
     .filter((place): place is { name: string; number: string } => place.number !== null)
@@ -35,7 +35,7 @@ export function inOrder(line: Pick<Line, 'prefixes'>, children: readonly string[
     .map(({ name }) => name);
 }
 
-function numberIn({ prefixes }: Pick<Line, 'prefixes'>, name: string): string | null {
+function numberIn({ prefixes }: Pick<WaitingLine, 'prefixes'>, name: string): string | null {
   for (const prefix of prefixes) {
     const at = name.lastIndexOf(prefix);
     const number = at < 0 ? '' : name.slice(at + prefix.length);
@@ -66,13 +66,13 @@ export class Place {
   /** Zxid of the node's creation. It grows from node to node, so it can serve as a fencing token. */
   readonly czxid: number;
   private readonly client: ZooKeeper;
-  private readonly line: Line;
+  private readonly line: WaitingLine;
   private hasLeft = false;
   private losing: (error: PlaceLostError) => void = () => {};
   /** Resolves if another client deletes the node. */
   readonly lost: Promise<PlaceLostError>;
 
-  private constructor(client: ZooKeeper, line: Line, name: string, czxid: number) {
+  private constructor(client: ZooKeeper, line: WaitingLine, name: string, czxid: number) {
     this.client = client;
     this.line = line;
     this.name = name;
@@ -88,7 +88,7 @@ export class Place {
    * Creates a node at the end of the line. If the operation is cancelled (`term` ends) before the result is known, any
    * node that was created is deleted in the background; otherwise it would block the line until the session ends.
    */
-  static async take(term: Term, line: Line, data: NodeData): Promise<Place> {
+  static async take(term: Term, line: WaitingLine, data: NodeData): Promise<Place> {
     const { client } = term;
     const id = randomUUID();
     const mark = line.isProtected ? `_c_${id}-${line.prefix}` : line.prefix;
@@ -122,7 +122,7 @@ export class Place {
     }
   }
 
-  private static async stand(term: Term, line: Line, path: string, czxid: number): Promise<Place> {
+  private static async stand(term: Term, line: WaitingLine, path: string, czxid: number): Promise<Place> {
     const place = new Place(term.client, line, path.slice(path.lastIndexOf('/') + 1), czxid);
     try {
       await place.watchOver(term);
@@ -214,7 +214,7 @@ async function deleteSurely(term: Term, path: string): Promise<void> {
 
 async function findMine(
   term: Term,
-  line: Line,
+  line: WaitingLine,
   mark: string,
   data: NodeData,
 ): Promise<{ path: string; czxid: number } | null> {
@@ -247,7 +247,7 @@ async function findMine(
   return null;
 }
 
-async function withdraw(client: ZooKeeper, line: Line, mark: string, data: NodeData): Promise<void> {
+async function withdraw(client: ZooKeeper, line: WaitingLine, mark: string, data: NodeData): Promise<void> {
   const term = new Term(client);
   try {
     const found = await findMine(term, line, mark, data);

@@ -4,7 +4,7 @@ import { CALL } from '../option-names.ts';
 import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
-import { type Line, Place, theOneAhead, type WaitsFor } from './line.ts';
+import { Place, theOneAhead, type WaitingLine, type WaitsFor } from './line.ts';
 import { type RecipeOptions, within } from './term.ts';
 
 const LOCK = 'lock-';
@@ -26,7 +26,7 @@ export interface AcquireOptions extends RecipeOptions {
  */
 export class Lock {
   private readonly client: ZooKeeper;
-  private readonly line: Line;
+  private readonly line: WaitingLine;
   private readonly waitsFor: WaitsFor;
 
   constructor(client: ZooKeeper, path: string, given: { readonly acl?: readonly Acl[] } = {}, ...stray: []) {
@@ -75,13 +75,18 @@ export class ReadWriteLock {
 const theWriterAhead: WaitsFor = (places, mine) =>
   places.slice(0, mine).findLast((name) => name.includes(WRITE)) ?? null;
 
-function lineOf(path: string, prefix: string, prefixes: readonly string[], acl?: readonly Acl[]): Line {
+function lineOf(
+  path: string,
+  prefix: string,
+  prefixes: readonly string[],
+  acl?: readonly Acl[],
+): WaitingLine {
   return { path, prefix, prefixes, isProtected: true, ...(acl === undefined ? {} : { acl }) };
 }
 
 function acquire(
   client: ZooKeeper,
-  line: Line,
+  line: WaitingLine,
   waitsFor: WaitsFor,
   given: AcquireOptions,
   stray: readonly unknown[],

@@ -1,7 +1,7 @@
 import type { TextLanguage } from '@vivarium/base';
 import type { AlertView, Finding } from '@vivarium/contract';
 import { sayCommon } from '../engine/say.ts';
-import { fixLines, type Line } from '../report/fix-lines.ts';
+import { fixLines, type ReportLine } from '../report/fix-lines.ts';
 import { reportedFindings } from '../report/report.ts';
 import { en } from './en.ts';
 import { say } from './say.ts';
@@ -11,8 +11,8 @@ const NAMED_MAX = 5;
 
 /** The lines of a message below its heading. */
 export interface Details {
-  readonly facts: readonly Line[];
-  readonly fix: readonly Line[];
+  readonly facts: readonly ReportLine[];
+  readonly fix: readonly ReportLine[];
 }
 
 export function hasOwnText(rule: string): boolean {

@@ -1,7 +1,7 @@
 import type { TextLanguage } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
-import type { Line } from '../report/fix-lines.ts';
+import type { ReportLine } from '../report/fix-lines.ts';
 import { visible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
 import { alertDetails, alertHeading, alertPlace, alertText, type Details } from './alert-text.ts';
@@ -127,7 +127,7 @@ export function testMessageFor({ kind, language = 'en' }: Target, sender: Sender
 }
 
 /** Returns ever shorter choices of lines. A fix is whole or absent, because half of its steps could do harm. */
-function choicesOf({ facts, fix }: Details, language: TextLanguage): (readonly Line[])[] {
+function choicesOf({ facts, fix }: Details, language: TextLanguage): (readonly ReportLine[])[] {
   const note = fix.length === 0 ? [] : [{ text: say((t) => t.longFix)[language] }];
   return [[...facts, ...fix], [...facts, ...note], note];
 }
@@ -170,7 +170,7 @@ function slackText(
     endedMs === null ? SLACK_SIGNS[level] : isUnconfirmed ? ':grey_question:' : ':white_check_mark:';
   const what = `${alertHeading(alert, language)} (${alertPlace(alert, title, language)})`;
   const first = `${sign} ${escaped(visible(what))}. <${url}|${say((t) => t.open)[language]}>`;
-  const marked = (line: Line): string => {
+  const marked = (line: ReportLine): string => {
     const text = escaped(plainLine(line));
     return line.isCode && !text.includes('```') ? `\`\`\`${text}\`\`\`` : text;
   };
@@ -179,7 +179,7 @@ function slackText(
 }
 
 /** Shows control characters, so that a name cannot add lines of its own to a message. */
-function plainLine({ text, isCode }: Line): string {
+function plainLine({ text, isCode }: ReportLine): string {
   return isCode ? text.split('\n').map(visible).join('\n') : visible(text);
 }
 

@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import { type PointerEvent, useMemo } from 'react';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
-import type { Line, MetricChartData } from './charts.ts';
+import type { ChartLine, MetricChartData } from './charts.ts';
 import { type Area, SCALE_PX, stepScale, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import { GrowthNote } from './growth-note.tsx';
@@ -116,7 +116,7 @@ export function ChartPane({ chart, page, window, marks, hand, step, leader, onZo
  * Returns the time steps in which at least one member did not answer. If the chart has a single, aggregated line,
  * returns only the steps in which no member answered.
  */
-function silentSteps(lines: readonly Line[], members: readonly MemberSeries[]): readonly number[] {
+function silentSteps(lines: readonly ChartLine[], members: readonly MemberSeries[]): readonly number[] {
   if (lines.length === 1) {
     const [first, ...others] = members;
     return (first?.silent ?? []).filter((step) => others.every(({ silent }) => silent.includes(step)));
@@ -125,7 +125,7 @@ function silentSteps(lines: readonly Line[], members: readonly MemberSeries[]): 
 }
 
 interface TagProps {
-  readonly lines: readonly Line[];
+  readonly lines: readonly ChartLine[];
   readonly step: number;
   readonly x: number;
   readonly yOfValue: (value: number) => number;

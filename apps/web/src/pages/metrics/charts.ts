@@ -5,7 +5,7 @@ import { CHARTS, type ChartKind } from './chart-kinds.ts';
 export type Values = readonly (number | null)[];
 
 /** A line of a chart: a member, or the whole ensemble. */
-export interface Line {
+export interface ChartLine {
   readonly id: number | null;
   readonly name: string;
   readonly values: Values;
@@ -15,7 +15,7 @@ export interface Line {
 
 export interface MetricChartData {
   readonly kind: ChartKind;
-  readonly lines: readonly Line[];
+  readonly lines: readonly ChartLine[];
   readonly limit: number | null;
 }
 
@@ -35,7 +35,7 @@ export function chartsOf(
   }));
 }
 
-function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): readonly Line[] {
+function linesOf({ members }: SeriesPage, kind: ChartKind, isJoined: boolean): readonly ChartLine[] {
   const { name, isShared } = kind;
   if (isShared !== true && !isJoined)
     return members.map((member) => ({

@@ -1,6 +1,6 @@
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { area as areaShape } from 'd3-shape';
-import type { Line } from './charts.ts';
+import type { ChartLine } from './charts.ts';
 import type { Scale } from './scale.ts';
 
 /** Width reserved for the y-axis labels at the left of each plot, px. */
@@ -30,7 +30,7 @@ export function stepScale(count: number, { left, right }: Area): ScaleLinear<num
  * closed path without length, which a round line cap draws as a dot.
  */
 export function pathsOf(
-  { values, answered }: Pick<Line, 'values' | 'answered'>,
+  { values, answered }: Pick<ChartLine, 'values' | 'answered'>,
   scale: Scale,
   area: Area,
 ): { readonly curve: string; readonly ground: string } {

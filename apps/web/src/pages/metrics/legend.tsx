@@ -1,7 +1,7 @@
 import type { MemberSeries } from '@vivarium/contract';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { diagramNames } from '../../shared/short-names.ts';
-import type { Line, MetricChartData } from './charts.ts';
+import type { ChartLine, MetricChartData } from './charts.ts';
 import { useMetricsTexts } from './en.ts';
 import css from './metrics.module.css';
 import { strokeOf } from './plot.tsx';
@@ -19,7 +19,7 @@ export function Legend({ chart: { lines, kind }, members, step, leader }: Legend
   const mt = useMetricsTexts();
   const t = useTranslate();
   const names = diagramNames(lines.map(({ name }) => name));
-  const isSilent = (line: Line): boolean =>
+  const isSilent = (line: ChartLine): boolean =>
     members
       .filter(({ id }) => line.id === null || id === line.id)
       .every(({ silent }) => silent.includes(step));

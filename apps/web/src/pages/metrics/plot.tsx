@@ -1,6 +1,6 @@
 import { memo, type SVGAttributes } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import type { Line, MetricChartData } from './charts.ts';
+import type { ChartLine, MetricChartData } from './charts.ts';
 import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { Mark } from './marks.ts';
@@ -27,7 +27,7 @@ const SILENT_PX = 4;
 
 /** Returns the stroke of a chart's line. Each member has the same position `at`, and so the same colour, in all charts. */
 export function strokeOf(
-  { id }: Line,
+  { id }: ChartLine,
   at: number,
 ): Pick<SVGAttributes<SVGElement>, 'stroke' | 'strokeDasharray'> {
   if (id === null) return { stroke: 'var(--ink-2)' };

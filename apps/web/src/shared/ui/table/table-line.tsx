@@ -2,7 +2,7 @@ import { ChevronDown, ChevronRight, Ellipsis } from 'lucide-react';
 import type { MouseEvent } from 'react';
 import { useTableTexts } from './en.ts';
 import css from './table.module.css';
-import type { Column, CommonProps, Line } from './types.ts';
+import type { Column, CommonProps, CursorLine } from './types.ts';
 import type { Cursor } from './use-cursor.ts';
 import type { Model } from './use-model.ts';
 
@@ -30,7 +30,7 @@ export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = fal
 
 export interface LineProps<Row> {
   readonly view: View<Row>;
-  readonly line: Line<Row>;
+  readonly line: CursorLine<Row>;
   readonly at: number;
   readonly isGroupHead?: boolean;
   /** Set in a long table, in which a row's position cannot be counted. */

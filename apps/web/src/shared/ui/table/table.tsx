@@ -2,7 +2,7 @@ import { Fragment, type ReactNode, useRef } from 'react';
 import css from './table.module.css';
 import { TableFrame, TableStates } from './table-frame.tsx';
 import { classOf, isGridOf, spanOf, TableLine, type View } from './table-line.tsx';
-import type { CommonProps, Line, Lines, RowGroup } from './types.ts';
+import type { CommonProps, CursorLine, Lines, RowGroup } from './types.ts';
 import { useCursor } from './use-cursor.ts';
 import { type TableEntry, useModel } from './use-model.ts';
 import { usePointerHold } from './use-pointer-hold.ts';
@@ -22,7 +22,7 @@ export interface TableProps<Row> extends CommonProps<Row> {
   readonly details?: (row: Row) => ReactNode;
 }
 
-export function linesOf<Row>(lines: readonly Line<Row>[]): Lines<Row> {
+export function linesOf<Row>(lines: readonly CursorLine<Row>[]): Lines<Row> {
   return {
     count: lines.length,
     at: (at) => lines[at],
@@ -42,7 +42,7 @@ export function Table<Row>(props: TableProps<Row>) {
   const hold = usePointerHold(model.entries.toSorted((a, b) => groupOf(a) - groupOf(b)));
   const byGroup = groups.map((): TableEntry<Row>[] => []);
   for (const entry of hold.rows) byGroup[groupOf(entry)]?.push(entry);
-  const sections = groups.map(({ key, head, foot }, nth): Line<Row>[] => {
+  const sections = groups.map(({ key, head, foot }, nth): CursorLine<Row>[] => {
     const entries = byGroup[nth]?.slice(0, limit) ?? [];
     if (entries.length === 0 && model.filter.trim() !== '') return [];
     // The key of the foot changes when it reveals rows, so that the cursor lands on the first of them.
@@ -86,7 +86,13 @@ function Details({ span, children }: { readonly span: number; readonly children:
   ) : null;
 }
 
-function Foot<Row>({ view, lines }: { readonly view: View<Row>; readonly lines: readonly Line<Row>[] }) {
+function Foot<Row>({
+  view,
+  lines,
+}: {
+  readonly view: View<Row>;
+  readonly lines: readonly CursorLine<Row>[];
+}) {
   const { columns } = view.model;
   const shown = lines.flatMap(({ row }) => (row === undefined ? [] : [row]));
   const cells = columns.map(({ foot }) => foot?.(shown) ?? null);

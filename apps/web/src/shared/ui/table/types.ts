@@ -125,7 +125,7 @@ export interface CommonProps<Row> {
 }
 
 /** A line that the cursor can be on. `row` is undefined in a band, and while the row is loading. */
-export interface Line<Row> {
+export interface CursorLine<Row> {
   readonly key: string;
   readonly row?: Row | undefined;
   readonly band?: BannerRow;
@@ -133,7 +133,7 @@ export interface Line<Row> {
 
 export interface Lines<Row> {
   readonly count: number;
-  readonly at: (at: number) => Line<Row> | undefined;
+  readonly at: (at: number) => CursorLine<Row> | undefined;
   /** Returns -1 if the key is not known. */
   readonly indexOf: (key: string) => number;
 }
