@@ -10,7 +10,7 @@ import { SessionLink } from './session-link.tsx';
 import type { Moment } from './standing.ts';
 import { valueText } from './value-text.ts';
 
-export interface LineProps {
+export interface WaitingLineProps {
   readonly kind: 'lock' | 'election';
   readonly label: string;
   /** Clients in queue order, starting with the lock holders or the leader. */
@@ -22,7 +22,7 @@ export interface LineProps {
 }
 
 /** Shows clients in their queue, each with an arrow to the node that it watches. */
-export function Line({ kind, label, rows, total, moment, hosts, rt }: LineProps) {
+export function Line({ kind, label, rows, total, moment, hosts, rt }: WaitingLineProps) {
   if (rows.length === 0) return null;
   const arrows = arrowsOf(rows);
   return (
@@ -95,7 +95,12 @@ function Who({ text }: { readonly text: string | null }) {
   );
 }
 
-function stateOf(row: RecipeParticipant, kind: LineProps['kind'], moment: Moment, rt: RecipeTranslate) {
+function stateOf(
+  row: RecipeParticipant,
+  kind: WaitingLineProps['kind'],
+  moment: Moment,
+  rt: RecipeTranslate,
+) {
   const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, rt);
   const isLock = kind === 'lock';
   if (row.watches !== null) return rt(isLock ? 'state.waits' : 'state.standsBy', { age: age(row.sinceMs) });

@@ -3,7 +3,7 @@ import { useIsPhone } from '../use-is-phone.ts';
 import { useRowWindow } from '../use-row-window.ts';
 import { linesOf } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
-import { isGridOf, type LineProps, TableLine, type View } from './table-line.tsx';
+import { isGridOf, TableLine, type TableLineProps, type View } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
 import { type Model, useModel } from './use-model.ts';
@@ -150,7 +150,7 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   );
 }
 
-type LiveLineProps<Row> = LineProps<Row> & {
+type LiveLineProps<Row> = TableLineProps<Row> & {
   readonly rows: Required<Pick<PagedRows<Row>, 'at' | 'subscribe'>>;
 };
 

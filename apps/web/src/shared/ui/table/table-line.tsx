@@ -28,7 +28,7 @@ export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = fal
   return classes.filter(Boolean).join(' ');
 }
 
-export interface LineProps<Row> {
+export interface TableLineProps<Row> {
   readonly view: View<Row>;
   readonly line: CursorLine<Row>;
   readonly at: number;
@@ -38,7 +38,7 @@ export interface LineProps<Row> {
   readonly measure?: ((row: Element | null) => void) | undefined;
 }
 
-export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure }: LineProps<Row>) {
+export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure }: TableLineProps<Row>) {
   const { props, cursor, isGrid } = view;
   const { selection, rowData, current } = props;
   const { key, row, band } = line;
