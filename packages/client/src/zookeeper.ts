@@ -31,7 +31,7 @@ import type {
   ZooKeeperOptions,
 } from './options.ts';
 import { readOptions, warnOfStray } from './read-options.ts';
-import { LINK, type Link, linkOf } from './reading/link.ts';
+import { type ClientInternals, LINK, linkOf } from './reading/link.ts';
 import type { SessionConfirmation } from './session-confirmation.ts';
 import { SessionDriver } from './session-driver.ts';
 import { startCall } from './start-call.ts';
@@ -52,7 +52,7 @@ const CONFIG_PATH = '/zookeeper/config';
  * for the connection until their deadline.
  */
 export class ZooKeeper {
-  readonly [LINK]: Link;
+  readonly [LINK]: ClientInternals;
   private readonly connectString: string;
   private readonly options: ZooKeeperOptions;
   private readonly credentials: { readonly scheme: string; readonly auth: Uint8Array | string }[] = [];
@@ -95,7 +95,7 @@ export class ZooKeeper {
     this.removal = new WatchRemoval(this.driver, this.server, (path, body, call) =>
       this.call(operations.REMOVE_WATCHES, path, body, call),
     );
-    const send: Link['send'] = (shape, path, body, deadlineMs = this.requestDeadlineMs) =>
+    const send: ClientInternals['send'] = (shape, path, body, deadlineMs = this.requestDeadlineMs) =>
       this.submit(shape, path, body, null, { deadlineMs }, this.hand);
     this[LINK] = linkOf({ chroot, options, send, driver: this.driver, siblingAt: (at) => this.sibling(at) });
   }

@@ -6,11 +6,11 @@ import type { SessionDriver } from '../session-driver.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { FollowerSession } from './follower-session.ts';
 
-/** Key of a client's `Link`. The package does not export it. */
+/** Key of a client's `ClientInternals`. The package does not export it. */
 export const LINK = Symbol('link');
 
 /** The inner parts of a client that a `BulkReader` and `checkRequest` need. */
-export interface Link {
+export interface ClientInternals {
   readonly chroot: string;
   readonly limits: MachineLimits;
   readonly choice: ZooKeeperOptions['serverChoice'];
@@ -24,13 +24,13 @@ export interface Link {
   send<T>(shape: CallShape<T>, path: string | null, body: unknown, deadlineMs?: number): Promise<T>;
 }
 
-interface LinkParts extends Pick<Link, 'chroot' | 'send'> {
+interface LinkParts extends Pick<ClientInternals, 'chroot' | 'send'> {
   readonly options: ZooKeeperOptions;
   readonly driver: SessionDriver;
   readonly siblingAt: (server: Endpoint) => ZooKeeper;
 }
 
-export function linkOf({ chroot, send, options, driver, siblingAt }: LinkParts): Link {
+export function linkOf({ chroot, send, options, driver, siblingAt }: LinkParts): ClientInternals {
   const follower = new FollowerSession({
     hosts: driver.hosts,
     server: () => driver.machine.server,

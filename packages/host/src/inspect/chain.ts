@@ -22,9 +22,9 @@ export interface SkippedEnd {
   readonly stranded: Chain['links'];
 }
 
-export type Link = Chain['links'][number];
+export type LogChainLink = Chain['links'][number];
 
-export function linksOf(log: LogScan): Link[] {
+export function linksOf(log: LogScan): LogChainLink[] {
   return log.parts.flatMap((run) => (run.kind === 'run' ? { log, run } : []));
 }
 
@@ -54,7 +54,7 @@ function chainFrom(
   skipsLogEnds: boolean,
 ): Chain {
   const ends: SkippedEnd[] = [];
-  const links: Link[] = [];
+  const links: LogChainLink[] = [];
   let last = snapshot?.zxid ?? 0;
   let isAfterDamage = false;
   const chain = (): Chain => ({ snapshot, links, last, skipped: ends.filter(({ after }) => after < last) });

@@ -5,7 +5,7 @@ import { copyTail } from '../storage/log-tails.ts';
 import { writeSynced } from '../storage/write-synced.ts';
 import { writeTree } from '../storage/write-tree.ts';
 import { numberIn } from './apache-start.ts';
-import { type Chain, exactFrom, type Link, linksOf, type SkippedEnd } from './chain.ts';
+import { type Chain, exactFrom, type LogChainLink, linksOf, type SkippedEnd } from './chain.ts';
 import { type ChainTree, type HeavySession, treeOf } from './chain-tree.ts';
 import { applySalvaged, planSalvage, setAsideIn } from './salvage.ts';
 import { readRun } from './scan-log.ts';
@@ -231,7 +231,7 @@ function oversizedIn({ tree }: ChainTree, limit: number): RepairedState['oversiz
 }
 
 async function forEachLost(
-  runs: readonly Link[],
+  runs: readonly LogChainLink[],
   lastZxid: number,
   { without, onRead }: RepairOptions,
   visit: (txn: LostRecord) => void,

@@ -8,7 +8,7 @@ import {
   type SessionId,
   type Zxid,
 } from '@vivarium/jute';
-import { type Chain, chainsOf, type Link, linksOf, passesThrough } from './chain.ts';
+import { type Chain, chainsOf, type LogChainLink, linksOf, passesThrough } from './chain.ts';
 import type { ChainTree } from './chain-tree.ts';
 import { numberAt } from './file-window.ts';
 import { readRun } from './scan-log.ts';
@@ -19,7 +19,7 @@ import { ZXID_OFFSET } from './txn-shape.ts';
 interface Salvage {
   readonly chain: Chain;
   readonly after: number;
-  readonly links: readonly Link[];
+  readonly links: readonly LogChainLink[];
 }
 
 /** Returns the number of a tail's records that the server did not have after its start, and the highest zxid. */
@@ -68,7 +68,7 @@ interface Salvaged {
 /** Applies the transactions of `links` to a tree, whatever is missing between them. */
 export async function applySalvaged(
   built: ChainTree,
-  links: readonly Link[],
+  links: readonly LogChainLink[],
   { onRead, without }: ScanOptions & { readonly without: readonly number[] },
 ): Promise<Salvaged> {
   const { tree, sessions } = built;

@@ -5,7 +5,7 @@ import { isTunnelFailure, isUnreachable, serverError } from './faults.ts';
 import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts';
 import { kubeLogins } from './kube-logins.ts';
 import { Kubectl } from './kubectl.ts';
-import type { Link, Transport, TunnelAttempt } from './managed-tunnel.ts';
+import type { Transport, TunnelAttempt, TunnelLink } from './managed-tunnel.ts';
 import { PortForward } from './port-forward.ts';
 import { sleep } from './program.ts';
 import type { TunnelChannel } from './tunnel-stream.ts';
@@ -53,7 +53,7 @@ export class KubeTransport implements Transport {
     return { ...this.#target, context: name, namespace: this.#target.namespace ?? namespace };
   }
 
-  async start(attempt: TunnelAttempt): Promise<Link> {
+  async start(attempt: TunnelAttempt): Promise<TunnelLink> {
     const { signal, onLoginWait } = attempt;
     const context = await this.#readContext(signal);
     if (attempt.isRetry) kubeLogins.allowRetry(context);

@@ -33,7 +33,7 @@ export interface TunnelAttempt {
 }
 
 /** A tunnel that works. */
-export interface Link {
+export interface TunnelLink {
   /** The servers behind it, if it can list them. */
   readonly servers?: readonly Endpoint[];
   connect(server: Endpoint, signal: AbortSignal): Promise<TunnelChannel>;
@@ -45,7 +45,7 @@ export interface Transport extends Pick<Tunnel, 'name' | 'delaysClose'> {
   /** With the context and the namespace, once they are known. */
   readonly kubeTarget?: KubeTarget;
   /** @throws TunnelError */
-  start(attempt: TunnelAttempt): Promise<Link>;
+  start(attempt: TunnelAttempt): Promise<TunnelLink>;
 }
 
 interface OpenOptions {
@@ -64,7 +64,7 @@ export class ManagedTunnel implements Tunnel {
   #abort: AbortController | null = null;
   #started: Promise<void> = Promise.resolve();
   #startedAtMs = 0;
-  #link: Link | null = null;
+  #link: TunnelLink | null = null;
   #failure: TunnelFailure | null = null;
   #isRetry = false;
   #retryMs = 0;
@@ -92,7 +92,7 @@ export class ManagedTunnel implements Tunnel {
     return this.#transport.kubeTarget;
   }
 
-  get servers(): Link['servers'] {
+  get servers(): TunnelLink['servers'] {
     return this.#link?.servers;
   }
 

@@ -1,5 +1,5 @@
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
-import type { Link } from './managed-tunnel.ts';
+import type { TunnelLink } from './managed-tunnel.ts';
 
 /**
  * Returns TLS options that also accept the certificate of any of the tunnel's pods. A connection that was opened while
@@ -7,7 +7,7 @@ import type { Link } from './managed-tunnel.ts';
  */
 export function acceptingPods(
   tls: ConnectionOptions | (() => ConnectionOptions),
-  tunnel: { readonly servers: Link['servers'] },
+  tunnel: { readonly servers: TunnelLink['servers'] },
 ): () => ConnectionOptions {
   return () => {
     const options = typeof tls === 'function' ? tls() : tls;

@@ -12,7 +12,7 @@ import {
 import type { SshTarget } from '@vivarium/config';
 import { hasCode, nullIfSystemError, reservePrivateSocket } from '@vivarium/platform';
 import { type FaultPatterns, failureIn, serverError, type TunnelFailure, tunnelFailure } from './faults.ts';
-import type { Link, Transport, TunnelAttempt } from './managed-tunnel.ts';
+import type { Transport, TunnelAttempt, TunnelLink } from './managed-tunnel.ts';
 import { Program, sleep } from './program.ts';
 import { established, LOOPBACK } from './tunnel-stream.ts';
 
@@ -62,7 +62,7 @@ export class SshTransport implements Transport {
     this.#destination = [...(port === null ? [] : ['-p', String(port)]), '--', destination];
   }
 
-  async start(attempt: TunnelAttempt): Promise<Link> {
+  async start(attempt: TunnelAttempt): Promise<TunnelLink> {
     const { signal } = attempt;
     // While `vivarium cli` reads keys, it would take a password for a command.
     const usesTerminal = isatty(0) ? !process.stdin.isRaw : isatty(2);
@@ -103,7 +103,7 @@ export class SshTransport implements Transport {
     return this.#linkOf(ssh, proxy, attempt);
   }
 
-  #linkOf(ssh: Program, proxy: SocksProxy, attempt: TunnelAttempt): Link {
+  #linkOf(ssh: Program, proxy: SocksProxy, attempt: TunnelAttempt): TunnelLink {
     const reached = new Set<string>();
     return {
       connect: async (server, signal) => {

@@ -20,7 +20,7 @@ import { hasQuorum, isPartlySeen } from '@vivarium/timeline';
 import { createStore, useStore } from '../store.ts';
 
 /** Connection between the page and the Vivarium server, not the state of the members. */
-export type Link =
+export type StreamLink =
   | { readonly state: 'connecting' }
   | { readonly state: 'live' }
   /** The socket is open, but the page is more than two heartbeat intervals behind the server. */
@@ -35,7 +35,7 @@ export type Link =
   | { readonly state: 'refused'; readonly fault: Fault };
 
 export interface Live {
-  readonly link: Link;
+  readonly link: StreamLink;
   /** Time up to which the page is current, by the browser's clock. */
   readonly heardAtMs: number | null;
   /** Server's clock minus the browser's clock. */

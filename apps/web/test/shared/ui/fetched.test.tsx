@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, it } from 'vitest';
-import { type Link, live } from '../../../src/shared/stores/live.ts';
+import { live, type StreamLink } from '../../../src/shared/stores/live.ts';
 import { fetched } from '../../../src/shared/ui/fetched.ts';
 
 const before = live.get();
@@ -19,7 +19,7 @@ function failing(times: number): { readonly load: () => Promise<string>; calls: 
   return code;
 }
 
-function linkIs(link: Link): void {
+function linkIs(link: StreamLink): void {
   live.set({ ...live.get(), link });
 }
 
