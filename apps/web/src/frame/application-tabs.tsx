@@ -2,7 +2,7 @@ import { Link, useNavigate, useSearch } from '@tanstack/react-router';
 import { ChevronDown, Clock, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useApplicationsTexts } from '../pages/applications/en.ts';
-import { type Listed, useListed } from '../pages/applications/use-listed.ts';
+import { type ApplicationListItem, useListed } from '../pages/applications/use-listed.ts';
 import { useFindingTexts } from '../shared/health/en.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { visible } from '../shared/path.ts';
@@ -68,7 +68,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
   );
 }
 
-function Face({ of, hasRoot }: { readonly of: Listed; readonly hasRoot: boolean }) {
+function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasRoot: boolean }) {
   const ft = useFindingTexts();
   const { level, name, root } = of;
   const Icon = level === 'now' ? TriangleAlert : Clock;
@@ -86,8 +86,8 @@ function Chooser({
   listed,
   current,
 }: {
-  readonly listed: readonly Listed[];
-  readonly current: Listed | undefined;
+  readonly listed: readonly ApplicationListItem[];
+  readonly current: ApplicationListItem | undefined;
 }) {
   const at = useApplicationsTexts();
   const { button, popup } = usePopup();
@@ -107,7 +107,7 @@ function Chooser({
 function Choices({
   listed,
   ...popup
-}: Pick<PopupProps, 'at' | 'onClose'> & { readonly listed: readonly Listed[] }) {
+}: Pick<PopupProps, 'at' | 'onClose'> & { readonly listed: readonly ApplicationListItem[] }) {
   const t = useTranslate();
   const at = useApplicationsTexts();
   const navigate = useNavigate();
@@ -118,7 +118,7 @@ function Choices({
   const rows = listed
     .filter(({ name, root }) => words.every((word) => `${name} ${root}`.toLowerCase().includes(word)))
     .sort((a, b) => Number(marked.has(b.id)) - Number(marked.has(a.id)));
-  const open = ({ id }: Listed): void => {
+  const open = ({ id }: ApplicationListItem): void => {
     popup.onClose();
     void navigate(linkOf(id));
   };

@@ -18,7 +18,7 @@ import { Absent, Forwarding, Waiting } from './placeholders.tsx';
 import { ProblemsPane } from './problems-pane.tsx';
 import { useShownProblems } from './shown-problems.ts';
 import { Tables } from './tables.tsx';
-import { type Listed, useListed } from './use-listed.ts';
+import { type ApplicationListItem, useListed } from './use-listed.ts';
 
 /** Shows any application from the server's model of it: its problems, processes, units and backlogs. */
 export function ApplicationsPage() {
@@ -32,7 +32,7 @@ export function ApplicationsPage() {
   const { app } = search;
   if (app !== undefined) return <Application key={app} id={app} {...{ shown, search, isPartial }} />;
   if (listed === undefined) return <Waiting error={error} />;
-  const worst = (level: Listed['level']) => listed.find((each) => each.level === level);
+  const worst = (level: ApplicationListItem['level']) => listed.find((each) => each.level === level);
   const first = worst('now') ?? worst('soon') ?? listed[0];
   return (
     <Forwarding from="applications">
@@ -52,7 +52,7 @@ export function ApplicationsPage() {
 
 interface ApplicationProps {
   readonly id: string;
-  readonly shown: Listed | undefined;
+  readonly shown: ApplicationListItem | undefined;
   readonly search: ApplicationsSearch;
   readonly isPartial: boolean;
 }

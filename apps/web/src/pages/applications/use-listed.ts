@@ -7,7 +7,8 @@ import { compareNames } from '../../shared/path.ts';
 import { useSummaryView } from '../../shared/stores/summary-view.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 
-export interface Listed extends Pick<RecognisedApplication, 'id' | 'root' | 'certainty' | 'facts'> {
+export interface ApplicationListItem
+  extends Pick<RecognisedApplication, 'id' | 'root' | 'certainty' | 'facts'> {
   readonly name: string;
   /** Whether another application has the same name, so that only the root tells them apart. */
   readonly isNameShared: boolean;
@@ -23,7 +24,7 @@ export function useListed(isPolled = false) {
   const { data, error } = useQuery(applicationsQuery(at));
   useSummaryView(applicationsQuery(at), isPolled && at === null ? { intervalMs: FRESH_MS } : null);
   const listed = data?.applications
-    .map(({ id, root, certainty, facts, name, worst }, _, all): Listed => {
+    .map(({ id, root, certainty, facts, name, worst }, _, all): ApplicationListItem => {
       const level =
         at === null
           ? findings.find(({ subject, mute }) => subject.application === id && mute === null)?.level
