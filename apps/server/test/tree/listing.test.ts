@@ -2,7 +2,7 @@ import type { Stat } from '@vivarium/jute';
 import { DAY_MS } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { ChangeTimes } from '../../src/tree/listing/change-times.ts';
-import { Listing } from '../../src/tree/listing/listing.ts';
+import { ChildListing } from '../../src/tree/listing/listing.ts';
 
 const NOW_MS = 100 * DAY_MS;
 
@@ -46,7 +46,7 @@ describe('the time of the last change', () => {
 describe('a listing', () => {
   const values: Record<string, string> = { a: 'Zebra', b: 'apple', d: '\0\u0001', secret: 'banana' };
   const sized = (name: string) => ({ dataLength: values[name]?.length ?? 0 });
-  const listing = new Listing({
+  const listing = new ChildListing({
     path: '/p',
     parent: made(1, 1),
     readAtMs: NOW_MS,
@@ -60,7 +60,7 @@ describe('a listing', () => {
     dataOf: (name) => Buffer.from(values[name] ?? ''),
     hides: (path) => path === '/p/secret',
   });
-  const names = async (query: Parameters<Listing['rows']>[0]) =>
+  const names = async (query: Parameters<ChildListing['rows']>[0]) =>
     (await listing.rows(query)).rows.map(({ name }) => name).join(' ');
 
   it('filters by name, value, children, owner and age', async () => {
@@ -71,7 +71,7 @@ describe('a listing', () => {
     expect(await listing.rows({ days: '30' })).toMatchObject({ undated: 1, ephemeral: 1, bytes: 5 });
   });
 
-  const numbered = new Listing({
+  const numbered = new ChildListing({
     path: '/p',
     parent: made(1, 1),
     readAtMs: NOW_MS,
@@ -118,7 +118,12 @@ describe('a listing', () => {
       { name: 'c', stat: made(3, 2, { mzxid: 9, dataLength: 10, numChildren: 0, ephemeralOwner: 1n }) },
     ];
     const parent = { path: '/p', parent: made(1, 1), readAtMs: NOW_MS };
-    const { rows } = await new Listing({ ...parent, children, dataOf: () => null, hides: () => false }).rows({
+    const { rows } = await new ChildListing({
+      ...parent,
+      children,
+      dataOf: () => null,
+      hides: () => false,
+    }).rows({
       sort,
     });
     expect(rows.map(({ name }) => name).join(' ')).toBe(order);

@@ -2,7 +2,7 @@ import { type Change, LISTING_MAX, type ListingView, type StatView } from '@viva
 import { nameOf, type Stat } from '@vivarium/jute';
 import { Turns } from '../../base/turns.ts';
 import { inBulk, orThrow, type TreeReader } from '../tree-reader.ts';
-import type { Listing } from './listing.ts';
+import type { ChildListing } from './listing.ts';
 import { keptBytesOf, readChildren } from './read-children.ts';
 
 type ZnodeNews = Extract<Change, { kind: 'znode' }>;
@@ -21,7 +21,7 @@ export class FollowedFolder {
   /** Updates run one at a time. */
   readonly turns = new Turns();
   /** Undefined while the first listing is read. */
-  latest: Listing | undefined;
+  latest: ChildListing | undefined;
   /** Time up to which the latest listing has every change. */
   completeAtMs: number;
   /** Whether changes of values may have gone unreported. */
@@ -86,10 +86,10 @@ export class FollowedFolder {
    * @throws ZooKeeperError
    */
   async update(
-    base: Listing,
+    base: ChildListing,
     source: () => Promise<UpdateSource>,
     readAtMs: number,
-  ): Promise<{ listing: Listing; left: ListingView['behind'] }> {
+  ): Promise<{ listing: ChildListing; left: ListingView['behind'] }> {
     this.#isUpdating = true;
     try {
       const { tree, most } = await source();
@@ -119,7 +119,7 @@ export class FollowedFolder {
     }
   }
 
-  async #readParent(base: Listing, tree: TreeReader): Promise<Stat> {
+  async #readParent(base: ChildListing, tree: TreeReader): Promise<Stat> {
     this.#hasNewNames = false;
     if (!this.#needsNames) return orThrow(await tree.stat(base.path));
     this.#needsNames = false;

@@ -46,7 +46,7 @@ export interface ListingParts {
 type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };
 
 /** All children of a znode at one time. Filters, sorts and selects them. */
-export class Listing {
+export class ChildListing {
   readonly path: string;
   readonly #parts: ListingParts;
   readonly #times = new ChangeTimes();
@@ -77,16 +77,16 @@ export class Listing {
     dropped: ReadonlySet<string>,
     read: readonly ListingEntry[],
     now: Pick<ListingParts, 'parent' | 'readAtMs'>,
-  ): Listing {
+  ): ChildListing {
     const kept = this.children.filter(({ name }) => !dropped.has(name));
     const places = read.map(({ name }) => placeOf(kept, name));
     const runs = read.flatMap((child, at) => [[child], kept.slice(places[at], places[at + 1])]);
-    return new Listing({ ...this.#parts, ...now, children: kept.slice(0, places[0]).concat(...runs) });
+    return new ChildListing({ ...this.#parts, ...now, children: kept.slice(0, places[0]).concat(...runs) });
   }
 
   /** @param against the listing that `query.against` names */
-  async rows(query: Omit<ListingRowsQuery, 'listing'>, against?: Listing): Promise<ListingRows> {
-    const resultOf = (of: Listing): Promise<Matched> =>
+  async rows(query: Omit<ListingRowsQuery, 'listing'>, against?: ChildListing): Promise<ListingRows> {
+    const resultOf = (of: ChildListing): Promise<Matched> =>
       of.#result(query, query.sort ?? 'name', query.descending === 'true');
     const { found, ...counts } = await resultOf(this);
     const from = Number(query.from ?? 0);

@@ -14,7 +14,7 @@ import type { Replica, ReplicaSource } from '../replica.ts';
 import { preferReplica } from '../replica-tree.ts';
 import { inBulk, orNull, orRefusal, orThrow, type TreeReader } from '../tree-reader.ts';
 import { FollowedFolder, type UpdateSource } from './followed-folder.ts';
-import { Listing, type ListingParts } from './listing.ts';
+import { ChildListing, type ListingParts } from './listing.ts';
 import { FEW_CHILDREN, keptBytesOf, readChildren } from './read-children.ts';
 
 /** Most children that one update reads. A page asks for at most one update a second. */
@@ -59,7 +59,7 @@ interface Entry {
   readonly isUpdate?: true;
   usedAtMs: number;
   valueBytes: number;
-  listing?: Listing;
+  listing?: ChildListing;
   error?: unknown;
 }
 
@@ -190,7 +190,7 @@ export class Listings {
     const entry: Entry = { path, view, folder, usedAtMs: readAtMs, valueBytes: 0 };
     const finish = (read: Read): void => {
       const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
-      entry.listing = new Listing({ ...read, path, parent, readAtMs, hides });
+      entry.listing = new ChildListing({ ...read, path, parent, readAtMs, hides });
       folder.latest = entry.listing;
       Object.assign(view, { state: 'ready', total: read.children.length, done: read.children.length });
       this.#makeRoom();
@@ -216,7 +216,14 @@ export class Listings {
     const { stat: parent, rows: children, total } = page;
     const readAtMs = this.#deps.wallMs();
     const hides = (child: string): boolean => this.#deps.hides(child, readAtMs);
-    const listing = new Listing({ path, parent, children, readAtMs, hides, dataOf: valuesIn(replica, path) });
+    const listing = new ChildListing({
+      path,
+      parent,
+      children,
+      readAtMs,
+      hides,
+      dataOf: valuesIn(replica, path),
+    });
     const [done, { cversion }] = [children.length, parent];
     const view: ListingView = {
       id: newId(),
@@ -245,7 +252,7 @@ export class Listings {
   }
 
   /** Returns a listing that is ready and, if `path` is given, lists that znode. @throws LISTING_GONE */
-  get(id: string, path?: string): Listing {
+  get(id: string, path?: string): ChildListing {
     const { listing } = this.#use(id);
     if (listing === undefined || (path ?? listing.path) !== listing.path) throw refuse('LISTING_GONE');
     return listing;
