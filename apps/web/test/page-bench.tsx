@@ -13,7 +13,7 @@ import { onTestFinished, vi } from 'vitest';
 import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
 import { createQueryClient } from '../src/shared/api/query-client.ts';
 import { changes } from '../src/shared/stores/changes.ts';
-import { type Live, live } from '../src/shared/stores/live.ts';
+import { live, type StreamState } from '../src/shared/stores/live.ts';
 import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
 import { toast } from '../src/shared/ui/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
@@ -39,7 +39,7 @@ export function fill(label: string, value: string): void {
 }
 
 /** Changes what the WebSocket has reported. */
-export function report(facts: Partial<Live>): void {
+export function report(facts: Partial<StreamState>): void {
   act(() => live.set({ ...live.get(), ...facts }));
 }
 

@@ -4,12 +4,12 @@ import { MANY_SESSIONS } from '@vivarium/contract';
 import { useEffect } from 'react';
 import { shownSeriesQuery } from '../pages/metrics/use-series.ts';
 import { sessionsAheadQuery } from '../shared/api/sessions.ts';
-import { type Live, useLive } from '../shared/stores/live.ts';
+import { type StreamState, useLive } from '../shared/stores/live.ts';
 import { here } from '../shared/wire/address.ts';
 import { pageAt } from './pages.ts';
 
 /** Counts connections, because every status poll reports them. The number of sessions needs `mntr`. */
-const hasManyClients = ({ ensemble }: Live): boolean =>
+const hasManyClients = ({ ensemble }: StreamState): boolean =>
   (ensemble?.members ?? []).reduce((sum, { connections }) => sum + (connections ?? 0), 0) > MANY_SESSIONS;
 
 /** Time that the first page has to itself once the stream is live, ms. */

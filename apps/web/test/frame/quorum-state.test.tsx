@@ -4,7 +4,7 @@ import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { QuorumState } from '../../src/frame/quorum-state.tsx';
 import { momentQuery } from '../../src/shared/api/past.ts';
-import { type Live, live } from '../../src/shared/stores/live.ts';
+import { live, type StreamState } from '../../src/shared/stores/live.ts';
 import { member } from '../pages/ensemble/members.ts';
 
 const before = live.get();
@@ -35,7 +35,7 @@ it.each([
 ])('the top bar says "%s" with the tone %s', (text, tone, verdict, reasons, state) => {
   const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed', state: 'down' }))];
   const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
-  live.set({ ...before, link: { state }, ensemble } as unknown as Live);
+  live.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
   const shown = renderAt(null).getByRole('paragraph');
   expect([shown.textContent, shown.dataset.tone]).toEqual([text, tone]);
 });

@@ -7,11 +7,11 @@ import { shownStateOf } from '../../src/shared/health/findings.ts';
 import { en } from '../../src/shared/i18n/en.ts';
 import { translate } from '../../src/shared/i18n/message.ts';
 import { verdictSentence } from '../../src/shared/member/verdict.ts';
-import { type Live, live } from '../../src/shared/stores/live.ts';
+import { live, type StreamState } from '../../src/shared/stores/live.ts';
 import { ensemble, lost, member } from './ensemble/members.ts';
 import { finding, unchecked } from './findings.ts';
 
-function page(view: EnsembleView, state: HealthVerdict['state'] = 'healthy'): Live {
+function page(view: EnsembleView, state: HealthVerdict['state'] = 'healthy'): StreamState {
   const verdict = { state, now: 0, soon: 0, advice: 0, muted: 0, passed: 9, unchecked: 0, pending: 0 };
   return {
     ...live.get(),
@@ -42,7 +42,7 @@ describe('the verdict of the page', () => {
   });
 
   const otherTree = { sinceMs: 1, expectedZxid: '0x10000041e', foundZxid: '0x9' };
-  it.each<[string, Live]>([
+  it.each<[string, StreamState]>([
     ['just after the leader was lost', page(lost())],
     ['while a member is down', page(ensemble({ members: [member(1), member(4, { state: 'down' })] }))],
     ['while a voter has not joined', page(ensemble({ standing: { ...standing, verdict: led(2) } }))],

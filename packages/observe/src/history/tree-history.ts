@@ -51,7 +51,7 @@ const LAST_COPY = 'vivarium-last-copy';
 const FOLDER = 'version-2';
 const UNREADABLE = 'unreadable';
 
-type Live = Pick<RecoveredState, 'tree' | 'sessions'>;
+type CurrentState = Pick<RecoveredState, 'tree' | 'sessions'>;
 
 /** Log records, and the zxid of the first. */
 interface Batch {
@@ -136,7 +136,7 @@ export class TreeHistory extends HistoryReader {
   }
 
   /** Appends a committed transaction. `live` is the tree and sessions that the transaction was applied to. */
-  append(zxid: Zxid, entry: Uint8Array, live: Live): void {
+  append(zxid: Zxid, entry: Uint8Array, live: CurrentState): void {
     if (this.fault !== null) return;
     this.batchFrom ??= zxid;
     appendRecord(this.batch, entry);
@@ -214,7 +214,7 @@ export class TreeHistory extends HistoryReader {
     this.options.onFault(cause, reason);
   }
 
-  private async flush(live: Live, clearings: number): Promise<void> {
+  private async flush(live: CurrentState, clearings: number): Promise<void> {
     const batch = clearings === this.clearings ? this.takeBatch() : null;
     if (batch === null) return;
     if ((await this.write(batch)) < (this.options.segmentBytes ?? SEGMENT_BYTES)) return;
@@ -266,7 +266,10 @@ export class TreeHistory extends HistoryReader {
   }
 
   /** Writes a snapshot of the current tree and sessions. It may include transactions that are in no log file yet. */
-  private async writeSnapshot({ tree, sessions }: Live, zxid = tree.lastProcessedZxid): Promise<void> {
+  private async writeSnapshot(
+    { tree, sessions }: CurrentState,
+    zxid = tree.lastProcessedZxid,
+  ): Promise<void> {
     const listed = [...sessions].map(([sessionId, timeoutMs]: [SessionId, number]) => ({
       sessionId,
       timeoutMs,

@@ -4,7 +4,7 @@ import { Perms } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import { type Live, liveReaderOf } from '../plans/live-node.ts';
+import { type CurrentNodeResult, liveReaderOf } from '../plans/live-node.ts';
 import type { Planning } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatch } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
@@ -48,7 +48,7 @@ export async function planEdit({ job, tools, draft }: Planning<'editPlan' | 'edi
 /** Returns the step of an edit, or the code that says why there is none. */
 async function stepOf(
   { path, data, isNull, czxid, version }: EditPlanBody['edits'][number],
-  node: Live,
+  node: CurrentNodeResult,
   checks: StepChecks,
 ): Promise<ChangeStep | string> {
   if (node === null) return 'NONODE';

@@ -6,7 +6,7 @@ import { refuse } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import { isSameData, type Live, liveReaderOf } from '../plans/live-node.ts';
+import { type CurrentNodeResult, isSameData, liveReaderOf } from '../plans/live-node.ts';
 import type { Planning } from '../plans/plan-draft.ts';
 import { base64, contentOf } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
@@ -58,7 +58,7 @@ async function planValue(
   { job, tools, draft }: Planning<'replacePlan'>,
   checks: StepChecks,
   path: string,
-  node: Live,
+  node: CurrentNodeResult,
 ): Promise<string | null> {
   const wanted = job.spec.body;
   if (isWithin(path, systemPathOf(tools.sides.here))) return 'PROTECTED';

@@ -6,7 +6,7 @@ import { refuse } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
 import { catchUp, upToDate } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/tools.ts';
-import { type Live, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
+import { type CurrentNodeResult, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type Planning, PlanTally } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type Step } from '../plans/step.ts';
@@ -32,7 +32,7 @@ interface Restore extends Pick<TargetOptions, 'read' | 'hides'> {
 export function presentOf(
   replica: Replica | null,
   ensemble: Pick<Tools, 'tree' | 'kindOf'>,
-): (path: string) => Promise<Live> {
+): (path: string) => Promise<CurrentNodeResult> {
   return (path) => (replica === null ? readLive(ensemble, path) : readReplica(replica, path));
 }
 

@@ -6,7 +6,7 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isOpenAcl, isWider } from '../acl/acl-rules.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
-import type { Live, LiveNode } from '../plans/live-node.ts';
+import type { CurrentNodeResult, LiveNode } from '../plans/live-node.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
@@ -19,7 +19,7 @@ const IN_FLIGHT = 128;
 
 export interface TargetOptions {
   /** Reads a znode of the target. */
-  readonly read: (path: string) => Promise<Live>;
+  readonly read: (path: string) => Promise<CurrentNodeResult>;
   /** Whether a value is masked for the author, so that comparing it would confirm a guess. */
   readonly hides: MaskPredicate;
   /** Null for a plan that is only counted. */
@@ -34,7 +34,7 @@ export interface TargetOptions {
   /** Returns whether a change is left out, because the user has not seen it. */
   readonly isUnseen?: (now: LiveNode, isWider: boolean) => boolean;
   /** Is told each znode of the source, and what is at its path. */
-  readonly onCompared?: (node: WantedNode, now: Live) => void;
+  readonly onCompared?: (node: WantedNode, now: CurrentNodeResult) => void;
 }
 
 /** A znode of the target, as the plan leaves it for its children. */
@@ -87,7 +87,7 @@ export class TargetPlanner {
       if (state === 'new' || state === 'absent' || missing.has(parent)) missing.add(path);
     }
     const possible = nodes.filter(({ path }) => !missing.has(path));
-    const found = new Map<WantedNode, Live>();
+    const found = new Map<WantedNode, CurrentNodeResult>();
     await inParallel(possible, IN_FLIGHT, async (node) =>
       found.set(node, await this.#options.read(node.path)),
     );
@@ -111,7 +111,7 @@ export class TargetPlanner {
     await this.#draft.flush();
   }
 
-  #plan(node: WantedNode, now: Live): Parent | Promise<Parent> {
+  #plan(node: WantedNode, now: CurrentNodeResult): Parent | Promise<Parent> {
     const { checks, kind } = this.#options;
     if (now !== null && now !== 'NOAUTH') checks?.see(now.acl);
     if (node.isImplied && now !== null) {
@@ -238,7 +238,12 @@ export class TargetPlanner {
     if (this.#options.kind === 'restore') report.add('bytes', data?.length ?? 0);
   }
 
-  #leaveOut(what: LeftOut['what'], { path, from }: WantedNode, detail: string | null, now: Live): Parent {
+  #leaveOut(
+    what: LeftOut['what'],
+    { path, from }: WantedNode,
+    detail: string | null,
+    now: CurrentNodeResult,
+  ): Parent {
     this.#draft.leaveOut(what, this.#options.isForeign ? path : (from ?? path), detail);
     return now === null ? ABSENT : existing(now);
   }

@@ -27,14 +27,14 @@ export interface LiveNode {
 }
 
 /** A znode; null if it is missing, and `NOAUTH` if the server refuses even its stat. */
-export type Live = LiveNode | 'NOAUTH' | null;
+export type CurrentNodeResult = LiveNode | 'NOAUTH' | null;
 
 /** Reads a znode from the ensemble. */
 export async function readLive(
   { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
   path: string,
   withData = true,
-): Promise<Live> {
+): Promise<CurrentNodeResult> {
   try {
     const [read, list] = await Promise.all([withData ? tree.data(path) : 'NOAUTH', tree.acl(path)] as const);
     if (read === 'NONODE' || list === 'NONODE') return null;
@@ -53,7 +53,7 @@ export async function readLive(
 export async function readBeforeDelete(
   sources: Pick<Sources, 'tree' | 'kindOf'>,
   { path, expects, openAversion }: DeleteStep,
-): Promise<Live> {
+): Promise<CurrentNodeResult> {
   const read = openAversion === undefined ? null : orNull(await sources.tree.data(path));
   if (read === null || read.stat.czxid !== expects.czxid || read.stat.aversion !== openAversion)
     return readLive(sources, path);
@@ -76,13 +76,16 @@ function olderOf(ofData: Stat | undefined, ofAcl: Stat | undefined): Stat | unde
 }
 
 /** Returns `readLive` for the many znodes of a plan: it reads in batches, and waits through a lost connection. */
-export function liveReaderOf(job: Job, { tree, kindOf }: Sources): (path: string) => Promise<Live> {
+export function liveReaderOf(
+  job: Job,
+  { tree, kindOf }: Sources,
+): (path: string) => Promise<CurrentNodeResult> {
   const sources = { tree: inBulk(tree, job.reading()), kindOf };
   return (path) => job.patiently(() => readLive(sources, path));
 }
 
 /** Reads the replica itself, because a `TreeReader` would mask the digest ids that a plan compares. */
-export async function readReplica(replica: Replica, path: string): Promise<Live> {
+export async function readReplica(replica: Replica, path: string): Promise<CurrentNodeResult> {
   const node = await orRefusal(() => replica.node(path));
   if (typeof node === 'string') return node === 'NONODE' ? null : node;
   const data = node.isReadable ? (node.data ?? null) : undefined;

@@ -2,7 +2,7 @@ import type { AclView } from '@vivarium/contract';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isStoredAs } from '../acl/acl-rules.ts';
 import { proven, type Standing } from '../acl/lock-out.ts';
-import { isSameData, type Live, type LiveNode } from '../plans/live-node.ts';
+import { type CurrentNodeResult, isSameData, type LiveNode } from '../plans/live-node.ts';
 import {
   bytesOf,
   type ChangeStep,
@@ -37,7 +37,12 @@ export const failed = (code: string): Obstacle => ({ is: 'failed', code });
  * Compares a step with its znode.
  * @param mayCompare false for a masked value, whose equality would confirm a guess
  */
-export function judgeStep(step: WriteStep, now: Live, mayCompare: boolean, us: Standing): Verdict {
+export function judgeStep(
+  step: WriteStep,
+  now: CurrentNodeResult,
+  mayCompare: boolean,
+  us: Standing,
+): Verdict {
   if (now === 'NOAUTH') return failed(now);
   if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare, us);
   if (step.op === 'delete') return now === null ? { is: 'gone' } : judgeDelete(step, now);

@@ -7,7 +7,7 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/tools.ts';
-import type { Live, LiveNode } from '../plans/live-node.ts';
+import type { CurrentNodeResult, LiveNode } from '../plans/live-node.ts';
 import { overwrites, readSinceMs } from '../plans/plan-of-job.ts';
 import {
   type ChangeStep,
@@ -37,7 +37,7 @@ const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 /** A step with its znode as it was just read. */
 interface StepWithNode<Step extends WriteStep = WriteStep> {
   readonly step: Step;
-  readonly now: Live;
+  readonly now: CurrentNodeResult;
   readonly verdict: Verdict;
 }
 
@@ -121,7 +121,7 @@ export class StepRunner {
       throw refuse('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
-    const parents = new Map<string, Promise<Live>>();
+    const parents = new Map<string, Promise<CurrentNodeResult>>();
     const missing = await this.#newParents.stillMissing(steps, (path) => this.#maker.stat(path).then(orNull));
     const judged = steps.map(async (step): Promise<StepWithNode> => {
       const now = missing.has(step.path) ? null : await this.#maker.read(step);
@@ -159,7 +159,7 @@ export class StepRunner {
     await this.#delete(deletes);
   }
 
-  #verdictOf(step: WriteStep, now: Live): Verdict {
+  #verdictOf(step: WriteStep, now: CurrentNodeResult): Verdict {
     const { author, spec } = this.#job;
     if (step.op === 'create' && now === null && this.#ledger.createdEarlier(step.path))
       return changed('NONODE');
@@ -247,7 +247,11 @@ export class StepRunner {
     }
   }
 
-  #conclude(step: WriteStep, now: Live, result: Exclude<Verdict, { is: 'due' }> | 'written'): void {
+  #conclude(
+    step: WriteStep,
+    now: CurrentNodeResult,
+    result: Exclude<Verdict, { is: 'due' }> | 'written',
+  ): void {
     if (result === 'written') this.#outcome.settle(step, result);
     else if ('code' in result && result.code === ROLLED_BACK) this.#outcome.spare(step.path);
     else if ('code' in result) this.#obstruct(step, now, result);
@@ -259,7 +263,7 @@ export class StepRunner {
     }
   }
 
-  #obstruct(step: WriteStep, now: Live, obstacle: Obstacle): void {
+  #obstruct(step: WriteStep, now: CurrentNodeResult, obstacle: Obstacle): void {
     if (this.#busy?.retry(step.path, obstacle)) return;
     // An import that does not overwrite asks only that the znode exists.
     if (isCheck(step) && now !== null && !overwrites(this.#job.spec))
@@ -278,7 +282,7 @@ export class StepRunner {
    * out of it, except for the children that were sent in one batch with their parent. An import or a restore needs the
    * planned ACL, with which it compared the children's.
    */
-  #mayEnter(step: CreateStep, now: Live): boolean {
+  #mayEnter(step: CreateStep, now: CurrentNodeResult): boolean {
     const { kind } = this.#job.spec;
     if (now === null || now === 'NOAUTH' || kind === 'copy' || kind === 'move') return false;
     return (

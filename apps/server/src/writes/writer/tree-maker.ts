@@ -11,8 +11,8 @@ import type { Job } from '../jobs/job.ts';
 import type { LookUp } from '../jobs/sequence-counters.ts';
 import type { Tools } from '../jobs/tools.ts';
 import {
+  type CurrentNodeResult,
   cheapStat,
-  type Live,
   type LiveNode,
   lookUpIn,
   readBeforeDelete,
@@ -109,7 +109,7 @@ export class TreeMaker {
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
-  read(step: WriteStep): Promise<Live> {
+  read(step: WriteStep): Promise<CurrentNodeResult> {
     if (step.op === 'delete')
       return this.#job.patiently(() =>
         readBeforeDelete({ tree: this.#tree, kindOf: this.#tools.kindOf }, step),
@@ -117,7 +117,7 @@ export class TreeMaker {
     return this.#readTarget(step);
   }
 
-  async #readTarget(step: CreateStep | ChangeStep): Promise<Live> {
+  async #readTarget(step: CreateStep | ChangeStep): Promise<CurrentNodeResult> {
     const { path, op } = step;
     if (op === 'create' && (await this.stat(path)) === 'NONODE') return null;
     const withData = op !== 'change' || step.data !== undefined;
@@ -141,7 +141,7 @@ export class TreeMaker {
   readonly lookUp: LookUp = (path) =>
     lookUpIn(this.#job, { client: this.client, kindOf: this.#tools.kindOf })(path);
 
-  readAcl(path: string): Promise<Live> {
+  readAcl(path: string): Promise<CurrentNodeResult> {
     return this.#read(path, false);
   }
 
@@ -223,7 +223,7 @@ export class TreeMaker {
     }
   }
 
-  #read(path: string, withData: boolean): Promise<Live> {
+  #read(path: string, withData: boolean): Promise<CurrentNodeResult> {
     return this.#job.patiently(() =>
       readLive({ tree: this.#tree, kindOf: this.#tools.kindOf }, path, withData),
     );

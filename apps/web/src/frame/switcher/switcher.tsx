@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { noteOpened } from '../../shared/ensembles/last-opened.ts';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { type Live, useLive } from '../../shared/stores/live.ts';
+import { type StreamState, useLive } from '../../shared/stores/live.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
@@ -52,7 +52,7 @@ export function Switcher() {
 }
 
 /** Returns whether the ensemble serves and all polled members answer, or that is not so, or it is not known. */
-function sightOf({ ensemble }: Live): 'whole' | 'impaired' | 'unobserved' {
+function sightOf({ ensemble }: StreamState): 'whole' | 'impaired' | 'unobserved' {
   const verdict = ensemble?.standing.verdict ?? { kind: 'unknown' };
   const isServing = hasQuorum(verdict);
   if (isServing === null) return 'unobserved';

@@ -7,7 +7,7 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { type Live, useLive } from '../../shared/stores/live.ts';
+import { type StreamState, useLive } from '../../shared/stores/live.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
@@ -74,7 +74,7 @@ export function ReachPane() {
 }
 
 /** Returns the comma-separated addresses of the current ensemble's members; empty if the members are embedded. */
-function ownServers({ ensemble }: Live): string {
+function ownServers({ ensemble }: StreamState): string {
   if (ensemble === null || ensemble.embedded) return '';
   return ensemble.members.flatMap(({ address, isPolled }) => (isPolled === false ? [] : [address])).join(',');
 }

@@ -3,13 +3,13 @@ import type { BlindSpot, ConnectionView, Word } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
 import { connectionQuery } from '../api/connection.ts';
 import { watchesQuery } from '../api/watches.ts';
-import { type Live, useLive } from '../stores/live.ts';
+import { type StreamState, useLive } from '../stores/live.ts';
 import { useSummaryView } from '../stores/summary-view.ts';
 
 /** The stream does not report refused commands, so they are fetched at most at this interval, ms. */
 const REFETCH_MS = 10_000;
 
-const askedCount = ({ ensemble }: Live): number =>
+const askedCount = ({ ensemble }: StreamState): number =>
   ensemble?.members.filter(({ isPolled }) => isPolled !== false).length ?? 0;
 
 /** Whether a line of configuration would allow the command. */

@@ -1,7 +1,7 @@
 import type { EnsembleView, Finding, HealthVerdict } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
 import { useMemo } from 'react';
-import { type Live, useLive } from '../stores/live.ts';
+import { type StreamState, useLive } from '../stores/live.ts';
 
 /** `unconfirmed`: the checks found nothing, but the page knows something that forbids the word "healthy". */
 export type ShownState = HealthVerdict['state'] | 'unconfirmed';
@@ -28,7 +28,7 @@ export function useProblems(): readonly Finding[] {
  * Returns the server's verdict. The status of the members can be up to a second newer than that verdict, and a mute
  * does not repair a member, so "healthy" also needs the status to agree.
  */
-export function shownStateOf({ link, ensemble, guard, health }: Live): ShownState {
+export function shownStateOf({ link, ensemble, guard, health }: StreamState): ShownState {
   if (health === null || ensemble === null) return 'checking';
   const { state } = health.verdict;
   if (state !== 'healthy') return state;

@@ -34,7 +34,7 @@ export type StreamLink =
     }
   | { readonly state: 'refused'; readonly fault: Fault };
 
-export interface Live {
+export interface StreamState {
   readonly link: StreamLink;
   /** Time up to which the page is current, by the browser's clock. */
   readonly heardAtMs: number | null;
@@ -50,7 +50,7 @@ export interface Live {
   readonly fileProblems: readonly FileProblem[];
 }
 
-const BEFORE_FIRST: Live = {
+const BEFORE_FIRST: StreamState = {
   link: { state: 'connecting' },
   heardAtMs: null,
   skewMs: 0,
@@ -72,15 +72,15 @@ const SKEW_KEPT_MS = 50;
 /** Ensembles with this tag are highlighted on every page. */
 export const LOUD_TAG = 'PROD';
 
-export const live = createStore<Live>(BEFORE_FIRST);
+export const live = createStore<StreamState>(BEFORE_FIRST);
 
 /** Selects from the state that the WebSocket reports. `select` must not create a new object. */
-export function useLive<S>(select: (state: Live) => S): S {
+export function useLive<S>(select: (state: StreamState) => S): S {
   return useStore(live, select);
 }
 
 /** Returns the time of the znodes on the page while they are not live, by the server's clock; otherwise null. */
-export function treeAsOfMs({ link, heardAtMs, skewMs, ensemble }: Live): number | null {
+export function treeAsOfMs({ link, heardAtMs, skewMs, ensemble }: StreamState): number | null {
   return (
     ensemble?.client.behindSinceMs ??
     (link.state === 'live' || heardAtMs === null ? null : heardAtMs + skewMs)
@@ -88,7 +88,7 @@ export function treeAsOfMs({ link, heardAtMs, skewMs, ensemble }: Live): number 
 }
 
 /** Whether news reaches the page late. A lost session is no such delay, because the members are polled without it. */
-export function isBehind({ link, ensemble }: Live): boolean {
+export function isBehind({ link, ensemble }: StreamState): boolean {
   return (
     link.state !== 'live' ||
     (ensemble?.client.state === 'connected' && ensemble.client.behindSinceMs !== undefined)
@@ -96,12 +96,12 @@ export function isBehind({ link, ensemble }: Live): boolean {
 }
 
 /** Returns whether too few voters answer to elect a leader. */
-export function isQuorumLost({ ensemble }: Live): boolean {
+export function isQuorumLost({ ensemble }: StreamState): boolean {
   return showsNoQuorum(ensemble?.standing.verdict);
 }
 
 /** Returns whether the ensemble is known to have no leader: the quorum is lost or an election is running. */
-export function isLeaderless({ ensemble }: Live): boolean {
+export function isLeaderless({ ensemble }: StreamState): boolean {
   const verdict = ensemble?.standing.verdict;
   return showsNoQuorum(verdict) || (verdict?.kind === 'electing' && !isPartlySeen(verdict));
 }
@@ -110,7 +110,7 @@ export function isLeaderless({ ensemble }: Live): boolean {
 const OF_OUTAGE: readonly string[] = ['notServing', 'refused', 'noAnswer', 'closed'];
 
 /** Returns whether Vivarium cannot connect or read, for another reason than an outage of members that it knows. */
-export function hasConnectionProblem(now: Live): boolean {
+export function hasConnectionProblem(now: StreamState): boolean {
   const problem = now.ensemble?.client.problem;
   if (now.ensemble === null || problem === undefined) return false;
   const { members, standing } = now.ensemble;
@@ -134,7 +134,7 @@ export function hasConnectionProblem(now: Live): boolean {
 }
 
 /** Returns the number of findings that need action now. */
-export const urgentCountOf = ({ health }: Live): number => health?.verdict.now ?? 0;
+export const urgentCountOf = ({ health }: StreamState): number => health?.verdict.now ?? 0;
 
 /** Whether the server is standalone, or all observed voters are in sync with a leader. */
 export function isWhole(verdict: VerdictView | undefined): boolean {
@@ -156,15 +156,15 @@ export function showsNoQuorum(verdict: VerdictView | undefined): boolean {
  * @param behindSinceMs set if the message may be late: the time up to which the page is known to be current
  */
 export function foldMessage(
-  state: Live,
+  state: StreamState,
   message: ServerMessage,
   nowMs: number,
   behindSinceMs: number | null = null,
-): Live {
+): StreamState {
   if (message.type === 'refused') return { ...state, link: { state: 'refused', fault: message.fault } };
   const link = behindSinceMs === null ? 'live' : 'stale';
   if (message.type === 'pong' && state.link.state === link && link === 'live') return state;
-  const heard: Live = {
+  const heard: StreamState = {
     ...state,
     link: state.link.state === link ? state.link : { state: link },
     heardAtMs: behindSinceMs ?? nowMs,
@@ -186,11 +186,11 @@ export function foldMessage(
   return message.changes.reduce(foldChange, heard);
 }
 
-function skewOf({ heardAtMs, skewMs }: Live, heardMs: number): number {
+function skewOf({ heardAtMs, skewMs }: StreamState, heardMs: number): number {
   return heardAtMs !== null && Math.abs(heardMs - skewMs) <= SKEW_KEPT_MS ? skewMs : heardMs;
 }
 
-function foldChange(state: Live, change: Change): Live {
+function foldChange(state: StreamState, change: Change): StreamState {
   switch (change.kind) {
     case 'member':
       return { ...state, ensemble: state.ensemble && withMember(state.ensemble, change.member) };

@@ -2,7 +2,7 @@ import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vi
 import { isPartlySeen } from '@vivarium/timeline';
 import { type MessageKey, type Translate, useTranslate } from '../i18n/language.ts';
 import { isWithin, visible } from '../path.ts';
-import { type Live, useLive } from './live.ts';
+import { type StreamState, useLive } from './live.ts';
 
 type Block = Extract<MessageKey, `write.${string}`>;
 
@@ -21,7 +21,7 @@ function rightBlockOf(access: AccessHere | undefined, right: Right, paths: reado
  * because neither waiting nor unlocking helps then.
  */
 export function writeBlockOf(
-  { link, ensemble, guard }: Live,
+  { link, ensemble, guard }: StreamState,
   right: Right = 'edit',
   paths: readonly string[] = [],
 ): Block | null {
@@ -62,7 +62,7 @@ function ofStanding({ standing }: EnsembleView): Block | null {
 }
 
 /** Returns whether displayed data can no longer be updated, because there is no quorum. */
-export function isReadingOff({ link, ensemble }: Live): boolean {
+export function isReadingOff({ link, ensemble }: StreamState): boolean {
   const kind = ensemble?.standing.verdict.kind;
   const isServed = ensemble?.embedded === false && ensemble.client.state === 'connected';
   return link.state === 'live' && !isServed && (kind === 'noQuorum' || kind === 'unreachable');
@@ -78,7 +78,7 @@ export function useRightBlock(right: Right, ...paths: readonly string[]): string
   return useBlockText(right, ({ guard }) => rightBlockOf(guard?.access, right, paths));
 }
 
-function useBlockText(right: Right, blockOf: (now: Live) => Block | null): string | null {
+function useBlockText(right: Right, blockOf: (now: StreamState) => Block | null): string | null {
   const t: Translate = useTranslate();
   const block = useLive(blockOf);
   const below = useLive(({ guard }) => guard?.access?.below.map(visible).join(t('between.items')) ?? '');

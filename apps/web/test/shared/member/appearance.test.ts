@@ -6,7 +6,7 @@ import { translate } from '../../../src/shared/i18n/message.ts';
 import { glyphOf, isInQuorum, leads, modeLine, statusText } from '../../../src/shared/member/appearance.ts';
 import { outageSentence } from '../../../src/shared/member/outage-sentence.ts';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
-import { hasConnectionProblem, type Live } from '../../../src/shared/stores/live.ts';
+import { hasConnectionProblem, type StreamState } from '../../../src/shared/stores/live.ts';
 import { english } from '../../english.ts';
 import { ensemble, lost, member } from '../../pages/ensemble/members.ts';
 
@@ -127,7 +127,7 @@ it('drops the diagnosis that a server does not serve once that server serves', (
     const view = ensemble();
     return hasConnectionProblem({
       ensemble: { ...view, members: [one], client: { ...view.client, problem } },
-    } as Live);
+    } as StreamState);
   };
   expect(shows({ state: 'notServing', reason: 'saysSo', sinceMs: 0 })).toBe(true);
   expect(shows({ state: 'serving', reason: 'answers', sinceMs: 0 })).toBe(false);
@@ -139,7 +139,7 @@ it('drops the diagnosis that a name of several members does not serve once they 
     const view = ensemble();
     return hasConnectionProblem({
       ensemble: { ...view, client: { ...view.client, problem: { ...problem, ...more } } },
-    } as Live);
+    } as StreamState);
   };
   expect([shows({}), shows({ withheldFrom: ['zk-1:2181'] })]).toEqual([false, true]);
 });

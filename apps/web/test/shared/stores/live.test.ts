@@ -7,7 +7,7 @@ import {
   type ServerMessage,
 } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { foldMessage, type Live, treeAsOfMs } from '../../../src/shared/stores/live.ts';
+import { foldMessage, type StreamState, treeAsOfMs } from '../../../src/shared/stores/live.ts';
 import * as samples from '../../pages/ensemble/members.ts';
 import { summary } from '../../pages/failover/failovers.ts';
 import { heldJob } from '../jobs/held-job.ts';
@@ -24,7 +24,7 @@ const event = (id: number, count = 1): EventView => ({
   count,
 });
 
-const before: Live = {
+const before: StreamState = {
   link: { state: 'connecting' },
   heardAtMs: null,
   skewMs: 0,
@@ -154,7 +154,7 @@ describe('a change from the stream', () => {
     { ...reset, ensemble: samples.ensemble({ failovers: [summary] }), jobs: [heldJob, other] },
     10_000,
   );
-  const after = (...changes: Change[]): Live =>
+  const after = (...changes: Change[]): StreamState =>
     foldMessage(first, { type: 'batch', seq: 4, nowMs: 10_500, changes }, 10_000);
 
   it('replaces only the member or the job that it names', () => {

@@ -1,10 +1,10 @@
 import type { AccessHere, GuardView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import type { Live } from '../../../src/shared/stores/live.ts';
+import type { StreamState } from '../../../src/shared/stores/live.ts';
 import { writeBlockOf } from '../../../src/shared/stores/write-block.ts';
 import { ensemble, lost } from '../../pages/ensemble/members.ts';
 
-const live = (facts: Partial<Live>): Live => ({
+const live = (facts: Partial<StreamState>): StreamState => ({
   link: { state: 'live' },
   heardAtMs: 0,
   skewMs: 0,
@@ -49,7 +49,7 @@ describe('reason why a role may not act', () => {
   const viewer: AccessHere = { role: 'viewer', rights: ['view'], below: [] };
   const editor: AccessHere = { role: 'editor', rights: ['view', 'edit', 'export'], below: ['/pay', '/b/c'] };
   const operator: AccessHere = { ...editor, role: 'operator', rights: [...editor.rights, 'unlock'] };
-  const as = (access: AccessHere, mode: GuardView['mode'] = 'review'): Live =>
+  const as = (access: AccessHere, mode: GuardView['mode'] = 'review'): StreamState =>
     live({ guard: { connection: 'a', mode, unlockedUntilMs: null, prefixes: [], access } });
 
   it('is the missing right, even while the ensemble is locked', () => {
