@@ -1,6 +1,6 @@
 import type { Wording } from '@vivarium/base';
 import type { Backlog, Leadership, Model, Unit } from './model.ts';
-import type { Lives } from './unit-status.ts';
+import type { ProcessStates } from './unit-status.ts';
 
 /** Many units with the same problem. There is at least one, and there can be hundreds of thousands. */
 interface OfUnits {
@@ -26,7 +26,7 @@ export interface Problems {
 export interface Situation {
   readonly root: string;
   readonly model: Model;
-  readonly lives: Lives;
+  readonly lives: ProcessStates;
 }
 
 /**

@@ -2,12 +2,12 @@ import type { CopyState, ProcessState, UnitStatus } from '@vivarium/contract';
 import type { Model, Unit, UnitReplica } from './model.ts';
 
 /** The state of each process by its name; null if the processes are unknown. */
-export type Lives = ReadonlyMap<string, ProcessState> | null;
+export type ProcessStates = ReadonlyMap<string, ProcessState> | null;
 
 /** Best first. One name can have several roles, such as provider and consumer. */
 const LIVELINESS: readonly ProcessState[] = ['live', 'unknown', 'starting', 'disabled', 'gone'];
 
-export function livesOf({ processes }: Pick<Model, 'processes'>): Lives {
+export function livesOf({ processes }: Pick<Model, 'processes'>): ProcessStates {
   if (processes === null) return null;
   const lives = new Map<string, ProcessState>();
   for (const { name, state } of processes)
@@ -16,7 +16,7 @@ export function livesOf({ processes }: Pick<Model, 'processes'>): Lives {
 }
 
 /** Joins a copy's stored state with the life of its process, because the stored state outlives it. */
-export function stateOfCopy({ process, state }: UnitReplica, lives: Lives): CopyState {
+export function stateOfCopy({ process, state }: UnitReplica, lives: ProcessStates): CopyState {
   if (lives === null) return 'unknown';
   const life = lives.get(process) ?? 'gone';
   if (life === 'live') return state;
@@ -30,7 +30,10 @@ export const isWorking = (state: CopyState): boolean => state === 'leader' || st
 export const workingCopies = ({ copies }: Unit): number =>
   copies.filter(({ state }) => isWorking(state)).length;
 
-export function statusOfUnit({ needs, copies, wanted, consumers = 0 }: Unit, lives: Lives): UnitStatus {
+export function statusOfUnit(
+  { needs, copies, wanted, consumers = 0 }: Unit,
+  lives: ProcessStates,
+): UnitStatus {
   if (needs === 'nothing') return 'idle';
   if (needs === 'unknown') return 'unknown';
   let [leading, working, unknown, disabled] = [0, 0, 0, 0];

@@ -3,7 +3,7 @@ import { joinPath } from '@vivarium/jute';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { goneProcess, namesBelow } from '../../model/reading.ts';
-import { type Lives, livesOf } from '../../model/unit-status.ts';
+import { livesOf, type ProcessStates } from '../../model/unit-status.ts';
 import { SHOW_LOST } from './commands.ts';
 import { readDdl } from './ddl.ts';
 import { en } from './en.ts';
@@ -92,7 +92,7 @@ async function descend(
 }
 
 /** If replicas are inactive although their servers serve other tables, the table may have been dropped. */
-function awaitingDrops(tables: readonly Table[], lives: Lives): Unit[] {
+function awaitingDrops(tables: readonly Table[], lives: ProcessStates): Unit[] {
   const active = tables.flatMap(({ server }) => (server?.active ? server : []));
   const names = new Set(active.map(({ name }) => name));
   const addresses = new Set(active.map(({ address }) => address));
