@@ -1,4 +1,4 @@
-import { type Local, plain } from '@vivarium/base';
+import { type ByLanguage, plain } from '@vivarium/base';
 import type { ApplicationColumnType, ZnodeRisk } from '@vivarium/contract';
 import type { Model } from './model/model.ts';
 import type { ModelTree } from './model/model-tree.ts';
@@ -78,7 +78,7 @@ export interface Application<Znode extends string = string> {
   /** The id in the API, and the `kind` of its facts. */
   readonly kind: string;
   /** The product's name. */
-  readonly name: string | Local<string>;
+  readonly name: string | ByLanguage<string>;
   /** Children of the root that belong to it. They matter if it shares `/` with others. */
   readonly parts: readonly string[];
   /** Set if `parts` is complete, so that its other neighbours at `/` are known to be foreign. */
@@ -118,7 +118,7 @@ export interface Application<Znode extends string = string> {
   readonly znodes: Readonly<Record<Znode, ZnodeKind>>;
   /** Returns its command that removes a znode which is visibly out of use, for a clean-up; null for any other. */
   readonly removalOf?: (path: string, tree: TreeSample) => Promise<string | null>;
-  readonly words: Local<Words<Znode>>;
+  readonly words: ByLanguage<Words<Znode>>;
 }
 
 /** An application in a tree. */
@@ -131,5 +131,5 @@ export interface Located {
 export const idOf = ({ application, root }: Omit<Located, 'certainty'>): string =>
   `${application.kind}:${root}`;
 
-export const productOf = ({ name }: Pick<Application, 'name'>): Local<string> =>
+export const productOf = ({ name }: Pick<Application, 'name'>): ByLanguage<string> =>
   typeof name === 'string' ? plain(name) : name;

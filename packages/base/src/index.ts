@@ -14,9 +14,9 @@ export {
 } from './line-name.ts';
 export { type SampleRetention, Samples, type Timed } from './samples.ts';
 export {
+  type ByLanguage,
   bytes,
   count,
-  type Local,
   many,
   plain,
   reasonText,

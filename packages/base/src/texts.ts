@@ -2,7 +2,7 @@ import type { LocalText } from '@vivarium/contract';
 import { DAY_MS, englishReason, HOUR_MS, type Reason, textOf, zhReasons } from '@vivarium/timeline';
 
 export type TextLanguage = keyof LocalText;
-export type Local<T> = Readonly<Record<TextLanguage, T>>;
+export type ByLanguage<T> = Readonly<Record<TextLanguage, T>>;
 
 /** The texts of one finding. `text` names the cause in one line, without a full stop; `source` is a short phrase. */
 export interface Wording {
@@ -15,8 +15,8 @@ export interface Wording {
 
 /** Returns a function that renders a text of these catalogues in every language: `say((t) => t.title)`. */
 export function sayIn<Texts>(
-  catalogues: Local<Texts>,
-): <T>(pick: (t: Texts, language: TextLanguage) => T) => Local<T> {
+  catalogues: ByLanguage<Texts>,
+): <T>(pick: (t: Texts, language: TextLanguage) => T) => ByLanguage<T> {
   return (pick) => ({ en: pick(catalogues.en, 'en'), zh: pick(catalogues.zh, 'zh') });
 }
 

@@ -1,4 +1,4 @@
-import { type Local, plain, sayIn } from '@vivarium/base';
+import { type ByLanguage, plain, sayIn } from '@vivarium/base';
 import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
 import { isWithin, joinPath } from '@vivarium/jute';
 import { idOf, type Located, type MeaningWords, productOf, type ZnodeKind } from '../application.ts';
@@ -85,7 +85,7 @@ async function traced(path: string, owners: Owners): Promise<ZnodeMeaning | null
   return { id: null, root, command: null, ...effectsOf(name, words, 'harmful') };
 }
 
-function effectsOf(name: Local<string>, words: Local<MeaningWords>, risk: ZnodeKind['risk']) {
+function effectsOf(name: ByLanguage<string>, words: ByLanguage<MeaningWords>, risk: ZnodeKind['risk']) {
   // An application does not repair a wrong value just because it would create a missing znode again.
   const changeRisk = risk === 'safe' ? risk : 'harmful';
   return {

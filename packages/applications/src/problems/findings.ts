@@ -1,4 +1,4 @@
-import { bytes, type Local, span, type TextLanguage, type Wording } from '@vivarium/base';
+import { type ByLanguage, bytes, span, type TextLanguage, type Wording } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
@@ -19,7 +19,7 @@ export interface ApplicationFinding {
   /** Distinguishes the findings of one kind. */
   readonly key?: string;
   readonly level: FindingLevel;
-  readonly words: Local<Wording>;
+  readonly words: ByLanguage<Wording>;
   /** A command that only reads: the application's own, or else one of ZooKeeper's shell. */
   readonly copy: string;
   readonly value?: number;
