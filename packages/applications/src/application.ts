@@ -122,13 +122,13 @@ export interface Application<Znode extends string = string> {
 }
 
 /** An application in a tree. */
-export interface Located {
+export interface ApplicationInstance {
   readonly application: Application;
   readonly root: string;
   readonly certainty: Certainty;
 }
 
-export const idOf = ({ application, root }: Omit<Located, 'certainty'>): string =>
+export const idOf = ({ application, root }: Omit<ApplicationInstance, 'certainty'>): string =>
   `${application.kind}:${root}`;
 
 export const productOf = ({ name }: Pick<Application, 'name'>): ByLanguage<string> =>

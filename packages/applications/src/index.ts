@@ -1,4 +1,4 @@
-export { type Application, idOf, type Located, type Names, productOf } from './application.ts';
+export { type Application, type ApplicationInstance, idOf, type Names, productOf } from './application.ts';
 export { APPLICATIONS } from './kinds/all.ts';
 export { bookkeeper } from './kinds/bookkeeper/bookkeeper.ts';
 export { clickhouse } from './kinds/clickhouse/clickhouse.ts';

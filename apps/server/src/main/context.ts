@@ -1,4 +1,4 @@
-import type { Located } from '@vivarium/applications';
+import type { ApplicationInstance } from '@vivarium/applications';
 import type { CloseStack } from '@vivarium/base';
 import type { Masks } from '../auth/access/masks.ts';
 import type { EnsembleRules } from '../auth/access/rules.ts';
@@ -30,7 +30,7 @@ export interface EnsembleContext {
   /** Returns the current restrictions from the configuration file. */
   readonly rules: () => EnsembleRules;
   /** The applications that the configuration file declares. */
-  readonly declaredApplications: readonly Located[];
+  readonly declaredApplications: readonly ApplicationInstance[];
   readonly wallMs: () => number;
   /** Logs internal errors of the dashboard. */
   readonly log: (text: string) => void;

@@ -1,7 +1,13 @@
 import { type ByLanguage, plain, sayIn } from '@vivarium/base';
 import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
 import { isWithin, joinPath } from '@vivarium/jute';
-import { idOf, type Located, type MeaningWords, productOf, type ZnodeKind } from '../application.ts';
+import {
+  type ApplicationInstance,
+  idOf,
+  type MeaningWords,
+  productOf,
+  type ZnodeKind,
+} from '../application.ts';
 import { APPLICATIONS } from '../kinds/all.ts';
 import { group } from '../kinds/group/group.ts';
 import { en } from './en.ts';
@@ -13,18 +19,18 @@ const say = sayIn({ en, zh });
 
 const BELOW_MAX = 50;
 
-type Place = Omit<Located, 'certainty'>;
+type Place = Omit<ApplicationInstance, 'certainty'>;
 
 /** Returns what a znode is to the application that owns it, and which applications lie below it. */
 export async function meaningsOf(
   path: string,
-  located: readonly Located[],
+  located: readonly ApplicationInstance[],
   owners: Owners,
 ): Promise<ZnodeMeanings> {
   const deepestFirst = located.toSorted((a, b) => b.root.length - a.root.length);
   const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
   const [owner] = candidates;
-  const isBelow = (each: Located): boolean =>
+  const isBelow = (each: ApplicationInstance): boolean =>
     each !== owner && each.application !== group && isWithin(each.root, path);
   return {
     own: owner === undefined ? await traced(path, owners) : meaningOf(owner, path),

@@ -1,6 +1,6 @@
 import { count, sayIn, type TextLanguage } from '@vivarium/base';
 import { isWithin, nameOf } from '@vivarium/jute';
-import { type Located, type Noun, productOf, type Words } from '../application.ts';
+import { type ApplicationInstance, type Noun, productOf, type Words } from '../application.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
@@ -20,7 +20,10 @@ export function nounsOf({ process, unit, copy }: Words, t: typeof en): Nouns {
 }
 
 /** Returns the product's name, and its root unless that says nothing more: "Solr", "Patroni /service/pg". */
-export function labelOf({ application, root }: Omit<Located, 'certainty'>, language: TextLanguage): string {
+export function labelOf(
+  { application, root }: Omit<ApplicationInstance, 'certainty'>,
+  language: TextLanguage,
+): string {
   const name = productOf(application)[language];
   const isUsual = isWithin('/', root) || (nameOf(root) === name.toLowerCase() && root.lastIndexOf('/') === 0);
   return isUsual ? name : `${name} ${root}`;

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { idOf, type Located, MANY_NAMES, meaningsOf } from '@vivarium/applications';
+import { type ApplicationInstance, idOf, MANY_NAMES, meaningsOf } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
@@ -33,7 +33,7 @@ export interface ApplicationRegistryDeps {
     readonly dir: string | null;
   };
   /** The applications that `vivarium.yaml` declares. */
-  readonly declared: readonly Located[];
+  readonly declared: readonly ApplicationInstance[];
   readonly masks: Pick<Masks, 'hidesBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly wallMs: () => number;
@@ -81,7 +81,7 @@ export class ApplicationRegistry {
     return listOf(this.states, { atMs, isPartial, aliasOf: this.#deps.aliasOf });
   }
 
-  get declared(): readonly Located[] {
+  get declared(): readonly ApplicationInstance[] {
     return this.#deps.declared;
   }
 
@@ -138,7 +138,7 @@ export class ApplicationRegistry {
   }
 
   /** Returns the applications without reading their models. @throws errors of the ZooKeeper reads */
-  async located(): Promise<readonly Located[]> {
+  async located(): Promise<readonly ApplicationInstance[]> {
     return (await this.#search.find('user', this.declared)).applications;
   }
 
@@ -248,7 +248,7 @@ export class ApplicationRegistry {
     }
   }
 
-  #track(found: readonly Located[]): void {
+  #track(found: readonly ApplicationInstance[]): void {
     const tracked = new Map<string, TrackedApplication>();
     for (const located of found) {
       const known = this.#tracked.get(idOf(located));

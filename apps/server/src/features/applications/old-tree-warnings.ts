@@ -1,9 +1,12 @@
-import { type Located, productOf, say } from '@vivarium/applications';
+import { type ApplicationInstance, productOf, say } from '@vivarium/applications';
 import type { RestoreWarning } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 
 /** Returns a warning for each application of an earlier tree that a restore of the subtree at `path` would affect. */
-export function oldTreeWarnings(applications: readonly Located[], path: string): RestoreWarning[] {
+export function oldTreeWarnings(
+  applications: readonly ApplicationInstance[],
+  path: string,
+): RestoreWarning[] {
   return applications.flatMap(({ application, root }) => {
     const { kind, parts, words } = application;
     if (words.en.oldTree === undefined) return [];

@@ -1,4 +1,4 @@
-import type { Located } from '@vivarium/applications';
+import type { ApplicationInstance } from '@vivarium/applications';
 import type { OutlineView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { ApplicationRegistry } from '../../features/applications/application-registry.ts';
@@ -36,7 +36,7 @@ export function readersOf(
   source: SnapshotSource,
   hides: MaskPredicate,
   aliasOf: (session: bigint) => string,
-  declared: readonly Located[] = [],
+  declared: readonly ApplicationInstance[] = [],
 ): PastReaders {
   const { tree, znodes: reader, snapshot } = maskedSource(source, hides);
   const { reader: replica, counts, timeMs } = snapshot;

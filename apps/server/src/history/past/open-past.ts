@@ -1,4 +1,4 @@
-import type { Located } from '@vivarium/applications';
+import type { ApplicationInstance } from '@vivarium/applications';
 import {
   backupOfMoment,
   type ChildrenPage,
@@ -69,7 +69,7 @@ export type PastReader = Omit<Past, 'members' | 'restorePlan'>;
 export interface PastReaderDeps extends MomentsDeps {
   readonly masks: PastMasks;
   readonly aliases: SessionAliases;
-  readonly declaredApplications?: readonly Located[];
+  readonly declaredApplications?: readonly ApplicationInstance[];
 }
 
 export interface PastDeps extends PastReaderDeps {

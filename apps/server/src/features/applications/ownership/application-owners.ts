@@ -1,4 +1,10 @@
-import { APPLICATIONS, type Located, type Owner, type Owners, productOf } from '@vivarium/applications';
+import {
+  APPLICATIONS,
+  type ApplicationInstance,
+  type Owner,
+  type Owners,
+  productOf,
+} from '@vivarium/applications';
 import { isWithin, nameOf, parentOf } from '@vivarium/jute';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
@@ -11,11 +17,11 @@ import { claimsAt, type OwnershipClaims } from './claims.ts';
 export class ApplicationOwners implements Owners {
   readonly #tree: TreeReader;
   readonly #namesMax: number;
-  readonly #declared: readonly Located[];
+  readonly #declared: readonly ApplicationInstance[];
   readonly #claims = new Map<string, Promise<OwnershipClaims>>();
 
   /** `namesMax` is the longest list of children that may be requested. */
-  constructor(tree: TreeReader, namesMax: number, declared: readonly Located[]) {
+  constructor(tree: TreeReader, namesMax: number, declared: readonly ApplicationInstance[]) {
     this.#declared = declared;
     this.#tree = tree;
     this.#namesMax = namesMax;

@@ -1,4 +1,4 @@
-import { idOf, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
+import { type ApplicationInstance, idOf, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { isWithin } from '@vivarium/jute';
 import { type Age, ageOf, failureOf } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
@@ -39,7 +39,7 @@ export class ApplicationSearch {
   /** Returns the found applications and the `declared` ones. @throws errors of the ZooKeeper reads */
   async find(
     priority: Demand['priority'],
-    declared: readonly Located[],
+    declared: readonly ApplicationInstance[],
     isForced = false,
   ): Promise<DetectedApplications> {
     // The replica allows a wider search.
@@ -53,7 +53,7 @@ export class ApplicationSearch {
     this.#last = found;
     this.#age = ageOf(known);
     // A declaration says more than a pattern that was guessed below its root.
-    const isGuessed = ({ application, root }: Located): boolean =>
+    const isGuessed = ({ application, root }: ApplicationInstance): boolean =>
       application.isGeneral === true && declared.some((each) => isWithin(root, each.root));
     const applications = [...found.applications.filter((each) => !isGuessed(each)), ...declared];
     return { ...found, applications: applications.sort(byRoot) };
@@ -72,7 +72,7 @@ export class ApplicationSearch {
   }
 }
 
-async function isStillThere({ application, root }: Located, tree: TreeSample): Promise<boolean> {
+async function isStillThere({ application, root }: ApplicationInstance, tree: TreeSample): Promise<boolean> {
   const names = await tree.names(root, MANY_NAMES);
   if (typeof names === 'string') return names === 'unknown';
   if (application.remains !== undefined) return application.remains(root, names, tree);

@@ -1,4 +1,4 @@
-import { APPLICATIONS, type Located, MANY_NAMES, type TreeSample } from '@vivarium/applications';
+import { APPLICATIONS, type ApplicationInstance, MANY_NAMES, type TreeSample } from '@vivarium/applications';
 import { joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { collect } from '../../../tree/walk.ts';
@@ -16,7 +16,7 @@ const IN_FLIGHT = 8;
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 export interface DetectedApplications {
-  readonly applications: readonly Located[];
+  readonly applications: readonly ApplicationInstance[];
   /** Root paths of the subtrees that belong to a recognised application. */
   readonly owned: readonly string[];
   readonly isPartial: boolean;
@@ -43,15 +43,16 @@ export async function findApplications(tree: TreeSample): Promise<DetectedApplic
   return { applications, owned: found.flatMap((each) => each.owned), isPartial };
 }
 
-export const byRoot = (a: Located, b: Located): number => (a.root < b.root ? -1 : a.root > b.root ? 1 : 0);
+export const byRoot = (a: ApplicationInstance, b: ApplicationInstance): number =>
+  a.root < b.root ? -1 : a.root > b.root ? 1 : 0;
 
 /** Returns the applications whose root is this znode, which has these children. */
 export async function recogniseAt(
   root: string,
   names: ReadonlySet<string>,
   tree: TreeSample,
-): Promise<Located[]> {
-  const found: Located[] = [];
+): Promise<ApplicationInstance[]> {
+  const found: ApplicationInstance[] = [];
   for (const application of APPLICATIONS) {
     if (found.length > 0 && application.isGeneral) continue;
     const certainty = await application.recognise(root, names, tree);

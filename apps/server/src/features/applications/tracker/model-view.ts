@@ -1,4 +1,10 @@
-import { isSecret, type Located, type Model, type PartReader, type TreeSample } from '@vivarium/applications';
+import {
+  type ApplicationInstance,
+  isSecret,
+  type Model,
+  type PartReader,
+  type TreeSample,
+} from '@vivarium/applications';
 import { memoized } from '../../../base/memoized.ts';
 import type { PartSource } from '../../../tree/index/parts.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
@@ -17,7 +23,7 @@ interface ReadPart<T> extends Pick<Coverage, 'unlisted'> {
 }
 
 /** Creates the view of the index that computes an application's model. */
-export function modelView(index: TreeIndex, { application, root }: Located): View<ReadModel> {
+export function modelView(index: TreeIndex, { application, root }: ApplicationInstance): View<ReadModel> {
   return index.view(async (tree) => {
     const unlisted: string[] = [];
     const coverage = { parts: 0, unreadParts: 0, unlisted };

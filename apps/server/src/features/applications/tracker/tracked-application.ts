@@ -1,9 +1,9 @@
 import {
+  type ApplicationInstance,
   type FailedCheck,
   failedChecksOf,
   idOf,
   isSecret,
-  type Located,
   livesOf,
   type Model,
   statusOfUnit,
@@ -23,7 +23,7 @@ const NO_MOVES: Moves = { left: [], joined: [] };
 /** Follows one application: computes its model again when its znodes have changed, and notes what has happened. */
 export class TrackedApplication {
   readonly id: string;
-  located: Located;
+  located: ApplicationInstance;
   readonly #view: View<ReadModel>;
   readonly #retirement: Retirement;
   #memory: ProcessMemory;
@@ -36,7 +36,7 @@ export class TrackedApplication {
   /** The failed checks of the model itself. The others depend on the time, and are found again in each update. */
   #standing: readonly FailedCheck[] = [];
 
-  constructor(located: Located, index: TreeIndex, retirement: Retirement) {
+  constructor(located: ApplicationInstance, index: TreeIndex, retirement: Retirement) {
     this.id = idOf(located);
     this.located = located;
     this.#view = modelView(index, located);
