@@ -4,7 +4,7 @@ import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest 
 import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
 import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
-import type { LogEvent } from '../base/log-event.ts';
+import type { EventLogger } from '../base/log-event.ts';
 import type { Principal } from '../base/principal.ts';
 import { HANDLER_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../base/timeouts.ts';
 import type { SessionAliases } from '../storage/session-aliases.ts';
@@ -108,7 +108,7 @@ interface HookDeps extends RequestGuardDeps {
   readonly login: TeamLogin | null;
   readonly people: People | null;
   readonly log: (text: string) => void;
-  readonly logEvent: LogEvent;
+  readonly logEvent: EventLogger;
 }
 
 type HomeDeps = HookDeps &

@@ -7,7 +7,7 @@ import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { addressOf, type Served } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
-import type { LogEvent } from '../base/log-event.ts';
+import type { EventLogger } from '../base/log-event.ts';
 import { type May, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
@@ -42,7 +42,7 @@ export interface Shared extends Served {
   /** Logs errors of this program. */
   readonly log: (text: string) => void;
   /** Logs events for operators: sign-ins, refused requests and configuration changes. */
-  readonly logEvent: LogEvent;
+  readonly logEvent: EventLogger;
 }
 
 export interface SharedOptions {
@@ -50,7 +50,7 @@ export interface SharedOptions {
   readonly port: () => number;
   readonly log: (text: string) => void;
   readonly team?: TeamSettings;
-  readonly logEvent?: LogEvent;
+  readonly logEvent?: EventLogger;
   /** Prints lines for the person who runs the server. */
   readonly print?: (line: string) => void;
 }

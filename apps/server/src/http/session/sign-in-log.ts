@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify';
-import type { LogEvent } from '../../base/log-event.ts';
+import type { EventLogger } from '../../base/log-event.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { CallerDeps } from './caller.ts';
 
@@ -7,7 +7,7 @@ import type { CallerDeps } from './caller.ts';
 export interface SignInDeps extends CallerDeps {
   readonly audit: AuditLog;
   readonly log: (text: string) => void;
-  readonly logEvent: LogEvent;
+  readonly logEvent: EventLogger;
 }
 
 export interface SignInEvent {

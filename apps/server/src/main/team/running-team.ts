@@ -1,5 +1,5 @@
 import type { CloseStack } from '@vivarium/base';
-import type { LogEvent } from '../../base/log-event.ts';
+import type { EventLogger } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
 import { DashboardServer } from '../server.ts';
@@ -8,7 +8,7 @@ import { TeamEnsembles } from './team-ensembles.ts';
 import type { TeamFile } from './team-file.ts';
 
 interface Output {
-  readonly logEvent: LogEvent;
+  readonly logEvent: EventLogger;
   /** Prints lines for the person who runs the server. */
   readonly print: (line: string) => void;
 }
@@ -16,7 +16,7 @@ interface Output {
 /** A running dashboard server that a team shares, with the ensembles that its configuration file declares. */
 export class RunningTeam {
   readonly #settings: TeamFile;
-  readonly #logEvent: LogEvent;
+  readonly #logEvent: EventLogger;
   readonly #print: (line: string) => void;
   readonly #server: DashboardServer;
   readonly #ensembles: TeamEnsembles;

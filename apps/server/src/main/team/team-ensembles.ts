@@ -1,5 +1,5 @@
 import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
-import type { LogEvent } from '../../base/log-event.ts';
+import type { EventLogger } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
@@ -7,7 +7,7 @@ import type { DashboardServer } from '../server.ts';
 export interface TeamEnsemblesOptions {
   readonly server: DashboardServer;
   readonly dataDir: string;
-  readonly logEvent: LogEvent;
+  readonly logEvent: EventLogger;
   readonly log: (text: string) => void;
 }
 
