@@ -1,8 +1,8 @@
 import { makeZxid, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { type Logged, MemberLog } from '../../src/checkers/ensemble/member-log.ts';
+import { MemberLog, type MemberLogEntry } from '../../src/checkers/ensemble/member-log.ts';
 
-const logged = (counter: number): Logged => ({
+const logged = (counter: number): MemberLogEntry => ({
   zxid: makeZxid(1, counter),
   sum: counter,
   entry: new Uint8Array(0),

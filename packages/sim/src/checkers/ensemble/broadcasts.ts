@@ -1,11 +1,11 @@
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { InvariantChecker } from '../invariant-checker.ts';
-import type { Logged } from './member-log.ts';
+import type { MemberLogEntry } from './member-log.ts';
 
 interface Primary {
   readonly sid: number;
   /** The proposals of this primary (established leader), in order. */
-  readonly proposed: Logged[];
+  readonly proposed: MemberLogEntry[];
 }
 
 /** Records the proposals of primaries (established leaders) when they are made, not when others receive them. */
@@ -21,7 +21,7 @@ export class Broadcasts {
   }
 
   /** Records a proposal of an established leader. Returns true if it is the first in its epoch. */
-  proposed(sid: number, logged: Logged): boolean {
+  proposed(sid: number, logged: MemberLogEntry): boolean {
     const epoch = epochOf(logged.zxid);
     const primary = this.primaries.get(epoch);
     this.judge.looked('I10');
@@ -34,7 +34,7 @@ export class Broadcasts {
       }
       return true;
     }
-    const last = primary.proposed.at(-1) as Logged;
+    const last = primary.proposed.at(-1) as MemberLogEntry;
     if (primary.sid !== sid || logged.zxid !== last.zxid + 1) {
       this.judge.report(
         'I10',
@@ -47,14 +47,14 @@ export class Broadcasts {
   }
 
   /** Returns the proposal with this zxid, and its index (`place`) among the proposals of its epoch. */
-  find(zxid: Zxid): { readonly logged: Logged; readonly place: number } | null {
+  find(zxid: Zxid): { readonly logged: MemberLogEntry; readonly place: number } | null {
     const place = this.places.get(zxid);
     const logged = place === undefined ? undefined : this.primaries.get(epochOf(zxid))?.proposed[place];
     return place === undefined || logged === undefined ? null : { logged, place };
   }
 
   /** Returns the proposals of a zxid's epoch up to that zxid; none if no proposal has it. */
-  upTo(zxid: Zxid): readonly Logged[] {
+  upTo(zxid: Zxid): readonly MemberLogEntry[] {
     const count = (this.places.get(zxid) ?? -1) + 1;
     return this.primaries.get(epochOf(zxid))?.proposed.slice(0, count) ?? [];
   }

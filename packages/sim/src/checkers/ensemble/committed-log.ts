@@ -2,7 +2,7 @@ import { readEntry, type TxnEntry } from '@vivarium/engine';
 import { ByteReader, epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Broadcasts } from './broadcasts.ts';
-import { type Logged, MemberLog, placeAfter } from './member-log.ts';
+import { MemberLog, type MemberLogEntry, placeAfter } from './member-log.ts';
 
 /**
  * The history that the ensemble agreed on, as far as any member has delivered it. Compares each member's
@@ -20,7 +20,7 @@ import { type Logged, MemberLog, placeAfter } from './member-log.ts';
  */
 export class AgreedLog {
   readonly logs = new Map<number, MemberLog>();
-  private readonly history: Logged[] = [];
+  private readonly history: MemberLogEntry[] = [];
   /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */
   private readonly deliveredIn: number[] = [];
   private readonly places = new Map<Zxid, number>();
@@ -36,12 +36,12 @@ export class AgreedLog {
     return this.history.length;
   }
 
-  get last(): Logged | undefined {
+  get last(): MemberLogEntry | undefined {
     return this.history.at(-1);
   }
 
   /** Returns the committed entries that follow the first `length` entries. */
-  since(length: number): readonly Logged[] {
+  since(length: number): readonly MemberLogEntry[] {
     return this.history.slice(length);
   }
 
@@ -99,7 +99,7 @@ export class AgreedLog {
     this.judge.looked('I14');
     const log = this.log(sid);
     for (let at = log.entries.length - 1; at >= 0; at--) {
-      const each = log.entries[at] as Logged;
+      const each = log.entries[at] as MemberLogEntry;
       if (each.zxid <= zxid) break;
       if (!this.agrees(sid, each.zxid)) continue;
       this.judge.report('I14', `member ${sid} was sent ${hex64(zxid)}, it had ${hex64(each.zxid)}`);
@@ -134,7 +134,7 @@ export class AgreedLog {
   private checkComplete(sid: number, epoch: number, newest: number, how: string): void {
     const log = this.log(sid);
     for (let at = this.history.length - 1; at >= 0; at--) {
-      const each = this.history[at] as Logged;
+      const each = this.history[at] as MemberLogEntry;
       if (epochOf(each.zxid) >= epoch || (this.deliveredIn[at] as number) > newest) continue;
       this.judge.looked('I13');
       if (log.holds(each)) continue;
@@ -161,12 +161,12 @@ export class AgreedLog {
   truncated(
     sid: number,
     zxid: Zxid,
-    quorum: (logged: Logged) => number,
-    holders: (logged: Logged) => number,
+    quorum: (logged: MemberLogEntry) => number,
+    holders: (logged: MemberLogEntry) => number,
   ): void {
     this.judge.looked('I14');
     for (let at = this.history.length - 1; at >= 0; at--) {
-      const each = this.history[at] as Logged;
+      const each = this.history[at] as MemberLogEntry;
       if (each.zxid <= zxid) return;
       if (!this.agrees(sid, each.zxid) || holders(each) >= quorum(each)) continue;
       this.judge.report('I14', `member ${sid} was cut at ${hex64(zxid)}, ${hex64(each.zxid)} is committed`);
@@ -178,7 +178,7 @@ export class AgreedLog {
    * Checks that a quorum still has the newest committed transaction on disk. Call this whenever a member may have lost
    * the end of its log.
    */
-  checkHeld(quorum: (logged: Logged) => number, holders: (logged: Logged) => number): void {
+  checkHeld(quorum: (logged: MemberLogEntry) => number, holders: (logged: MemberLogEntry) => number): void {
     const { last } = this;
     if (last === undefined) return;
     this.judge.looked('I11');
@@ -221,7 +221,7 @@ export class AgreedLog {
     const { history, deliveredIn } = this;
     let place = placeAfter(history, log.compared);
     for (let at = log.after(log.compared); at < log.entries.length; at++) {
-      const each = log.entries[at] as Logged;
+      const each = log.entries[at] as MemberLogEntry;
       if (each.zxid > applied) break;
       this.checkProposed(sid, each);
       place = this.passOver(sid, place, each.zxid);
@@ -254,7 +254,7 @@ export class AgreedLog {
     return place;
   }
 
-  private checkProposed(sid: number, { zxid, sum }: Logged): void {
+  private checkProposed(sid: number, { zxid, sum }: MemberLogEntry): void {
     this.judge.looked('I4');
     const proposal = this.broadcasts.find(zxid);
     if (proposal?.logged.sum === sum) return;
@@ -262,7 +262,7 @@ export class AgreedLog {
     this.judge.report('I4', `member ${sid} delivered ${hex64(zxid)}, ${what}`);
   }
 
-  private checkEpoch(sid: number, { zxid }: Logged): void {
+  private checkEpoch(sid: number, { zxid }: MemberLogEntry): void {
     this.judge.looked('I8');
     const { last, broadcasts } = this;
     const epoch = epochOf(zxid);
@@ -282,7 +282,7 @@ export class AgreedLog {
     }
   }
 
-  private extend(sid: number, each: Logged): void {
+  private extend(sid: number, each: MemberLogEntry): void {
     const { last, broadcasts } = this;
     this.checkEpoch(sid, each);
     const place = broadcasts.find(each.zxid)?.place ?? 0;

@@ -1,6 +1,6 @@
 import { readEntry } from '@vivarium/engine';
 import { ByteReader, OpCode, type Zxid } from '@vivarium/jute';
-import type { Logged } from './member-log.ts';
+import type { MemberLogEntry } from './member-log.ts';
 
 interface Term {
   /** First zxid to which this set of voters applies. */
@@ -38,7 +38,7 @@ export class Electorate {
   }
 
   /** Call for each transaction that extends the committed history. */
-  committed({ zxid, entry }: Logged): void {
+  committed({ zxid, entry }: MemberLogEntry): void {
     if (!this.isChanging) return;
     const { body } = readEntry(new ByteReader(entry));
     if (body.type !== OpCode.reconfig) return;

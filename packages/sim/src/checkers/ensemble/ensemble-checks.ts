@@ -5,7 +5,7 @@ import { Broadcasts } from './broadcasts.ts';
 import { AgreedLog } from './committed-log.ts';
 import { Electorate, isMajority } from './electorate.ts';
 import { LinkWatch, type Surroundings } from './link-watch.ts';
-import { type Logged, readRecords } from './member-log.ts';
+import { type MemberLogEntry, readRecords } from './member-log.ts';
 import { checkTypes, type Part } from './type-ok.ts';
 
 /** The effects of one simulation step, in which a member handled one input. */
@@ -153,10 +153,10 @@ export class EnsembleChecks {
     this.log.checkHeld(this.quorumOf, (logged) => this.holders(logged, null));
   }
 
-  private readonly quorumOf = ({ zxid }: Logged): number => this.electorate.quorumAt(zxid);
+  private readonly quorumOf = ({ zxid }: MemberLogEntry): number => this.electorate.quorumAt(zxid);
 
   /** Counts the voters that have this log entry on disk. The voter whose server id is `without` is not counted. */
-  private holders(logged: Logged, without: number | null): number {
+  private holders(logged: MemberLogEntry, without: number | null): number {
     let count = 0;
     for (const sid of this.electorate.votersAt(logged.zxid)) {
       if (sid === without) continue;
@@ -190,7 +190,7 @@ export class EnsembleChecks {
   }
 
   /** Checks that a serving follower logs the same transaction as its leader, after the same predecessor. */
-  private checkFollows(sid: number, part: Part, logged: Logged): void {
+  private checkFollows(sid: number, part: Part, logged: MemberLogEntry): void {
     const leader = this.leaderOfPart(part);
     if (leader === null) return;
     this.judge.looked('I12');
@@ -220,7 +220,7 @@ export class EnsembleChecks {
     const from = Math.max(own.base, its.base) as Zxid;
     let place = its.after(from);
     for (let at = own.after(from); at < own.entries.length; at++, place++) {
-      const each = own.entries[at] as Logged;
+      const each = own.entries[at] as MemberLogEntry;
       const other = its.entries[place];
       if (other?.zxid === each.zxid && other.sum === each.sum) continue;
       this.judge.report(

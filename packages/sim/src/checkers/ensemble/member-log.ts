@@ -1,7 +1,7 @@
 import { ByteReader, type Zxid } from '@vivarium/jute';
 
 /** A transaction as a member logged it. */
-export interface Logged {
+export interface MemberLogEntry {
   readonly zxid: Zxid;
   /** Checksum of the log record, used to compare the records of different members. */
   readonly sum: number;
@@ -11,10 +11,10 @@ export interface Logged {
 /**
  * Parses bytes that were appended to a transaction log. Each record has a checksum, a length, an entry and an end mark.
  */
-export function readRecords(records: Uint8Array): Logged[] {
+export function readRecords(records: Uint8Array): MemberLogEntry[] {
   const bytes = records.slice();
   const reader = new ByteReader(bytes);
-  const found: Logged[] = [];
+  const found: MemberLogEntry[] = [];
   for (let at = 0; at < bytes.length; ) {
     const sum = reader.reset(bytes, at + 4).i32();
     const length = reader.i32();
@@ -28,7 +28,7 @@ export function readRecords(records: Uint8Array): Logged[] {
 
 /** The log of one member, ordered by zxid. Also tracks how far it has been compared with the committed history. */
 export class MemberLog {
-  readonly entries: Logged[] = [];
+  readonly entries: MemberLogEntry[] = [];
   /**
    * Zxids of the snapshots that this member received from leaders. At each of these zxids, the log may have a gap or
    * uncommitted entries.
@@ -38,7 +38,7 @@ export class MemberLog {
    * Log entries after the zxid of the last snapshot received from a leader. They stay on disk until the log is
    * truncated, so the member recovers them if it restarts before that.
    */
-  private excess: readonly Logged[] = [];
+  private excess: readonly MemberLogEntry[] = [];
   /** Highest zxid up to which this log is known to equal the ensemble's committed history. */
   compared = 0 as Zxid;
   /** Zxid of the last transaction that the member applied; null while the member is not serving clients. */
@@ -54,7 +54,7 @@ export class MemberLog {
   }
 
   /** Appends an entry. If its zxid is not the highest, first drops the entries from that zxid on, and returns false. */
-  append(logged: Logged): boolean {
+  append(logged: MemberLogEntry): boolean {
     const isNext = logged.zxid > (this.entries.at(-1)?.zxid ?? 0);
     if (!isNext) this.entries.length = this.after((logged.zxid - 1) as Zxid);
     this.entries.push(logged);
@@ -87,12 +87,12 @@ export class MemberLog {
     this.delivered = null;
   }
 
-  find(zxid: Zxid): Logged | undefined {
+  find(zxid: Zxid): MemberLogEntry | undefined {
     const found = this.entries[this.after((zxid - 1) as Zxid)];
     return found?.zxid === zxid ? found : undefined;
   }
 
-  holds(logged: Logged): boolean {
+  holds(logged: MemberLogEntry): boolean {
     return logged.zxid <= this.base || this.find(logged.zxid)?.sum === logged.sum;
   }
 
@@ -110,14 +110,14 @@ export class MemberLog {
 }
 
 /** Returns the index of the first item after `zxid` in a list ordered by zxid. */
-export function placeAfter(list: readonly Logged[], zxid: Zxid): number {
+export function placeAfter(list: readonly MemberLogEntry[], zxid: Zxid): number {
   let low = 0;
   let high = list.length;
   // Most lookups are at the end of the list.
-  if (high > 0 && (list[high - 1] as Logged).zxid <= zxid) return high;
+  if (high > 0 && (list[high - 1] as MemberLogEntry).zxid <= zxid) return high;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((list[middle] as Logged).zxid > zxid) high = middle;
+    if ((list[middle] as MemberLogEntry).zxid > zxid) high = middle;
     else low = middle + 1;
   }
   return low;

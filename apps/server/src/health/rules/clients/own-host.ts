@@ -1,13 +1,13 @@
 import type { MemberView } from '@vivarium/contract';
 import { isDropped, isSilent } from '@vivarium/timeline';
 import type { StatusFact } from '../../facts/status.ts';
-import { hasLogs, isRecent, type LogFacts, type Logged, logged } from '../logs/logged.ts';
+import { hasLogs, isRecent, type LogFacts, type LogFindingInput, logged } from '../logs/logged.ts';
 
 export const WINDOW_MS = 60_000;
 /** This many refused connections within `WINDOW_MS` are a finding. */
 export const REFUSED_MIN = 3;
 
-export type Refusal = Logged<'too-many-connections'>;
+export type Refusal = LogFindingInput<'too-many-connections'>;
 
 /** Returns the refusals that the members keep logging. These name the host even if only `srvr` is allowed. */
 export function loggedRefusals(facts: LogFacts, nowMs: number): Refusal[] {

@@ -10,7 +10,7 @@ import {
   distinct,
   isRecent,
   type LogFacts,
-  type Logged,
+  type LogFindingInput,
   lifetimeOf,
   logged,
   outcome,
@@ -36,13 +36,13 @@ const KINDS: readonly Warning[] = [
 /** These need action if they keep coming, even if the commands that measure them are blocked. */
 const HARMFUL: readonly Warning[] = ['slow-fsync', 'pause', 'too-many-connections', 'tls-failed'];
 
-const lengthOf = ({ event }: Logged<Warning>): number => ('ms' in event ? event.ms : 0);
+const lengthOf = ({ event }: LogFindingInput<Warning>): number => ('ms' in event ? event.ms : 0);
 
 /** Whether a single entry proves an incident. */
-const isProof = (entry: Logged<Warning>): boolean =>
+const isProof = (entry: LogFindingInput<Warning>): boolean =>
   entry.event.kind === 'digest-mismatch' || lengthOf(entry) >= STALL_MS;
 
-const isTls = ({ event }: Logged<Warning>): boolean =>
+const isTls = ({ event }: LogFindingInput<Warning>): boolean =>
   event.kind === 'wrong-protocol' && event.sent === 'tls';
 
 export const logWarnings = defineRule({
@@ -81,7 +81,11 @@ export const logWarnings = defineRule({
   },
 });
 
-function tlsOnPlainPort(facts: LogFacts, all: readonly Logged<Warning>[], rate?: Rate): FindingDraft[] {
+function tlsOnPlainPort(
+  facts: LogFacts,
+  all: readonly LogFindingInput<Warning>[],
+  rate?: Rate,
+): FindingDraft[] {
   const { about, name } = aboutWriters(facts, all);
   const hosts = distinct(all.flatMap(({ event }) => ('client' in event ? (event.client ?? []) : [])));
   return all.slice(-1).map(({ where, event }) => ({

@@ -24,7 +24,8 @@ export interface LogFacts {
 }
 
 /** A problem in a log, with what a finding needs. */
-export interface Logged<K extends Kind> extends Pick<LoggedProblem, 'count' | 'recentAtMs' | 'isOver'> {
+export interface LogFindingInput<K extends Kind>
+  extends Pick<LoggedProblem, 'count' | 'recentAtMs' | 'isOver'> {
   readonly event: Extract<LogProblem, { kind: K }>;
   readonly member: MemberView | null;
   readonly isPasted: boolean;
@@ -42,7 +43,10 @@ export function aboutLog(
 }
 
 /** Returns the logged problems of some kinds. */
-export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kinds: K[]): Logged<K>[] {
+export function logged<K extends Kind>(
+  { status, serverLogs }: LogFacts,
+  ...kinds: K[]
+): LogFindingInput<K>[] {
   const isOutage = status.members.length > 0 && !status.members.some(isServing);
   return (serverLogs ?? []).flatMap(({ path, member, problems, isPasted = false, lagMs = 0 }) =>
     problems
@@ -50,7 +54,7 @@ export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kind
       .map(({ event, excerpt, ...rest }) => ({
         ...rest,
         recentAtMs: rest.recentAtMs.map((atMs) => atMs + lagMs),
-        event: event as Logged<K>['event'],
+        event: event as LogFindingInput<K>['event'],
         member,
         isPasted,
         about: aboutLog(status, path, member),
@@ -64,7 +68,7 @@ export function logged<K extends Kind>({ status, serverLogs }: LogFacts, ...kind
   );
 }
 
-type Recurring = Repeat & Pick<Logged<Kind>, 'member' | 'where'> & { readonly rate: Rate };
+type Recurring = Repeat & Pick<LogFindingInput<Kind>, 'member' | 'where'> & { readonly rate: Rate };
 
 /** A refused client tries the members in turn, so these warnings are counted over all logs. */
 const OF_REFUSALS: readonly (string | null)[] = [
@@ -105,20 +109,20 @@ export function lifetimeOf(repeats: readonly Recurring[], kind: Kind, leastMs: n
 /** Whether a problem can explain why a member does not serve: its log shows no recovery since. */
 export function isUnresolved(
   { status }: LogFacts,
-  { member, isOver, isPasted }: Pick<Logged<Kind>, 'member' | 'isOver' | 'isPasted'>,
+  { member, isOver, isPasted }: Pick<LogFindingInput<Kind>, 'member' | 'isOver' | 'isPasted'>,
 ): boolean {
   const writers = member === null ? status.members : [member];
   return isPasted || (!isOver && writers.some((each) => !isAwaited(each) && !isServing(each)));
 }
 
 /** Returns the unresolved problems of some kinds. */
-export function unresolved<K extends Kind>(facts: LogFacts, ...kinds: K[]): Logged<K>[] {
+export function unresolved<K extends Kind>(facts: LogFacts, ...kinds: K[]): LogFindingInput<K>[] {
   return logged(facts, ...kinds).filter((each) => isUnresolved(facts, each));
 }
 
 /** Whether at least `times` of a problem's entries are younger than `spanMs`. */
 export function isRecent(
-  { recentAtMs, isPasted }: Pick<Logged<Kind>, 'recentAtMs' | 'isPasted'>,
+  { recentAtMs, isPasted }: Pick<LogFindingInput<Kind>, 'recentAtMs' | 'isPasted'>,
   nowMs: number,
   spanMs: number,
   times = 1,
@@ -129,7 +133,7 @@ export function isRecent(
 /** Returns the subject of one finding for all members that log the same incident, and their names. */
 export function aboutWriters(
   { status }: LogFacts,
-  all: readonly Pick<Logged<Kind>, 'member' | 'where'>[],
+  all: readonly Pick<LogFindingInput<Kind>, 'member' | 'where'>[],
 ): { about: FindingTarget; name: string } {
   const members = status.members.filter(({ id }) => all.some(({ member }) => member?.id === id));
   const [only, ...others] = members;

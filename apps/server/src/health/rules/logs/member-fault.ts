@@ -2,7 +2,15 @@ import { HEAP_FLAGS, type Look, SERVER_LINES } from '../../engine/look.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
-import { isRecent, isUnresolved, type Logged, lifetimeOf, logged, outcome, recurring } from './logged.ts';
+import {
+  isRecent,
+  isUnresolved,
+  type LogFindingInput,
+  lifetimeOf,
+  logged,
+  outcome,
+  recurring,
+} from './logged.ts';
 import { say } from './say.ts';
 
 /** A member can keep answering after a snapshot has failed or a thread has died. */
@@ -37,7 +45,7 @@ export const memberFault = defineRule({
   },
 });
 
-type Fault = Logged<'disk-full' | 'out-of-memory' | 'cannot-listen'>['event'];
+type Fault = LogFindingInput<'disk-full' | 'out-of-memory' | 'cannot-listen'>['event'];
 
 function lookFor(fault: Fault): Look {
   if (fault.kind === 'disk-full') return 'df -h';

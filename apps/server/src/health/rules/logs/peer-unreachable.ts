@@ -4,7 +4,15 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
-import { aboutWriters, distinct, type LogFacts, type Logged, logged, outcome, unresolved } from './logged.ts';
+import {
+  aboutWriters,
+  distinct,
+  type LogFacts,
+  type LogFindingInput,
+  logged,
+  outcome,
+  unresolved,
+} from './logged.ts';
 import { say } from './say.ts';
 
 /** An electing member calls the others at least once a minute, and each call makes them dial it. */
@@ -19,7 +27,7 @@ export function failedDialsTo(
   facts: LogFacts,
   target: MemberView,
   nowMs: number,
-): Logged<'peer-unreachable'>[] {
+): LogFindingInput<'peer-unreachable'>[] {
   const id = target.server ?? newestLogOf(facts.serverLogs, target.id)?.identity?.serverId;
   if (!id || !isElecting(target)) return [];
   return logged(facts, 'peer-unreachable').filter(({ member, event, recentAtMs }) => {
@@ -33,7 +41,10 @@ export function failedDialsTo(
   });
 }
 
-function unreachedBy(all: readonly Logged<'peer-unreachable'>[], target: MemberView): FindingDraft[] {
+function unreachedBy(
+  all: readonly LogFindingInput<'peer-unreachable'>[],
+  target: MemberView,
+): FindingDraft[] {
   const name = distinct(all.map(({ where }) => where.name)).join(', ');
   return all.slice(-1).map(({ where, event: { address, cause } }) => ({
     ...aboutMember(target),

@@ -2,7 +2,7 @@ import { count, many, span, type Wording } from '@vivarium/base';
 
 export type JoinFailure = 'connect' | 'handshake' | 'too-slow' | 'copy';
 
-export interface Logged {
+export interface LogEvidence {
   readonly name: string;
   readonly path: string;
   readonly line: string;
@@ -44,7 +44,7 @@ export const en = {
     title: 'Members join the leader and stay',
     noLog: (name: string): string =>
       `Needs the log of ${name}. Search it for "Exception when following the leader".`,
-    logged: (failure: JoinFailure, v: Logged): Wording => ({
+    logged: (failure: JoinFailure, v: LogEvidence): Wording => ({
       text: `${v.name} keeps trying to join: ${FAILURES[failure][0]}`,
       evidence: [
         `At least ${many(v.times, 'attempt')} in a row failed.`,
