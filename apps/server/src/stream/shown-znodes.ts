@@ -1,7 +1,7 @@
 import type { Change, PageMessage } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 
-type Look = Pick<Extract<PageMessage, { type: 'look' }>, 'open' | 'focus' | 'inView'>;
+type ZnodeSubscription = Pick<Extract<PageMessage, { type: 'look' }>, 'open' | 'focus' | 'inView'>;
 type TreeNews = Extract<Change, { kind: 'znode' | 'listing' }>;
 
 /** The znodes that one page shows. Decides which changes of the tree it receives. */
@@ -14,7 +14,7 @@ export class ShownZnodes {
   /** The znodes that are shown with all their children. */
   readonly #open: ReadonlySet<string>;
 
-  constructor({ open, focus, inView }: Look = { open: [], focus: null }) {
+  constructor({ open, focus, inView }: ZnodeSubscription = { open: [], focus: null }) {
     this.focus = focus;
     this.values = new Set(inView?.values);
     this.named = new Set([...(inView?.stats ?? []), ...this.values, ...(inView && focus ? [focus] : [])]);

@@ -1,6 +1,6 @@
 import { type KubeTarget, tunnelOf } from '@vivarium/config';
 import { expect, it } from 'vitest';
-import { inPodLog, LAST_ERRORS, SERVER_LINES } from '../../src/health/engine/look.ts';
+import { inPodLog, LAST_ERRORS, SERVER_LINES } from '../../src/health/engine/diagnostic-command.ts';
 
 const target = tunnelOf({ kube: 'shop/zk', kubeContext: 'my prod' }) as KubeTarget;
 

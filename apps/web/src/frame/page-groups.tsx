@@ -15,7 +15,7 @@ const GROUPS: readonly { readonly group: MenuGroup; readonly name: MessageKey | 
 ];
 
 /** CSS module with the classes `group`, `title`, `entry`, `name` and `count`. */
-type Look = Readonly<Record<string, string | undefined>>;
+type MenuClasses = Readonly<Record<string, string | undefined>>;
 
 /** Links to entries of the menu, arranged in groups. */
 export function PageGroups({
@@ -23,7 +23,7 @@ export function PageGroups({
   look,
 }: {
   readonly entries: readonly MenuEntry[];
-  readonly look: Look;
+  readonly look: MenuClasses;
 }) {
   const t = useTranslate();
   return GROUPS.filter(({ group }) => entries.some((entry) => entry.group === group)).map(
@@ -52,7 +52,7 @@ export function useCurrentEntry(): MenuEntry | undefined {
 
 interface EntryLinkProps {
   readonly entry: MenuEntry;
-  readonly look: Look;
+  readonly look: MenuClasses;
   /** In the bottom bar of phones: a larger icon, and no number unless it counts problems. */
   readonly isInBar?: boolean;
 }

@@ -5,7 +5,7 @@ import { LifeCycle, type ProblemState } from '../../base/life-cycle.ts';
 import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, MissingData, Reading } from './collector.ts';
-import { inPodLog } from './look.ts';
+import { inPodLog } from './diagnostic-command.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
 import { sayCommon } from './say.ts';

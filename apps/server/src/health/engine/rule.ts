@@ -9,7 +9,7 @@ import type {
 } from '@vivarium/contract';
 import type { ProblemState, Timing } from '../../base/life-cycle.ts';
 import type { Collector, MissingData } from './collector.ts';
-import type { Look } from './look.ts';
+import type { DiagnosticCommand } from './diagnostic-command.ts';
 
 /** A problem as a rule reports it. It has no session id, and of znode data only names. */
 export interface FindingDraft {
@@ -103,7 +103,7 @@ interface Declaration {
   /** When it reports, for the manual. */
   readonly when: string;
   /** Shows more about a finding. Like `procedure`, it is left out for members without a zoo.cfg. */
-  readonly command?: Look;
+  readonly command?: DiagnosticCommand;
   /** The procedure of the manual to which its findings link. */
   readonly procedure?: Procedure;
   /** Default of a limit that `vivarium.yaml` can change. */

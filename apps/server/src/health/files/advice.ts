@@ -22,7 +22,7 @@ import {
 import type { AdviceStep, FilesAdvice, Procedure } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { neededOf } from '@vivarium/timeline';
-import { OPEN_FILES } from '../engine/look.ts';
+import { OPEN_FILES } from '../engine/diagnostic-command.ts';
 import { sayCommon } from '../engine/say.ts';
 
 type Text<Part extends keyof FileTexts> = (t: FileTexts[Part]) => string;

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import { claimPort } from '@vivarium/client';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { inServerLog } from '../../../src/health/engine/look.ts';
+import { inServerLog } from '../../../src/health/engine/diagnostic-command.ts';
 import {
   missingNameCause,
   notePagePort,

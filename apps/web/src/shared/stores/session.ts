@@ -4,8 +4,8 @@ import { fetchTicket, probeForTicket, streamAddress } from '../api/sign-in.ts';
 import { ApiFault } from '../wire/fault.ts';
 import { changes } from './changes.ts';
 import { foldMessage, live } from './live.ts';
-import { type Look, lookOf } from './look.ts';
 import { FIGURES_MS, isMotionPaused, onMotion } from './motion.ts';
+import { lookOf, type Subscription } from './subscription.ts';
 import { shownByView } from './znode-view.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
@@ -21,7 +21,7 @@ const BEHIND_MS = 2 * HEARTBEAT_MS;
 const DEAD_MS = 3 * HEARTBEAT_MS;
 
 /** What the page shows besides znodes. */
-type Topics = Pick<Look, 'recipes' | 'outline'>;
+type Topics = Pick<Subscription, 'recipes' | 'outline'>;
 
 /**
  * The page's WebSocket. It authenticates with a ticket and reconnects with backoff. On a reconnect it sends its

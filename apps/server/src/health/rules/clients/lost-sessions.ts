@@ -1,5 +1,5 @@
 import { grouped } from '@vivarium/base';
-import { inServerLog, lookAt } from '../../engine/look.ts';
+import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
 import type { FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';

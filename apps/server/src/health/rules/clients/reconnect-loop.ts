@@ -1,5 +1,5 @@
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum-observer.ts';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { connects, pastConnects, steadily } from '../../facts/connects.ts';

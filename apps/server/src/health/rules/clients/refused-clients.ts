@@ -1,4 +1,4 @@
-import { inServerLog, lookAt } from '../../engine/look.ts';
+import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { type ConnectStep, connects, steadily } from '../../facts/connects.ts';

@@ -1,7 +1,7 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import { isElection } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
-import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
+import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';

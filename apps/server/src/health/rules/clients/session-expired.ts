@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
-import { inServerLog, LAST_ERRORS, lookAt } from '../../engine/look.ts';
+import { inServerLog, LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';

@@ -1,4 +1,4 @@
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, type MemberName, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';

@@ -1,6 +1,6 @@
 import type { Procedure } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease } from '../../facts/releases.ts';

@@ -1,4 +1,4 @@
-import { OPEN_FILES } from '../../engine/look.ts';
+import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';

@@ -1,6 +1,6 @@
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { Rate } from '../../../source/server-logs/recurrence.ts';
-import { LAST_ERRORS, lookAt } from '../../engine/look.ts';
+import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';

@@ -1,4 +1,4 @@
-import { HEAP_FLAGS, type Look, SERVER_LINES } from '../../engine/look.ts';
+import { type DiagnosticCommand, HEAP_FLAGS, SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
@@ -47,7 +47,7 @@ export const memberFault = defineRule({
 
 type Fault = LogFindingInput<'disk-full' | 'out-of-memory' | 'cannot-listen'>['event'];
 
-function lookFor(fault: Fault): Look {
+function lookFor(fault: Fault): DiagnosticCommand {
   if (fault.kind === 'disk-full') return 'df -h';
   if (fault.kind === 'out-of-memory') return HEAP_FLAGS;
   const isTaken = fault.cause === 'in-use';

@@ -1,4 +1,4 @@
-import { inServerLog } from '../../engine/look.ts';
+import { inServerLog } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';

@@ -1,5 +1,5 @@
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';

@@ -1,5 +1,5 @@
 import { count, plain } from '@vivarium/base';
-import { SERVER_LINES } from '../../engine/look.ts';
+import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';

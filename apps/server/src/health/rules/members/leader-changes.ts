@@ -1,6 +1,6 @@
 import type { FailoverCause } from '@vivarium/contract';
 import { isElection, isSilent, seenCause, stateName } from '@vivarium/timeline';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status, unanswered } from '../../facts/status.ts';

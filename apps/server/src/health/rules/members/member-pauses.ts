@@ -1,7 +1,7 @@
 import { count, plain } from '@vivarium/base';
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft, type Outcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';

@@ -2,7 +2,7 @@ import { reasonText } from '@vivarium/base';
 import type { ReasonView } from '@vivarium/contract';
 import { setUpFaults, type ToldList } from '@vivarium/observe';
 import { hasServerLines } from '../../../source/ensemble/members/server-lines.ts';
-import { SERVER_LINES } from '../../engine/look.ts';
+import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';

@@ -9,7 +9,7 @@ import {
   marginOf,
   stateName,
 } from '@vivarium/timeline';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';

@@ -7,7 +7,7 @@ import {
   isStoppedOnRequest,
   lacksOtherAddresses,
 } from '@vivarium/timeline';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';

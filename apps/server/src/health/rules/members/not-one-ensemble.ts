@@ -1,5 +1,5 @@
 import { isSilent } from '@vivarium/timeline';
-import { SERVER_LINES } from '../../engine/look.ts';
+import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { status, unanswered } from '../../facts/status.ts';

@@ -1,6 +1,6 @@
 import { plain } from '@vivarium/base';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';

@@ -1,5 +1,5 @@
 import { isAnswering } from '@vivarium/timeline';
-import { SERVER_LINES } from '../../engine/look.ts';
+import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';

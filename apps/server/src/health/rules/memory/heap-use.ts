@@ -2,7 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { DAY_MS } from '@vivarium/timeline';
 import type { ConnectionLine } from '../../../source/four-letter/parse-cons.ts';
-import { HEAP_FLAGS } from '../../engine/look.ts';
+import { HEAP_FLAGS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { cons, envi } from '../../facts/commands.ts';

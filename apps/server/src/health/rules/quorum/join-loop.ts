@@ -2,7 +2,7 @@ import type { MemberView } from '@vivarium/contract';
 import { isSilent } from '@vivarium/timeline';
 import type { LeaderLoss } from '../../../source/server-logs/joins.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';

@@ -1,5 +1,5 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';

@@ -1,7 +1,7 @@
 import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';

@@ -1,6 +1,6 @@
 import type { MemberView } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
-import { OPEN_FILES } from '../../engine/look.ts';
+import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';

@@ -1,4 +1,4 @@
-import { lookAt } from '../../engine/look.ts';
+import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';

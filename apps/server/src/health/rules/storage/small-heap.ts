@@ -1,5 +1,5 @@
 import { count, plain } from '@vivarium/base';
-import { HEAP_FLAGS } from '../../engine/look.ts';
+import { HEAP_FLAGS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';

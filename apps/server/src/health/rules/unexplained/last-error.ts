@@ -3,7 +3,7 @@ import type { MemberView } from '@vivarium/contract';
 import { isOneOfUnknown, isSilent } from '@vivarium/timeline';
 import type { Complaint } from '../../../source/server-logs/trouble.ts';
 import type { MissingData } from '../../engine/collector.ts';
-import { LAST_ERRORS } from '../../engine/look.ts';
+import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';

@@ -2,13 +2,13 @@ import { MESSAGE_BYTES_MAX, OPEN_PATHS_MAX, type PageMessage, SHOWN_PATHS_MAX } 
 import { parentOf } from '../path.ts';
 import type { Shown } from './znode-view.ts';
 
-export type Look = Extract<PageMessage, { type: 'look' }>;
+export type Subscription = Extract<PageMessage, { type: 'look' }>;
 
 /** Joins what all views show into the fields of a `look` message. `seq` is that of `inView`. */
 export function lookOf(
   views: readonly Shown[],
   seq: number | undefined,
-): Pick<Look, 'open' | 'focus' | 'inView'> {
+): Pick<Subscription, 'open' | 'focus' | 'inView'> {
   const all = (kind: Exclude<keyof Shown, 'focus'>): string[] => [
     ...new Set(views.flatMap((view) => view[kind] ?? [])),
   ];

@@ -27,7 +27,7 @@ type Program =
 type ReadingShellCommand = 'get' | 'getAcl' | 'getAllChildrenNumber' | 'listquota' | 'ls' | 'stat';
 
 /** A text to copy that changes nothing: a command that only reads, or a page to read. */
-export type Look =
+export type DiagnosticCommand =
   | `${Program | ReadingShellCommand} ${string}`
   | 'echo cons | nc HOST PORT'
   | `https://${string}`;
@@ -42,8 +42,8 @@ const CONTAINER_LOG = {
  * Returns a search in a member's folder of logs. zkServer.sh writes to `.out`, and most packages to `.log`. Beside a
  * dashboard in a container the members probably run in containers too, so a search in their output comes first.
  */
-export function inServerLog(pattern: string): Look {
-  const inFiles: Look = `grep -shE '${pattern}' zookeeper*.out zookeeper*.log | tail -n 20`;
+export function inServerLog(pattern: string): DiagnosticCommand {
+  const inFiles: DiagnosticCommand = `grep -shE '${pattern}' zookeeper*.out zookeeper*.log | tail -n 20`;
   const runtime = containerRuntime();
   if (runtime === null) return inFiles;
   const search = `| grep -E '${pattern}' | tail -n 20\n`;
@@ -64,12 +64,12 @@ export function inPodLog(command: string, { context, namespace }: KubeTarget, me
   return [logs, `${logs} --previous`].map((each) => `${each} | grep -E '${pattern}' | tail -n 20`).join('\n');
 }
 
-export const LAST_ERRORS: Look = inServerLog('WARN|ERROR');
-export const OPEN_FILES: Look = 'vivarium open DATA_DIR,DATA_LOG_DIR';
-export const SERVER_LINES: Look = "grep '^server' zoo.cfg*";
-export const HEAP_FLAGS: Look = "pgrep -af QuorumPeerMain | grep -o -e '-Xmx[^ ]*'";
+export const LAST_ERRORS: DiagnosticCommand = inServerLog('WARN|ERROR');
+export const OPEN_FILES: DiagnosticCommand = 'vivarium open DATA_DIR,DATA_LOG_DIR';
+export const SERVER_LINES: DiagnosticCommand = "grep '^server' zoo.cfg*";
+export const HEAP_FLAGS: DiagnosticCommand = "pgrep -af QuorumPeerMain | grep -o -e '-Xmx[^ ]*'";
 
 /** Returns the `copy` of a finding. */
-export function lookAt(copy: Look): { readonly copy: string } {
+export function lookAt(copy: DiagnosticCommand): { readonly copy: string } {
   return { copy };
 }
