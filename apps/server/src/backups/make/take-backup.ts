@@ -64,7 +64,7 @@ export interface BackupRun {
   readonly onSkipped: (source: BackupSource, reason: LocalText) => void;
 }
 
-type Made = Omit<Manifest, 'id' | 'ensemble' | 'source' | 'trigger' | 'applications'>;
+type CaptureSummary = Omit<Manifest, 'id' | 'ensemble' | 'source' | 'trigger' | 'applications'>;
 
 /**
  * Makes one backup from the first source that works. It is stored even if it is incomplete or does not load, and its
@@ -134,7 +134,7 @@ async function writeAndVerify(
   capture: Capture,
   signal: AbortSignal,
   report: (step: Progress['step'], bytes?: number) => void,
-): Promise<Made> {
+): Promise<CaptureSummary> {
   const folder = join(draft.dir, 'version-2');
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { mode: 0o700 });
