@@ -8,7 +8,7 @@ import { type Area, SCALE_PX, stepScale, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import { GrowthNote } from './growth-note.tsx';
 import { Legend } from './legend.tsx';
-import type { Mark } from './marks.ts';
+import type { TimeAxisMark } from './marks.ts';
 import css from './metrics.module.css';
 import { Plot, strokeOf } from './plot.tsx';
 import { scaleOf } from './scale.ts';
@@ -26,7 +26,7 @@ export interface ChartPaneProps {
   readonly chart: MetricChartData;
   readonly page: SeriesPage;
   readonly window: TimeWindow;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly TimeAxisMark[];
   readonly hand: TimeHand;
   /** Index of the time step whose values are shown in the legend. */
   readonly step: number;

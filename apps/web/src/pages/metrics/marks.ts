@@ -7,7 +7,7 @@ import type { Values } from './charts.ts';
 const POLL_SKEW_MS = 1_000;
 
 /** An election or a restart on the time axis. */
-export type Mark =
+export type TimeAxisMark =
   | { readonly kind: 'election'; readonly atMs: number; readonly failover: number | null }
   | { readonly kind: 'restart'; readonly atMs: number; readonly member: string };
 
@@ -15,7 +15,7 @@ export type Mark =
  * Returns the elections and restarts to mark on the time axis. Elections come from the failover recordings and from
  * leader changes in the metrics. Restarts are inferred from drops in uptime that no election explains.
  */
-export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly Mark[] {
+export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[]): readonly TimeAxisMark[] {
   const { fromMs, stepMs, count, members } = page;
   const toMs = fromMs + stepMs * count;
   const recorded = failovers
@@ -24,10 +24,10 @@ export function marksOf(page: SeriesPage, failovers: readonly FailoverSummary[])
     .filter(({ startedAtMs }) => startedAtMs >= fromMs && startedAtMs < toMs)
     // Skip recordings in which the leader only stopped answering for a while and no election took place.
     .filter(({ fromLeader, toLeader, toEpoch }) => toEpoch !== null || fromLeader !== toLeader)
-    .map(({ startedAtMs: atMs, id }): Mark => ({ kind: 'election', atMs, failover: id }));
-  const isNear = (marks: readonly Mark[], atMs: number) =>
+    .map(({ startedAtMs: atMs, id }): TimeAxisMark => ({ kind: 'election', atMs, failover: id }));
+  const isNear = (marks: readonly TimeAxisMark[], atMs: number) =>
     marks.some((mark) => Math.abs(mark.atMs - atMs) <= 2 * stepMs);
-  const found: Mark[] = [...recorded];
+  const found: TimeAxisMark[] = [...recorded];
   let leader: number | null = null;
   for (let step = 0; step < count; step += 1) {
     const now = leaderAt(page, step);

@@ -3,7 +3,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { type Area, pathsOf, runsOf, yScale } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
-import type { Mark } from './marks.ts';
+import type { TimeAxisMark } from './marks.ts';
 import css from './metrics.module.css';
 import type { Scale } from './scale.ts';
 import { tickText } from './value-text.ts';
@@ -12,7 +12,7 @@ export interface PlotProps {
   readonly chart: MetricChartData;
   readonly scale: Scale;
   readonly area: Area;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly TimeAxisMark[];
   /** Converts a time to its x coordinate, px. */
   readonly xOfMs: (ms: number) => number;
   /** Time steps of the chart in which members did not answer; see `silentSteps`. */

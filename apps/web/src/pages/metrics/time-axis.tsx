@@ -6,7 +6,7 @@ import { useSize } from '../../shared/ui/use-size.ts';
 import { here } from '../../shared/wire/address.ts';
 import { SCALE_PX } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
-import type { Mark } from './marks.ts';
+import type { TimeAxisMark } from './marks.ts';
 import css from './metrics.module.css';
 import { momentText, timeTicks } from './time-ticks.ts';
 import type { TimeWindow } from './time-window.ts';
@@ -28,7 +28,7 @@ interface Label {
 
 export interface TimeAxisProps {
   readonly window: TimeWindow;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly TimeAxisMark[];
 }
 
 /**

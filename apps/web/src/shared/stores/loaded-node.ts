@@ -2,7 +2,7 @@ import type { ChildRow, Fault, StatView } from '@vivarium/contract';
 import { nameOf } from '../path.ts';
 import type { ZnodeEntry } from './znodes.ts';
 
-export type Mark = 'created' | 'changed' | 'deleted';
+export type ChangeMark = 'created' | 'changed' | 'deleted';
 
 /** A znode that the tree view has loaded. */
 export interface LoadedNode {
@@ -12,7 +12,7 @@ export interface LoadedNode {
   isUnread: boolean;
   /** When viewing a past tree: how the znode has changed since. */
   since: ChildRow['since'];
-  mark: Mark | null;
+  mark: ChangeMark | null;
   markedAtMs: number;
   /** Sorted names of the children fetched so far; null until the node is expanded. */
   names: string[] | null;
@@ -42,7 +42,7 @@ export interface NodeRow {
   readonly depth: number;
   readonly stat: StatView | null;
   readonly since?: ChildRow['since'] | undefined;
-  readonly mark: Mark | null;
+  readonly mark: ChangeMark | null;
   readonly open: boolean;
   readonly loading: boolean;
   readonly setSize: number;

@@ -3,8 +3,8 @@ import { compareNames, joinPath, nameOf, parentOf } from '../path.ts';
 import { isNewerStat } from '../zxid.ts';
 import {
   blank,
+  type ChangeMark,
   type LoadedNode,
-  type Mark,
   type NoteRow,
   type Row,
   rowOf,
@@ -353,7 +353,7 @@ export class TreeModel {
     return at >= 0 ? at : this.#order === 'oldest' ? names.length : 0;
   }
 
-  #mark(node: LoadedNode, kind: Mark, nowMs: number): void {
+  #mark(node: LoadedNode, kind: ChangeMark, nowMs: number): void {
     node.mark = kind;
     node.markedAtMs = nowMs;
     this.#marked.add(node);
