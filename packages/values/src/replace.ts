@@ -3,7 +3,7 @@ import { type Charset, gbk, latin1, utf8, utf16be, utf16le } from './charsets.ts
 import { type Bytes, joined } from './layer.ts';
 import { readProtobuf } from './protobuf/fields.ts';
 import type { Step } from './steps.ts';
-import { findMatches, type Match, type TextReplacement } from './text/find-matches.ts';
+import { findMatches, type TextMatch, type TextReplacement } from './text/find-matches.ts';
 
 export interface ReplacedText {
   readonly bytes: Bytes;
@@ -70,7 +70,7 @@ export function replaceText(stored: Bytes, wanted: TextReplacement): ReplacedTex
 }
 
 /** Whether a match may begin or end inside a character. In Big5 and Shift JIS, a second byte can look like ASCII. */
-function maySplitPair(stored: Bytes, { from, to }: Match): boolean {
+function maySplitPair(stored: Bytes, { from, to }: TextMatch): boolean {
   return [from, to].some((at) => (stored[at - 1] ?? 0) > 0x80 && (stored[at] ?? 0) >= 0x40);
 }
 

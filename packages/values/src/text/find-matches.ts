@@ -9,7 +9,7 @@ export interface TextReplacement {
   readonly wholeWords?: boolean;
 }
 
-export interface Match {
+export interface TextMatch {
   readonly from: number;
   readonly to: number;
   /** The new text, in the layout of the old one. */
@@ -38,7 +38,7 @@ const WITHIN_CHARACTER = /(?<=.)[\p{M}\p{Emoji_Modifier}]|\u200d|(?<=\u200d)./uy
 export function findMatches(
   text: string,
   wanted: TextReplacement,
-): { matches: Match[]; insideWords: number } {
+): { matches: TextMatch[]; insideWords: number } {
   const { query, replacement, matchCase, wholeWords } = wanted;
   const keyEnds = LAID_OUT.test(query) ? keyEndsOf(text) : null;
   const parts = keyEnds === null ? [query] : query.split(LAID_OUT);
@@ -49,7 +49,7 @@ export function findMatches(
     return place.test(text);
   };
   const withinWord = /\w\.\w/.test(query) ? WITHIN_DOTTED : WITHIN_WORD;
-  const matches: Match[] = [];
+  const matches: TextMatch[] = [];
   let insideWords = 0;
   for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {
     const [from, to, colon = ': '] = [found.index, pattern.lastIndex, found[1]];
