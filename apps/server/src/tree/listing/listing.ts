@@ -43,14 +43,14 @@ export interface ListingParts {
   readonly hides: MaskPredicate;
 }
 
-type Matched = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };
+type FilterResult = Omit<ListingRows, 'rows' | 'matches'> & { readonly found: readonly ListingEntry[] };
 
 /** All children of a znode at one time. Filters, sorts and selects them. */
 export class ChildListing {
   readonly path: string;
   readonly #parts: ListingParts;
   readonly #times = new ChangeTimes();
-  readonly #results = new Map<string, Promise<Matched>>();
+  readonly #results = new Map<string, Promise<FilterResult>>();
 
   constructor(parts: ListingParts) {
     this.path = parts.path;
@@ -86,7 +86,7 @@ export class ChildListing {
 
   /** @param against the listing that `query.against` names */
   async rows(query: Omit<ListingRowsQuery, 'listing'>, against?: ChildListing): Promise<ListingRows> {
-    const resultOf = (of: ChildListing): Promise<Matched> =>
+    const resultOf = (of: ChildListing): Promise<FilterResult> =>
       of.#result(query, query.sort ?? 'name', query.descending === 'true');
     const { found, ...counts } = await resultOf(this);
     const from = Number(query.from ?? 0);
@@ -117,7 +117,7 @@ export class ChildListing {
     this.#results.clear();
   }
 
-  #result(filter: ChildFilter, sort: ChildColumn, isDescending: boolean): Promise<Matched> {
+  #result(filter: ChildFilter, sort: ChildColumn, isDescending: boolean): Promise<FilterResult> {
     const key = JSON.stringify([filter.text, filter.childless, filter.days, filter.kind, sort, isDescending]);
     const result =
       this.#results.get(key) ??
@@ -131,7 +131,7 @@ export class ChildListing {
     return result;
   }
 
-  async #match({ text = '', childless, days, kind }: ChildFilter): Promise<Matched> {
+  async #match({ text = '', childless, days, kind }: ChildFilter): Promise<FilterResult> {
     const counts = { ephemeral: 0, unreadable: 0, bytes: 0, undated: 0, unsearched: 0 };
     const fits = containsOrFits(text);
     const { matches } = nameMatcher(text);
