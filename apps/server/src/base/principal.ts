@@ -38,9 +38,14 @@ export function isToken({ person }: Principal): boolean {
  * Decides whether somebody has a right on an ensemble. For a write, the right must also cover `path` and its subtree.
  * `ensemble` is null for a right on the server itself. Every route and every write calls this function.
  */
-export type May = (principal: Principal, right: Right, ensemble: string | null, path?: string) => boolean;
+export type Authorizer = (
+  principal: Principal,
+  right: Right,
+  ensemble: string | null,
+  path?: string,
+) => boolean;
 
-/** A `May` permission check that is bound to one ensemble, or to the server itself. */
+/** A `Authorizer` permission check that is bound to one ensemble, or to the server itself. */
 export type MayHere = (principal: Principal, right: Right, path?: string) => boolean;
 
 /**
@@ -64,5 +69,5 @@ export function isWrite(right: Right | 'open' | undefined): boolean {
 }
 
 /** Permission check that uses only the rights stored in the session. These rights apply to every ensemble and path. */
-export const mayBySession: May = ({ rights }, right) =>
+export const mayBySession: Authorizer = ({ rights }, right) =>
   rights.includes(right) || rights.includes(INCLUDED_IN[right] ?? right);

@@ -8,7 +8,7 @@ import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
 import { addressOf, type Served } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
 import type { EventLogger } from '../base/log-event.ts';
-import { type May, mayBySession } from '../base/principal.ts';
+import { type Authorizer, mayBySession } from '../base/principal.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 import { AuditLog } from '../storage/audit/audit-log.ts';
 import { FileNotices } from '../storage/files/file-notices.ts';
@@ -22,7 +22,7 @@ const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 export interface Shared extends Served {
   readonly wallMs: () => number;
   readonly secrets: Secrets;
-  readonly may: May;
+  readonly may: Authorizer;
   /** The sign-in methods; null for a single-user dashboard. */
   readonly login: TeamLogin | null;
   /** People who have signed in; null for a single-user dashboard. */

@@ -2,7 +2,7 @@ import type { DeclaredAccess, DeclaredTeam } from '@vivarium/config';
 import type { Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { seenFrom } from '../../base/chroot.ts';
-import type { May, Person } from '../../base/principal.ts';
+import type { Authorizer, Person } from '../../base/principal.ts';
 import { mayBySession } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { People } from './people.ts';
@@ -77,7 +77,7 @@ export function reaches(
  * resources that belong to no ensemble. A user who signed in with a URL printed in the terminal has the rights of that
  * URL.
  */
-export function mayByLines(team: TeamSettings, people?: People): May {
+export function mayByLines(team: TeamSettings, people?: People): Authorizer {
   return (principal, right, ensemble, path) => {
     const { person } = principal;
     if (person === undefined) return mayBySession(principal, right, ensemble);
