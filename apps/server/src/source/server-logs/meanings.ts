@@ -80,10 +80,10 @@ const MEANINGS = [
 ] as const;
 
 /** No single entry shows `no-client-port`; see `TroubleWatch`. */
-export type Meaning = (typeof MEANINGS)[number][0] | 'no-client-port';
+export type LogLineKind = (typeof MEANINGS)[number][0] | 'no-client-port';
 
 /** Meanings that blame the member's machine. An error of these kinds does not show that a file is damaged. */
-const OF_MACHINE: readonly Meaning[] = [
+const OF_MACHINE: readonly LogLineKind[] = [
   'read-only',
   'permission',
   'open-files',
@@ -92,17 +92,17 @@ const OF_MACHINE: readonly Meaning[] = [
 ];
 
 /** Meanings of warnings about clients, which keep no member from serving. */
-const OF_CLIENTS: readonly Meaning[] = ['unknown-request', 'login-failed', 'fips'];
+const OF_CLIENTS: readonly LogLineKind[] = ['unknown-request', 'login-failed', 'fips'];
 
 /** Returns what an error usually means; null if that is not known. `text` is its first line and its exceptions. */
-export function meaningOf(text: string): Meaning | null {
+export function meaningOf(text: string): LogLineKind | null {
   return MEANINGS.find(([, pattern]) => pattern.test(text))?.[0] ?? null;
 }
 
-export function isOfClients(meaning: Meaning | null): boolean {
+export function isOfClients(meaning: LogLineKind | null): boolean {
   return meaning !== null && OF_CLIENTS.includes(meaning);
 }
 
-export function isOfMachine(meaning: Meaning | null): boolean {
+export function isOfMachine(meaning: LogLineKind | null): boolean {
   return meaning !== null && OF_MACHINE.includes(meaning);
 }

@@ -3,7 +3,7 @@ import { putNewest } from '../../base/put-newest.ts';
 import type { LogEntry } from './log-entry.ts';
 import type { LogEvent } from './log-event.ts';
 import { type LogTime, levelIn } from './log-line.ts';
-import { isOfClients, isOfMachine, type Meaning, meaningOf } from './meanings.ts';
+import { isOfClients, isOfMachine, type LogLineKind, meaningOf } from './meanings.ts';
 import { quoteEntry } from './quote-entry.ts';
 import { ends } from './recoveries.ts';
 import { type Occasion, withEntry } from './recurrence.ts';
@@ -11,7 +11,7 @@ import { type Occasion, withEntry } from './recurrence.ts';
 /** An entry that may show why a member does not serve, and that `classifyEntry` does not know. */
 export interface Complaint {
   readonly quote: string;
-  readonly meaning: Meaning | null;
+  readonly meaning: LogLineKind | null;
   /** Number of entries that differ from it only in their numbers. */
   readonly count: number;
   readonly atMs: number | null;
@@ -188,7 +188,7 @@ export class TroubleWatch {
     };
   }
 
-  #hasKnownCause(events: readonly LogEvent[], meaning: Meaning | null): boolean {
+  #hasKnownCause(events: readonly LogEvent[], meaning: LogLineKind | null): boolean {
     return meaning === 'listener-gone'
       ? this.#cannotListen
       : events.some(({ kind }) => CAUSES.includes(kind));

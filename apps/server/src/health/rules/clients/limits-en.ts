@@ -2,9 +2,9 @@ import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import { listing } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
-export type Meaning = Pick<Wording, 'text' | 'consequence' | 'fix'>;
+export type LimitText = Pick<Wording, 'text' | 'consequence' | 'fix'>;
 
-const MEANINGS: Record<RefusalCounterName, Meaning> = {
+const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {
     text: 'Clients that expect another ensemble are refused',
     consequence: 'Those clients cannot work.',
@@ -77,7 +77,7 @@ const MEANINGS: Record<RefusalCounterName, Meaning> = {
   },
 };
 
-const UNKNOWN: Meaning = {
+const UNKNOWN: LimitText = {
   text: 'Refusals or errors are counted',
   consequence: 'Vivarium does not know this counter. Some requests or clients may fail.',
   fix: "Read the warnings of that time in the member's log.",

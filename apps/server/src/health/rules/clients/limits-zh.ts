@@ -1,9 +1,9 @@
 import { bytes, count, span } from '@vivarium/base';
-import type { limitsEn, Meaning } from './limits-en.ts';
+import type { LimitText, limitsEn } from './limits-en.ts';
 import { listing } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
-const MEANINGS: Record<RefusalCounterName, Meaning> = {
+const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {
     text: '想连接其他集群的客户端被拒绝',
     consequence: '这些客户端无法工作。',
@@ -76,7 +76,7 @@ const MEANINGS: Record<RefusalCounterName, Meaning> = {
   },
 };
 
-const UNKNOWN: Meaning = {
+const UNKNOWN: LimitText = {
   text: '拒绝或错误的计数在增加',
   consequence: 'Vivarium 不认识这个计数器。可能有请求或客户端失败。',
   fix: '请在成员日志中查看当时的警告。',

@@ -1,12 +1,12 @@
 import { many, type Wording } from '@vivarium/base';
-import type { Meaning } from '../../../source/server-logs/meanings.ts';
+import type { LogLineKind } from '../../../source/server-logs/meanings.ts';
 import type { Rate } from '../../../source/server-logs/recurrence.ts';
 import { quoted, type Where } from '../logs/en.ts';
 
 /** The cause, and what to look at. */
-export type Meanings = Readonly<Record<Meaning, readonly [string, string]>>;
+export type Meanings = Readonly<Record<LogLineKind, readonly [string, string]>>;
 type Quoted = Where & {
-  readonly meaning: Meaning | null;
+  readonly meaning: LogLineKind | null;
   readonly isSeveral: boolean;
 };
 
@@ -178,7 +178,7 @@ const SILENT =
   'New clients probably cannot connect. It may still serve those that are connected, and count for the quorum.';
 const UNKNOWN = 'Vivarium does not know this message. Read the entries around it in the log.';
 
-const causeOf = (meaning: Meaning, isSeveral: boolean): string =>
+const causeOf = (meaning: LogLineKind, isSeveral: boolean): string =>
   `${isSeveral ? '; on each,' : ':'} ${MEANINGS[meaning][0]}`;
 
 export const en = {
@@ -190,7 +190,7 @@ export const en = {
   oldError: (name: string, line: string): string =>
     `${name} may have restarted since its log ended with this error: ${line}`,
   repeatedTitle: 'No warning keeps coming',
-  repeated: (v: Where, meaning: Meaning | null, rate: Rate): Wording => ({
+  repeated: (v: Where, meaning: LogLineKind | null, rate: Rate): Wording => ({
     text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
     ...quoted(v, rate),
     consequence: 'The member serves, but some clients or some of its own work may be failing.',
