@@ -59,7 +59,7 @@ interface Link {
  * The sockets between members: the election port, the quorum port while this member leads, and dialled
  * connections.
  */
-export class MemberLinks {
+export class MemberSockets {
   private readonly options: MemberLinksOptions;
   private readonly faults: LinkFaults;
   private readonly links = new Map<LinkId, Link>();

@@ -11,7 +11,7 @@ import {
   readableReason,
 } from '@vivarium/engine';
 import { DEFAULT_BIND_ATTEMPTS, type EnsembleConfig } from '../config/ensemble-settings.ts';
-import { MemberLinks, type PortAddress } from '../quorum/member-links.ts';
+import { MemberSockets, type PortAddress } from '../quorum/member-links.ts';
 import { saslLogins } from '../sasl/sasl-logins.ts';
 import { now } from './clock.ts';
 import { MemberServer, type ServerParts } from './member-server.ts';
@@ -24,7 +24,7 @@ const BIND_PAUSE_MS = 1_000;
 export class EnsembleServer extends MemberServer {
   private readonly ensembleMember: EnsembleMember;
   private readonly ensemble: EnsembleConfig;
-  private readonly links: MemberLinks;
+  private readonly links: MemberSockets;
   private isClosed = false;
   private shown = '';
   private shownFaults: QuorumView['faults'] = [];
@@ -48,7 +48,7 @@ export class EnsembleServer extends MemberServer {
     this.ensembleMember = member;
     this.ensemble = ensemble;
     const members = () => [...(configuration?.known ?? ensemble).membership.members.values()];
-    this.links = new MemberLinks({
+    this.links = new MemberSockets({
       election: this.addressOf('electionPort'),
       quorum: this.addressOf('quorumPort'),
       hosts: () => members().map(({ host }) => host),

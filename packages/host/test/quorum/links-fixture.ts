@@ -1,6 +1,6 @@
 import { because, type MemberInput, Outbox } from '@vivarium/engine';
 import { freePort } from '../../../../e2e/harness/free-port.ts';
-import { MemberLinks } from '../../src/quorum/member-links.ts';
+import { MemberSockets } from '../../src/quorum/member-links.ts';
 import type { SocketSteps } from '../../src/quorum/member-socket.ts';
 import { lineLogger } from '../../src/server/logger.ts';
 
@@ -11,13 +11,13 @@ export class LinksFixture {
   readonly inputs: LinkInput[] = [];
   readonly log: string[] = [];
   readonly port: number;
-  readonly links: MemberLinks;
+  readonly links: MemberSockets;
   private readonly outbox = new Outbox();
 
   private constructor(port: number, sockets: SocketSteps | null) {
     this.port = port;
     const address = { host: '127.0.0.1', port };
-    this.links = new MemberLinks({
+    this.links = new MemberSockets({
       election: address,
       quorum: address,
       sockets,

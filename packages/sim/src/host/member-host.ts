@@ -26,7 +26,7 @@ import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
 import type { Reached } from '../run/reached.ts';
 import type { TraceHash } from '../run/trace-hash.ts';
-import { MemberLinks } from './member-links.ts';
+import { SimMemberLinks } from './member-links.ts';
 
 /**
  * Tick interval in µs, twice as long as in production. This shortens a run, because most of its steps are ticks. The
@@ -115,7 +115,7 @@ export class MemberHost {
    */
   isRobbed = false;
   private disk: SimDisk | null = null;
-  private links: MemberLinks | null = null;
+  private links: SimMemberLinks | null = null;
   private readonly connections = new Map<ConnectionId, Connection>();
   private nextConnection = 1;
   private isStopped = false;
@@ -175,7 +175,7 @@ export class MemberHost {
         ? null
         : { peer: withStoredConfiguration(peer, configuration), epochs };
     this.member = factory({ config, recovered, seed, ensemble });
-    if (peer !== null) this.links = new MemberLinks(this.node, network, (input) => this.step(input));
+    if (peer !== null) this.links = new SimMemberLinks(this.node, network, (input) => this.step(input));
     network.listen(this.node, 'client', (wire, from) => this.accept(wire, from));
     this.tick(this.life);
     return true;

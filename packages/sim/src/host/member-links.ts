@@ -11,7 +11,7 @@ interface Link {
 }
 
 /** The connections of one running member to the others. */
-export class MemberLinks {
+export class SimMemberLinks {
   private readonly node: string;
   private readonly network: Network;
   private readonly step: (input: Unstamped) => void;
