@@ -31,7 +31,7 @@ export interface PortAddress {
   readonly port: number;
 }
 
-export interface MemberLinksOptions {
+export interface MemberSocketsOptions {
   readonly election: PortAddress;
   readonly quorum: PortAddress;
   /** Returns the hosts of all members. */
@@ -60,7 +60,7 @@ interface Link {
  * connections.
  */
 export class MemberSockets {
-  private readonly options: MemberLinksOptions;
+  private readonly options: MemberSocketsOptions;
   private readonly faults: LinkFaults;
   private readonly links = new Map<LinkId, Link>();
   private readonly addresses = new KnownAddresses();
@@ -71,7 +71,7 @@ export class MemberSockets {
   private nextId = 1;
   private closed = false;
 
-  constructor(options: MemberLinksOptions) {
+  constructor(options: MemberSocketsOptions) {
     this.options = options;
     this.faults = new LinkFaults(options.logger, (remote, reason) => {
       if (!this.closed) options.checked?.(remote, reason);
