@@ -1,6 +1,6 @@
 import { makeZxid, type Zxid } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { MemberLog, type MemberLogEntry } from '../../src/checkers/ensemble/member-log.ts';
+import { type MemberLogEntry, SimMemberLog } from '../../src/checkers/ensemble/member-log.ts';
 
 const logged = (counter: number): MemberLogEntry => ({
   zxid: makeZxid(1, counter),
@@ -13,14 +13,14 @@ const END = makeZxid(1, 3);
 const IN_BETWEEN = makeZxid(1, 2);
 
 /** Creates a log with three transactions, then replaces it with a snapshot that is older than all of them. */
-function sentBack(): MemberLog {
-  const log = new MemberLog();
+function sentBack(): SimMemberLog {
+  const log = new SimMemberLog();
   for (const counter of [1, 2, 3]) log.append(logged(counter));
   log.replaced(BEGIN);
   return log;
 }
 
-const heldIn = (log: MemberLog): Zxid[] =>
+const heldIn = (log: SimMemberLog): Zxid[] =>
   [1, 2, 3].map(logged).flatMap((each) => (log.holds(each) ? [each.zxid] : []));
 
 describe('the log of a member that received an older tree', () => {

@@ -2,7 +2,7 @@ import { readEntry, type TxnEntry } from '@vivarium/engine';
 import { ByteReader, epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Broadcasts } from './broadcasts.ts';
-import { MemberLog, type MemberLogEntry, placeAfter } from './member-log.ts';
+import { type MemberLogEntry, placeAfter, SimMemberLog } from './member-log.ts';
 
 /**
  * The history that the ensemble agreed on, as far as any member has delivered it. Compares each member's
@@ -19,7 +19,7 @@ import { MemberLog, type MemberLogEntry, placeAfter } from './member-log.ts';
  *    truncation or data loss, a quorum must still have the last entry of the history (I11).
  */
 export class AgreedLog {
-  readonly logs = new Map<number, MemberLog>();
+  readonly logs = new Map<number, SimMemberLog>();
   private readonly history: MemberLogEntry[] = [];
   /** For each entry of the committed `history`, the lowest epoch in which a member delivered (applied) it. */
   private readonly deliveredIn: number[] = [];
@@ -60,10 +60,10 @@ export class AgreedLog {
     return place !== undefined && own?.sum === this.history[place]?.sum;
   }
 
-  log(sid: number): MemberLog {
+  log(sid: number): SimMemberLog {
     let log = this.logs.get(sid);
     if (log === undefined) {
-      log = new MemberLog();
+      log = new SimMemberLog();
       this.logs.set(sid, log);
     }
     return log;
@@ -217,7 +217,7 @@ export class AgreedLog {
   }
 
   /** Compares a member's log with the committed history, starting where the last comparison ended. */
-  private compare(sid: number, epoch: number, log: MemberLog, applied: Zxid): void {
+  private compare(sid: number, epoch: number, log: SimMemberLog, applied: Zxid): void {
     const { history, deliveredIn } = this;
     let place = placeAfter(history, log.compared);
     for (let at = log.after(log.compared); at < log.entries.length; at++) {

@@ -27,7 +27,7 @@ export function readRecords(records: Uint8Array): MemberLogEntry[] {
 }
 
 /** The log of one member, ordered by zxid. Also tracks how far it has been compared with the committed history. */
-export class MemberLog {
+export class SimMemberLog {
   readonly entries: MemberLogEntry[] = [];
   /**
    * Zxids of the snapshots that this member received from leaders. At each of these zxids, the log may have a gap or
