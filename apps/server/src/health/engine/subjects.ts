@@ -1,9 +1,9 @@
 import { type FindingLink, type FindingSubject, hostOf, type MemberView } from '@vivarium/contract';
 
-export type MemberName = Pick<MemberView, 'id' | 'name' | 'address'>;
+export type MemberIdentity = Pick<MemberView, 'id' | 'name' | 'address'>;
 
 /** Returns the subject of a finding about a member, and the link to its page. One that is not polled may lack an address. */
-export function aboutMember({ id, name, address }: MemberName): {
+export function aboutMember({ id, name, address }: MemberIdentity): {
   subject: FindingSubject;
   link: FindingLink;
 } {
@@ -23,7 +23,7 @@ export function aboutZnode(path: string): { subject: FindingSubject; link: Findi
   return { subject: { kind: 'znode', name: path }, link: { page: 'tree', search: { path } } };
 }
 
-export function aboutEnsemble(members: readonly MemberName[]): {
+export function aboutEnsemble(members: readonly MemberIdentity[]): {
   subject: FindingSubject;
   link: FindingLink;
 } {
@@ -31,6 +31,6 @@ export function aboutEnsemble(members: readonly MemberName[]): {
   return { subject: { kind: 'ensemble', name }, link: { page: 'ensemble', search: {} } };
 }
 
-export function namesOf(members: readonly Pick<MemberName, 'name'>[]): string {
+export function namesOf(members: readonly Pick<MemberIdentity, 'name'>[]): string {
   return members.map(({ name }) => name).join(', ');
 }

@@ -10,7 +10,7 @@ import type {
 import type { LiveSource } from '../../source/source.ts';
 import type { Collector, MissingData, Pace } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
-import { type MemberName, namesOf } from '../engine/subjects.ts';
+import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
 import { isServing, unanswered } from './status.ts';
 
@@ -85,7 +85,7 @@ export function command<T>(options: CommandCollectorOptions<T>): Collector<reado
 /** Returns the gap for members whose whitelist blocks a command, with the line that allows it. */
 export function blocked(
   word: Word,
-  members: readonly MemberName[],
+  members: readonly MemberIdentity[],
   words: FourLetterClient,
   pace: Pace,
 ): MissingData[] {
@@ -107,13 +107,17 @@ export function blocked(
 }
 
 /** Returns the gap for members whose AdminServer has not answered in time. */
-export function slowAdmin(members: readonly MemberName[]): MissingData[] {
+export function slowAdmin(members: readonly MemberIdentity[]): MissingData[] {
   if (members.length === 0) return [];
   const reason = sayCommon((t) => t.slowAdmin(namesOf(members)));
   return [{ code: 'slowAdmin', reason, members: members.map(({ name }) => name) }];
 }
 
-function explained(word: Word, { name }: MemberName, reason: Parameters<typeof reasonText>[0]): MissingData {
+function explained(
+  word: Word,
+  { name }: MemberIdentity,
+  reason: Parameters<typeof reasonText>[0],
+): MissingData {
   const { en, zh } = reasonText(reason);
   return {
     code: 'commandFailed',

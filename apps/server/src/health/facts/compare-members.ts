@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { walk } from '@vivarium/client';
 import { joinPath } from '@vivarium/jute';
 import { dataOrStat, orNull, type TreeReader } from '../../tree/tree-reader.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { outliers } from './majority.ts';
 
 /** Limits of one comparison, for each member. */
@@ -17,7 +17,7 @@ const SKIPPED = new Set(['/zookeeper', '/keeper']);
 
 /** A session at one member. */
 export interface MemberTree {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly tree: TreeReader;
   sync(): Promise<void>;
 }
@@ -26,11 +26,11 @@ export interface MemberDifference {
   readonly path: string;
   readonly what: 'existence' | 'data' | 'stat';
   /** The members that disagree with the majority; empty if there is no majority. */
-  readonly odd: readonly MemberName[];
+  readonly odd: readonly MemberIdentity[];
 }
 
 export interface MemberComparison {
-  readonly members: readonly MemberName[];
+  readonly members: readonly MemberIdentity[];
   readonly differences: readonly MemberDifference[];
   readonly znodes: number;
   /** Whether the data of every znode was compared. */
@@ -39,7 +39,7 @@ export interface MemberComparison {
 
 /** A znode at one member. Data is kept only as a digest. */
 interface ZnodeDigest extends Readonly<Record<MemberDifference['what'], string>> {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly numChildren: number;
   readonly bytes: number;
 }

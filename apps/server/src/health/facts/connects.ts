@@ -1,6 +1,6 @@
 import { Samples, type Timed } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
 
 /** No rate is computed for a shorter time, ms. */
@@ -10,7 +10,7 @@ const EDGE = 0.4;
 
 /** The changes at one member between two of its answers to `mntr`. */
 export interface ConnectStep {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly fromMs: number;
   readonly atMs: number;
   /** Requests for a new or an existing session. */
@@ -65,7 +65,7 @@ export const connects = stepsWithin('mntr-connects', 60_000, 0);
 /** Like `connects`, in coarser steps and for long enough to hold several events that come once a minute. */
 export const pastConnects = stepsWithin('mntr-past-connects', 200_000, 5_000);
 
-function stepOf(member: MemberName, old: Timed<Metrics>, { atMs, value }: Timed<Metrics>): ConnectStep {
+function stepOf(member: MemberIdentity, old: Timed<Metrics>, { atMs, value }: Timed<Metrics>): ConnectStep {
   const rose = (read: (of: Metrics) => number | null): number => (read(value) ?? 0) - (read(old.value) ?? 0);
   const closes = (of: Metrics): number | null => summary(of, 'close_session_prep_time', 'count');
   const seesAll =

@@ -1,5 +1,5 @@
 import { keeperReleaseOf, type MemberView } from '@vivarium/contract';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { outliers } from './majority.ts';
 import { type MemberAnswer, rise } from './member-history.ts';
 import { type Metrics, metric } from './mntr.ts';
@@ -9,7 +9,7 @@ const MISMATCHES_MIN = 3;
 const WINDOW_MS = 90_000;
 
 /** A cheap sign that members hold different data. `odd` is empty if there is no majority. */
-export type Sign = { readonly odd: readonly MemberName[] } & (
+export type Sign = { readonly odd: readonly MemberIdentity[] } & (
   | { readonly kind: 'hash'; readonly zxid: string }
   | { readonly kind: 'mismatches'; readonly n: number }
   | { readonly kind: 'counts'; readonly zxid: string; readonly counts: string }

@@ -1,16 +1,16 @@
 import type { Samples, Timed } from '@vivarium/base';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 
 /** One member's latest answer to a command. `history` is oldest first, and ends with that answer. */
 export interface MemberAnswer<T> extends Timed<T> {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly history: readonly Timed<T>[];
 }
 
 /** Adds an answer to a member's history. The key is the address, because ids change when the server ids become known. */
 export function withHistory<T>(
   samples: Samples<T>,
-  { id, name, address }: MemberName,
+  { id, name, address }: MemberIdentity,
   answer: Timed<T>,
 ): MemberAnswer<T> {
   return { member: { id, name, address }, ...answer, history: samples.add(answer, address) };

@@ -4,7 +4,7 @@ import type { Where } from '@vivarium/observe';
 import { markedBelow } from '../../source/connection/own-sessions.ts';
 import { configOf } from '../../source/ensemble/members/read-config.ts';
 import type { Collector } from '../engine/collector.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { conf } from './commands.ts';
 import { hasZooCfg, isServing } from './status.ts';
 
@@ -16,7 +16,7 @@ const AGAIN_MS = { read: 1_800_000, failed: 60_000 };
 const STEP = { deadlineMs: 5_000 };
 
 export interface ServedSettings {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   /** The member's own /zookeeper/config; null if it cannot be read. */
   readonly config: string | null;
   /** The limits in ms; null if the member granted the usual timeout that Vivarium asked for. */

@@ -3,7 +3,7 @@ import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
 import { mergeDumps, timedDump } from '../../source/four-letter/timed-dump.ts';
 import type { Collector } from '../engine/collector.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { cons, dump } from './commands.ts';
 
 /** How long the last address of a session is remembered after its connection has gone, ms. */
@@ -16,7 +16,7 @@ export interface SessionFact {
   /** Whether Vivarium opened it, in this process or another. */
   readonly isOwn: boolean;
   /** Null if no member listed it in the latest `cons`, or `cons` is not available. */
-  readonly connection: (ConnectionLine & { readonly member: MemberName }) | null;
+  readonly connection: (ConnectionLine & { readonly member: MemberIdentity }) | null;
   /** Whether every member answered the latest `cons`, and none listed it. */
   readonly isDisconnected: boolean;
   /** The address of its current or last known connection. */

@@ -2,7 +2,7 @@ import type { FailoverSummary, MemberView } from '@vivarium/contract';
 import { HOUR_MS, seenCause } from '@vivarium/timeline';
 import { STALL_MS } from '../../source/server-logs/log-event.ts';
 import type { Collector } from '../engine/collector.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
 import { type Poll, polls } from './polls.ts';
 import { status } from './status.ts';
@@ -18,7 +18,7 @@ const READINGS_KEPT = 4;
 
 /** One fsync, pause or request that was long enough to break sessions. */
 export interface Stall {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly kind: 'fsync' | 'pause' | 'request';
   readonly ms: number;
   /** Set if it was shorter than the member's maximum, so that `ms` comes from a sum of times. */
@@ -92,7 +92,7 @@ function hasWaitedIn(
 /** Returns a member's stall of one kind. */
 export function stallOf(
   all: readonly Stall[] | undefined,
-  { id }: MemberName,
+  { id }: MemberIdentity,
   kind: Stall['kind'],
 ): Stall | undefined {
   return all?.find((each) => each.member.id === id && each.kind === kind);

@@ -1,12 +1,12 @@
 import type { Collector } from '../engine/collector.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { dirs } from './commands.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
 import { notReported } from './status.ts';
 
 /** The sizes of a member's folders, and what it had written before they were measured. */
 export interface StoredFiles {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly dataBytes: number;
   readonly logBytes: number;
   /** Whether the process is known to have written a transaction log. */

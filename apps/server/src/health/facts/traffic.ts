@@ -5,7 +5,7 @@ import { connectionRates } from '../../source/four-letter/load-rates.ts';
 import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { cons } from './commands.ts';
 
 /** Answers to `cons` that are kept of each member. */
@@ -23,7 +23,7 @@ export interface ClientTraffic {
   /** When its connection was opened, by the member's clock. */
   readonly establishedMs: number | null;
   readonly host: string;
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   /** Requests a second between the last two answers; null for a new connection. */
   readonly perSecond: number | null;
   /**
@@ -42,7 +42,7 @@ export interface ClientTraffic {
 type Answer = Timed<readonly ConnectionLine[]>;
 
 interface MemberSamples {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly answers: readonly Answer[];
   /** For each answer, the sessions whose last operation was a successful write. */
   readonly writers: readonly Timed<ReadonlySet<bigint>>[];

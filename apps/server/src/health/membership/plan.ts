@@ -1,6 +1,6 @@
 import type { FixStep, LocalText, MembershipPlan } from '@vivarium/contract';
 import { isInDoubt } from '@vivarium/timeline';
-import { type MemberName, namesOf } from '../engine/subjects.ts';
+import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { say } from './say.ts';
 import { isAlone, isHead, isWorking, type Situation, votes } from './situation.ts';
 import {
@@ -65,7 +65,7 @@ function blocked(reason: LocalText, copy: string | null = null): MembershipPlan 
 /** Gives the members that stay another server list. They must all serve, and `witness` is one of them. */
 function changeMembers(
   { staying, leaving, joining, edits, leavesLast, margins }: Turnover,
-  witness: MemberName,
+  witness: MemberIdentity,
 ): FixStep[] {
   const all = [...staying, ...joining];
   const keepsQuorum = margins.during >= 0;

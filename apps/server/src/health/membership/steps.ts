@@ -1,10 +1,10 @@
 import type { FixAction, FixStep, LocalText } from '@vivarium/contract';
 import { shellWord } from '@vivarium/jute';
-import { type MemberName, namesOf } from '../engine/subjects.ts';
+import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import type { en } from './en.ts';
 import { say } from './say.ts';
 
-type Members = readonly MemberName[];
+type Members = readonly MemberIdentity[];
 type More = Partial<Pick<FixStep, 'copy' | 'check'>>;
 type Edit = Partial<Pick<Extract<FixAction, { kind: 'configure' }>, 'set' | 'remove'>>;
 
@@ -70,19 +70,19 @@ export function expectGone(members: Members): FixStep {
   return step(members, { kind: 'byHand', task: 'expectOutage' }, text, { copy: 'zkServer.sh status', check });
 }
 
-function savedFolderOf({ address }: MemberName): string {
+function savedFolderOf({ address }: MemberIdentity): string {
   return `${SAVED}/${address.replace(/[^\w.-]+/g, '-')}`;
 }
 
 /** Stores the tree as a member serves it. A walk reads that member, whereas the tap would read the leader. */
-export function save(member: MemberName): FixStep {
+export function save(member: MemberIdentity): FixStep {
   const copy = `vivarium backup --connect ${shellWord(member.address)} --source walk --to ${savedFolderOf(member)}`;
   const text = say((t) => t.exportTree(member.name));
   return step([member], { kind: 'export', to: SAVED }, text, { copy, check: say((t) => t.exported) });
 }
 
 /** Checks that a member still has all that was saved from it. `isExact` says that nobody has written since. */
-export function compareSaved(member: MemberName, isExact: boolean): FixStep {
+export function compareSaved(member: MemberIdentity, isExact: boolean): FixStep {
   const command = `vivarium compare ${savedFolderOf(member)} --connect ${shellWord(member.address)}${isExact ? ' --exact' : ''}`;
   const text = say((t) => t.compareSaved(member.name, member.name));
   const check = say((t) => (isExact ? t.isEqual : t.isExplained));
@@ -90,7 +90,7 @@ export function compareSaved(member: MemberName, isExact: boolean): FixStep {
 }
 
 /** Checks that `serving` has all that is in the files of `members`. */
-export function compareFiles(members: Members, serving: MemberName): FixStep {
+export function compareFiles(members: Members, serving: MemberIdentity): FixStep {
   const command = `vivarium compare DATA_DIR,DATA_LOG_DIR --connect ${shellWord(serving.address)}`;
   const text = sayOf(members, (t) => t.compareFiles);
   return step(members, { kind: 'run', command, folder: null }, text, {

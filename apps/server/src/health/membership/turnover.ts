@@ -1,6 +1,6 @@
 import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
 import { neededOf } from '@vivarium/timeline';
-import type { MemberName } from '../engine/subjects.ts';
+import type { MemberIdentity } from '../engine/subjects.ts';
 import { hasZooCfg } from '../facts/status.ts';
 import { say } from './say.ts';
 import { inRestartOrder, isHead, isWorking, type Situation, votes } from './situation.ts';
@@ -20,7 +20,7 @@ export interface Turnover {
   /** In the order of their restarts. */
   readonly staying: readonly MemberView[];
   readonly leaving: readonly MemberView[];
-  readonly joining: readonly MemberName[];
+  readonly joining: readonly MemberIdentity[];
   readonly edits: readonly FixStep[];
   /** Whether the leaving member keeps voting while the others restart. */
   readonly leavesLast: boolean;

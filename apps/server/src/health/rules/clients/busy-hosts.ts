@@ -2,7 +2,7 @@ import type { Timed } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import { lookAt } from '../../engine/diagnostic-command.ts';
-import type { MemberName } from '../../engine/subjects.ts';
+import type { MemberIdentity } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import type { Metrics } from '../../facts/mntr.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
@@ -73,7 +73,7 @@ export function processesOf(clients: readonly Pick<ClientTraffic, 'member'>[]): 
 }
 
 /** Returns the client port of a member. */
-export function portOf({ address }: Pick<MemberName, 'address'>): string {
+export function portOf({ address }: Pick<MemberIdentity, 'address'>): string {
   return /\d+$/.exec(address)?.[0] ?? '2181';
 }
 
@@ -86,7 +86,7 @@ export function namesOfClients(
 }
 
 /** Returns the command that lists the members' connections that have just closed. */
-export function closedConnections(members: readonly MemberName[]): { readonly copy: string } {
+export function closedConnections(members: readonly MemberIdentity[]): { readonly copy: string } {
   const ports = [...new Set(members.map(portOf))].map((port) => `sport = :${port} or dport = :${port}`);
   return lookAt(`ss -Htn state time-wait '${ports.join(' or ')}'`);
 }

@@ -2,7 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { connectionsByHost } from '../../../source/sessions/connections-by-host.ts';
 import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import type { MemberName } from '../../engine/subjects.ts';
+import type { MemberIdentity } from '../../engine/subjects.ts';
 import { aboutClient, aboutMember } from '../../engine/subjects.ts';
 import { conf, cons } from '../../facts/commands.ts';
 import { rise } from '../../facts/member-history.ts';
@@ -35,7 +35,7 @@ export const hostConnections = defineRule({
       return (answer && rise(answer, (each) => metric(each, 'connection_rejected'), WINDOW_MS)?.by) ?? 0;
     };
     const found: FindingDraft[] = [];
-    const unlimited: MemberName[] = [];
+    const unlimited: MemberIdentity[] = [];
     let most = 0;
     for (const { member, value: lines } of lists) {
       const settings = configs.find((each) => each.member.id === member.id)?.value;

@@ -3,7 +3,7 @@ import { isElection } from '@vivarium/timeline';
 import { memoized } from '../../../base/memoized.ts';
 import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -21,7 +21,7 @@ const SEARCH = lookAt(LAST_ERRORS);
 
 interface Risen {
   readonly counter: RefusalCounter;
-  readonly members: readonly MemberName[];
+  readonly members: readonly MemberIdentity[];
   readonly by: number;
   readonly spanMs: number;
 }

@@ -1,6 +1,6 @@
 import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { aboutEnsemble, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { aboutEnsemble, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import {
   type ServedSettings,
@@ -59,7 +59,7 @@ export const timeoutCapped = defineRule({
 });
 
 /** Returns the unusual limits that Vivarium's own sessions have met. */
-function granted(served: readonly ServedSettings[], members: readonly MemberName[]): FindingDraft[] {
+function granted(served: readonly ServedSettings[], members: readonly MemberIdentity[]): FindingDraft[] {
   return LIMITS.flatMap((setting): FindingDraft[] => {
     const [limitMs] = served.flatMap((each) => each[setting] ?? []);
     if (limitMs === undefined) return [];

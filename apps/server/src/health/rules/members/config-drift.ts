@@ -1,7 +1,7 @@
 import { bytes } from '@vivarium/base';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
-import { aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { conf, envi } from '../../facts/commands.ts';
 import { outliers } from '../../facts/majority.ts';
 import { heapBytes } from '../../facts/releases.ts';
@@ -26,7 +26,7 @@ const SETTINGS = [
 const HEAP_FACTOR = 1.25;
 
 interface Drift {
-  readonly member: MemberName;
+  readonly member: MemberIdentity;
   readonly name: string;
   readonly own: string;
   readonly usual: string;
@@ -86,7 +86,7 @@ export const configDrift = defineRule({
   },
 });
 
-type Values<T> = readonly { readonly member: MemberName; readonly value: T }[];
+type Values<T> = readonly { readonly member: MemberIdentity; readonly value: T }[];
 
 function settingDrifts(name: string, values: Values<string>): Drift[] {
   const { odd, usual = '' } = outliers(values, ({ value }) => value);

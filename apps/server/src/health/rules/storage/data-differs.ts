@@ -3,7 +3,7 @@ import type { MissingData } from '../../engine/collector.ts';
 import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { sayCommon } from '../../engine/say.ts';
-import { aboutEnsemble, aboutMember, type MemberName, namesOf } from '../../engine/subjects.ts';
+import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
@@ -59,7 +59,7 @@ function findingsOf(
   );
   const cases = all.length > 0 ? all : sign === undefined ? [] : [sign];
   const level = all.length > 0 ? 'now' : isCleared ? 'advice' : sign?.kind === 'hash' ? 'now' : 'soon';
-  const isAbout = (member: MemberName | null, { odd }: { odd: readonly MemberName[] }): boolean =>
+  const isAbout = (member: MemberIdentity | null, { odd }: { odd: readonly MemberIdentity[] }): boolean =>
     member === null ? odd.length === 0 : odd.some(({ address }) => address === member.address);
   return [...members, null].flatMap((member): FindingDraft[] => {
     if (!cases.some((each) => isAbout(member, each))) return [];
