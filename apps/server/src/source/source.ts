@@ -6,7 +6,7 @@ import type { TimelineEvent } from '@vivarium/timeline';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { ZnodeReader } from '../tree/znode-reader.ts';
 import type { EnsembleClients } from './connection/ensemble-clients.ts';
-import type { Membership } from './ensemble/members/membership.ts';
+import type { MembershipTracker } from './ensemble/members/membership.ts';
 import type { ServerIds } from './ensemble/members/server-ids.ts';
 import type { QuorumObserver } from './ensemble/quorum/quorum-observer.ts';
 import type { EnsembleViewModel } from './ensemble/views/view-model.ts';
@@ -50,7 +50,7 @@ export interface Status {
   /** The polled members, with the ids that the page uses for them. Updated in place when server ids become known. */
   readonly members: readonly PolledMember[];
   readonly serverIds: ServerIds;
-  readonly membership: Pick<Membership, 'offer' | 'tryPorts'>;
+  readonly membership: Pick<MembershipTracker, 'offer' | 'tryPorts'>;
   readonly viewModel: EnsembleViewModel;
   /** Whether members report their own events, such as opened and closed sessions. */
   readonly hasMemberEvents: boolean;

@@ -16,7 +16,7 @@ import {
   stop,
   waitUntilServing,
 } from './steps.ts';
-import { hasPlainLines, type Membership, type Turnover, turnoverOf } from './turnover.ts';
+import { hasPlainLines, type MembershipChange, type Turnover, turnoverOf } from './turnover.ts';
 
 const BEFORE = look(say((t) => t.before));
 const AGAIN = look(say((t) => t.again));
@@ -30,7 +30,7 @@ const START_CLIENTS = byHand(
 );
 
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
-export function planMembership(wish: Membership, situation: Situation): MembershipPlan {
+export function planMembership(wish: MembershipChange, situation: Situation): MembershipPlan {
   const { members } = situation;
   if (!hasPlainLines(members)) return blocked(say((t) => t.unknownLines));
   const heads = members.filter(isHead);

@@ -7,7 +7,7 @@ import { inRestartOrder, isHead, isWorking, type Situation, votes } from './situ
 import { byHand, configure } from './steps.ts';
 
 /** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
-export interface Membership {
+export interface MembershipChange {
   readonly server: number;
   /** Whether the member that has this id should leave. */
   readonly leaves: boolean;
@@ -38,7 +38,10 @@ export function hasPlainLines(members: readonly MemberView[]): boolean {
 }
 
 /** During a change, the members may already have the new list. Then nobody is left to leave or join. */
-export function turnoverOf({ server, leaves, joinsAt }: Membership, { members, confs }: Situation): Turnover {
+export function turnoverOf(
+  { server, leaves, joinsAt }: MembershipChange,
+  { members, confs }: Situation,
+): Turnover {
   const listed = members.filter((each) => each.server !== null);
   const holders = listed.filter((each) => each.server === server);
   const key = `server.${server}`;

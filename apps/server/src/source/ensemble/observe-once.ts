@@ -4,7 +4,7 @@ import { type Answer, type Ask, EnsembleObserver, type PolledMember } from '@viv
 import { type EnsembleView, isInSync, type MemberView } from '@vivarium/timeline';
 import type { EnsembleClients } from '../connection/ensemble-clients.ts';
 import { reporterTo } from './event-reporter.ts';
-import { Membership } from './members/membership.ts';
+import { MembershipTracker } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
 
 const CONNECT_MS = 5_000;
@@ -31,7 +31,7 @@ export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnc
     findsSharedAddresses: true,
   });
   let session = clients.open({ acceptReadOnly: true });
-  const membership = new Membership({
+  const membership = new MembershipTracker({
     members,
     follows: true,
     clients,

@@ -7,7 +7,7 @@ import { ProvenMembers } from '../connection/proven-members.ts';
 import { reporterTo } from './event-reporter.ts';
 import { watchSetUp } from './members/config-check.ts';
 import { memberRoster, OWN_SERVER_ONLY } from './members/member-roster.ts';
-import { Membership } from './members/membership.ts';
+import { MembershipTracker } from './members/membership.ts';
 import { ServerIds } from './members/server-ids.ts';
 import type { QuorumObserver } from './quorum/quorum-observer.ts';
 import { startQuorumObserver } from './quorum/start-quorum-observer.ts';
@@ -26,7 +26,7 @@ interface Parts {
 }
 
 export interface MembersWatch {
-  readonly membership: Membership;
+  readonly membership: MembershipTracker;
   readonly serverIds: ServerIds;
   stop(): void;
 }
@@ -48,7 +48,7 @@ export function watchMembers(watched: WatchedEnsemble, parts: Parts): MembersWat
   const { members, clients, client, proven, observer, quorumObserver, viewModel, hub } = parts;
   const serverIds = new ServerIds(clients);
   const report = reporterTo(observer);
-  const membership = new Membership({
+  const membership = new MembershipTracker({
     members,
     follows: watched.follows ?? false,
     clients,

@@ -10,7 +10,7 @@ import { EnsembleClients } from '../../../src/source/connection/ensemble-clients
 import { reporterTo } from '../../../src/source/ensemble/event-reporter.ts';
 import { MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll } from '../../../src/source/ensemble/members/members-to-poll.ts';
-import { Membership } from '../../../src/source/ensemble/members/membership.ts';
+import { MembershipTracker } from '../../../src/source/ensemble/members/membership.ts';
 import { ServerIds } from '../../../src/source/ensemble/members/server-ids.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 import { Hub } from '../../../src/stream/hub.ts';
@@ -37,7 +37,7 @@ Outstanding: 0\nZxid: 0x100000000\nMode: ${modeOf(sid)}\nNode count: 5\n`;
   vi.spyOn(clients.resolver, 'forStatus').mockResolvedValue([]);
   const session = { state: { name: 'connected' }, getConfig: async () => ({ data: Buffer.from(CONFIG) }) };
   const observer = new EnsembleObserver({ members: [...members], ask, pollIntervalMs: 2 });
-  const membership = new Membership({
+  const membership = new MembershipTracker({
     ...{ members, follows: false, clients, observer, report: reporterTo(observer) },
     client: () => session as unknown as ZooKeeper,
     serverIds: new ServerIds(clients),

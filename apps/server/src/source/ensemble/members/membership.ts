@@ -58,7 +58,7 @@ export interface MembershipOptions {
 }
 
 /** Reads the ensemble's configuration regularly, decides where each member is polled, and reports those that are not. */
-export class Membership {
+export class MembershipTracker {
   readonly #options: MembershipOptions;
   readonly #given: readonly PolledMember[];
   readonly #finder: MemberFinder;

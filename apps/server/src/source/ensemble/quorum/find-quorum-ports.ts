@@ -9,7 +9,7 @@ import {
 } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import { speaksTls } from '../../connection/speaks-tls.ts';
-import type { Membership } from '../members/membership.ts';
+import type { MembershipTracker } from '../members/membership.ts';
 import { pause } from '../members/pause.ts';
 import { configOf } from '../members/read-config.ts';
 import type { QuorumObserver } from './quorum-observer.ts';
@@ -25,7 +25,7 @@ const GLANCE_MS = 250;
 export interface Search {
   /** The polled members; `membership` changes this list. */
   readonly members: readonly PolledMember[];
-  readonly membership: Membership;
+  readonly membership: MembershipTracker;
   readonly quorumObserver: QuorumObserver;
   /** Returns the ZooKeeper client; throws if it is not connected. */
   readonly client: () => ZooKeeper;

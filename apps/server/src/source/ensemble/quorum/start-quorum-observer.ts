@@ -3,7 +3,7 @@ import type { EmbeddedEnsemble } from '@vivarium/host';
 import type { EnsembleObserver, PolledMember } from '@vivarium/observe';
 import type { EventBody } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
-import type { Membership } from '../members/membership.ts';
+import type { MembershipTracker } from '../members/membership.ts';
 import { membershipOf } from './embedded-server-lines.ts';
 import { discoverMembers } from './find-quorum-ports.ts';
 import type { QuorumObserver, QuorumObserverOptions } from './quorum-observer.ts';
@@ -14,7 +14,7 @@ interface Parts {
   readonly clients: EnsembleClients;
   readonly observer: EnsembleObserver;
   readonly members: readonly PolledMember[];
-  readonly membership: Membership;
+  readonly membership: MembershipTracker;
   readonly report: (body: EventBody) => void;
 }
 
