@@ -6,7 +6,7 @@ import { diffLines } from './diff-lines.ts';
 /** The index of a line that is kept from the base, or the text of an added line. */
 type Token = number | string;
 
-export interface Merged {
+export interface MergeResult {
   readonly text: string;
   /** Number of ranges that both sides changed differently. The merged text contains both versions, marked. */
   readonly overlaps: number;
@@ -16,7 +16,7 @@ export interface Merged {
  * Three-way merge by line. A change that only one side made is applied. If the changes conflict, both are kept between
  * conflict markers.
  */
-export function merge(base: string, mine: string, theirs: string): Merged {
+export function merge(base: string, mine: string, theirs: string): MergeResult {
   const lines = base.split('\n');
   const linesOf = (tokens: readonly Token[]): string[] =>
     tokens.map((token) => (typeof token === 'number' ? (lines[token] as string) : token));
@@ -56,6 +56,9 @@ export function mergeVersions(
   const [base = '', mine = '', theirs = ''] = isFormatted ? laidOut : texts;
   const { text, overlaps } = merge(base, mine, theirs);
   // Conflict markers need their own lines, so such a merge stays formatted.
-  const merged: Merged = { text: isFormatted && overlaps === 0 ? patchJson(texts[2], text) : text, overlaps };
+  const merged: MergeResult = {
+    text: isFormatted && overlaps === 0 ? patchJson(texts[2], text) : text,
+    overlaps,
+  };
   return { base, mine, theirs, merged };
 }
