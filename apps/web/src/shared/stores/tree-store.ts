@@ -31,7 +31,7 @@ const KEPT_LISTS_MAX = 100;
 const SHOW_MS = 80;
 
 /** A change to a znode or one of its children that arrived while the list of children was being fetched. */
-interface Missed {
+interface MissedChange {
   readonly kind: 'created' | 'deleted' | 'children';
   readonly path: string;
 }
@@ -39,7 +39,7 @@ interface Missed {
 /** A pending request for children. `missed` holds the changes received meanwhile, which the response may lack. */
 interface Load {
   readonly path: string;
-  readonly missed: Missed[];
+  readonly missed: MissedChange[];
 }
 
 /**
@@ -289,7 +289,7 @@ export class TreeStore {
    * Records a change on every in-flight request for children that it affects. The response may predate the change, so
    * the change is applied again once the response has arrived.
    */
-  #noteMissed(change: Missed): void {
+  #noteMissed(change: MissedChange): void {
     const parent = change.kind === 'children' ? change.path : parentOf(change.path);
     for (const { path, missed } of this.#loads) if (path === parent) missed.push(change);
   }
