@@ -10,7 +10,7 @@ export type Rule<T> = (value: T, at: YamlValue) => string | ConfigError | null;
  * Returns the fix for "KEY is missing: FIX", or another error. `unknownKey` is the error for a key that `mapping`
  * should not have, if there is one.
  */
-type Missing = (key: {
+type MissingKeyHandler = (key: {
   readonly at: YamlValue;
   readonly mapping: YamlValue;
   readonly unknownKey: ConfigError | null;
@@ -24,7 +24,7 @@ export interface FieldDeclaration<T = unknown> {
   /** @throws ConfigError with line, column and fix */
   readonly read: (at: YamlValue) => T;
   /** Null unless the key is required. */
-  readonly missing: Missing | null;
+  readonly missing: MissingKeyHandler | null;
   readonly property?: string;
   /** A key that may stand in place of this required one. */
   readonly alternative?: string;
@@ -43,9 +43,9 @@ type Values<Keys extends Record<string, FieldDeclaration>> = {
 export class Field<T> implements FieldDeclaration<T> {
   readonly schema: Schema;
   readonly read: (at: YamlValue) => T;
-  readonly missing: Missing | null;
+  readonly missing: MissingKeyHandler | null;
 
-  constructor(schema: Schema, read: (at: YamlValue) => T, missing: Missing | null = null) {
+  constructor(schema: Schema, read: (at: YamlValue) => T, missing: MissingKeyHandler | null = null) {
     this.schema = schema;
     this.read = read;
     this.missing = missing;
@@ -79,7 +79,7 @@ export class Field<T> implements FieldDeclaration<T> {
   }
 
   /** Makes the mapping reject a missing value and an empty list. */
-  required(fix: string | Missing): Field<NonNullable<T>> {
+  required(fix: string | MissingKeyHandler): Field<NonNullable<T>> {
     const read = this.read as (at: YamlValue) => NonNullable<T>;
     return new Field(this.schema, read, typeof fix === 'string' ? () => fix : fix);
   }

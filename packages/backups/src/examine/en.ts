@@ -1,6 +1,6 @@
 import { bytes, count, many } from '@vivarium/base';
 import type { Effect, HeavySession, Problem, ProblemKind, TxnMark } from '@vivarium/host';
-import { clock, countOf, hex, type Missing, opOf } from './wording.ts';
+import { clock, countOf, hex, type MissingRange, opOf } from './wording.ts';
 
 type Names = readonly string[];
 
@@ -8,7 +8,7 @@ const LIST = new Intl.ListFormat('en-GB');
 const list = (names: Names): string => LIST.format(names);
 const is = (names: Names, one: string, other: string): string =>
   `${list(names)} ${names.length === 1 ? one : other}`;
-const missing = (range: Missing): string => {
+const missing = (range: MissingRange): string => {
   const number = countOf(range);
   if (number === 1) return `transaction ${hex(range.upTo)}`;
   return `${number === null ? 'the' : count(number)} transactions after ${hex(range.after)}, up to ${hex(range.upTo)}`;
@@ -288,7 +288,7 @@ export const en = {
     inexact:
       'The tree may not be exact: it contains parts of lost transactions, or does not match its digest.',
     damaged: (file: string, byte: number) => `The record at byte ${count(byte)} of ${file} cannot be read.`,
-    missing: (range: Missing) => `No file has ${missing(range)}.`,
+    missing: (range: MissingRange) => `No file has ${missing(range)}.`,
     more: (number: number) => `${many(number, 'further part')} cannot be read.`,
     afterBreak: 'follows a damaged or missing transaction',
     leftOut: 'oversized, left out',

@@ -1,9 +1,9 @@
 import { bytes, count } from '@vivarium/base';
 import type { FileTexts } from './en.ts';
-import { clock, countOf, hex, type Missing, opOf } from './wording.ts';
+import { clock, countOf, hex, type MissingRange, opOf } from './wording.ts';
 
 const list = (names: readonly string[]): string => names.join('、');
-const missing = (range: Missing): string => {
+const missing = (range: MissingRange): string => {
   const number = countOf(range);
   if (number === 1) return `事务 ${hex(range.upTo)}`;
   return `从 ${hex(range.after)} 之后到 ${hex(range.upTo)} 的${number === null ? '' : ` ${count(number)} 个`}事务`;

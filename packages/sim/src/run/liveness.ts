@@ -12,7 +12,7 @@ const SETTLED_US = 15_000_000;
 const SETTLED_TICKS = 4;
 const STEP_US = 500_000;
 
-interface Missing {
+interface UnmetCondition {
   readonly invariant: InvariantId;
   readonly message: string;
 }
@@ -34,7 +34,7 @@ export function demandLiveness(world: World): void {
   }
   const timeoutMs = Math.max(settings.sessionTimeoutMs, 2 * settings.tickTimeMs);
   const endUs = schedule.nowUs + SETTLED_US + 1000 * (timeoutMs + SETTLED_TICKS * settings.tickTimeMs);
-  let missing: readonly Missing[];
+  let missing: readonly UnmetCondition[];
   do {
     schedule.run(schedule.nowUs + STEP_US);
     missing = unsettled(world);
@@ -60,8 +60,8 @@ function untilServed({ schedule, actors, history }: World): number[] {
   return [...waiting];
 }
 
-function unsettled(world: World): Missing[] {
-  const missing: Missing[] = [];
+function unsettled(world: World): UnmetCondition[] {
+  const missing: UnmetCondition[] = [];
   const held = new Set<SessionId>();
   for (const { client } of world.actors) if (client.sessionId !== null) held.add(client.sessionId);
   const trees = new Set<string>();

@@ -9,10 +9,14 @@ import type { EnsembleStorage } from './ensemble-state.ts';
  * Returns the error for an undo record, job or upload that this ensemble does not have. If another ensemble has it, the
  * error is OTHER_ENSEMBLE with that ensemble's name; if none does, the error code is `otherwise`.
  */
-export type Missing = (kind: 'undo' | 'jobs' | 'uploads', id: string, otherwise: FaultCode) => FaultError;
+export type NotFoundErrorFactory = (
+  kind: 'undo' | 'jobs' | 'uploads',
+  id: string,
+  otherwise: FaultCode,
+) => FaultError;
 
 /**
- * Creates a `Missing` function, which looks for the undo record, job or upload in the folders of all other ensembles,
+ * Creates a `NotFoundErrorFactory` function, which looks for the undo record, job or upload in the folders of all other ensembles,
  * and of other chroots of this one.
  * @param describe returns an ensemble's name with its hosts
  */
@@ -20,7 +24,7 @@ export function missingFrom(
   dataDir: string,
   state: EnsembleStorage,
   describe: (name: string) => string,
-): Missing {
+): NotFoundErrorFactory {
   return (kind, id, otherwise) => {
     const file = kind === 'jobs' ? id : `${id}.jsonl`;
     for (const name of foldersIn(join(dataDir, ENSEMBLES))) {

@@ -11,7 +11,7 @@ import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import { nodeDifference } from './node-difference.ts';
 
 /** A subtree that exists on one side only. */
-interface Missing {
+interface OneSidedSubtree {
   readonly what: 'onlyHere' | 'onlyOther';
   readonly path: string;
   nodes: number;
@@ -95,13 +95,13 @@ async function read(side: Side, path: string): ReturnType<typeof readNode> {
 
 /** Counts the znodes that exist on one side only, by the root of their subtree. Parents must be added first. */
 class MissingSubtrees {
-  readonly #byRoot = new Map<string, Missing>();
+  readonly #byRoot = new Map<string, OneSidedSubtree>();
 
-  get all(): Missing[] {
+  get all(): OneSidedSubtree[] {
     return [...this.#byRoot.values()];
   }
 
-  add(what: Missing['what'], path: string): Missing['what'] {
+  add(what: OneSidedSubtree['what'], path: string): OneSidedSubtree['what'] {
     for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
       const above = this.#byRoot.get(path.slice(0, end));
       if (above === undefined) continue;
