@@ -6,13 +6,13 @@ const SEPARATOR = /\s+-\s+|[\s,;]+(?=\/|$)|[,;]\s+/;
 const PATTERN = /\*|\{.*,.*\}/;
 
 /** Probable meaning of a mistyped path. */
-interface Mistyped {
+interface PathCorrection {
   readonly mistake: string;
   /** Subtrees that contain all that may have been meant. */
   readonly meant: readonly string[];
 }
 
-function mistyped(written: string): Mistyped | null {
+function mistyped(written: string): PathCorrection | null {
   const parts = written.split(SEPARATOR).filter((part) => part !== '');
   const meant = [...new Set(parts.map(subtreeOf))];
   if (meant.length === 1 && meant[0] === written) return null;
