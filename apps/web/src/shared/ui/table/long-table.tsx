@@ -6,7 +6,7 @@ import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, TableLine, type TableLineProps, type View } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
-import { type Model, useModel } from './use-model.ts';
+import { type TableModel, useModel } from './use-model.ts';
 import { type PointerHold, usePointerHold } from './use-pointer-hold.ts';
 
 /** Rows that the server filters, sorts and sends in pages. With `onSort`, every column is sortable. */
@@ -76,7 +76,7 @@ function pagedLines<Row>(
 
 interface WindowProps<Row> {
   readonly props: LongTableProps<Row>;
-  readonly model: Model<Row>;
+  readonly model: TableModel<Row>;
   readonly hold: PointerHold<Row>;
   readonly lines: Lines<Row>;
   readonly paged: PagedRows<Row> | undefined;

@@ -10,12 +10,12 @@ import { useTableTexts } from './en.ts';
 import css from './table.module.css';
 import { classOf, type View } from './table-line.tsx';
 import type { CommonProps } from './types.ts';
-import type { Model } from './use-model.ts';
+import type { TableModel } from './use-model.ts';
 import type { PointerHold } from './use-pointer-hold.ts';
 
 interface StatesProps<Row> {
   readonly props: CommonProps<Row>;
-  readonly model: Model<Row>;
+  readonly model: TableModel<Row>;
   /** Number of lines before the filter; undefined while they are loading. */
   readonly total: number | undefined;
   readonly shown: number;

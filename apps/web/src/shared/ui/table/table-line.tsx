@@ -4,12 +4,12 @@ import { useTableTexts } from './en.ts';
 import css from './table.module.css';
 import type { Column, CommonProps, CursorLine } from './types.ts';
 import type { Cursor } from './use-cursor.ts';
-import type { Model } from './use-model.ts';
+import type { TableModel } from './use-model.ts';
 
 /** The parts of a table that its heading and its lines share. */
 export interface View<Row> {
   readonly props: CommonProps<Row>;
-  readonly model: Model<Row>;
+  readonly model: TableModel<Row>;
   readonly cursor: Cursor<Row>;
   /** Whether the table takes the focus, and has a cursor. */
   readonly isGrid: boolean;

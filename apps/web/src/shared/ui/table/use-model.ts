@@ -12,7 +12,7 @@ export interface TableEntry<Row> {
   readonly from: number;
 }
 
-export interface Model<Row> {
+export interface TableModel<Row> {
   /** The columns that fit. */
   readonly columns: readonly NamedColumn<Row>[];
   /** Ref for the element whose width decides which columns fit. */
@@ -42,7 +42,7 @@ function sorted<Row>(
 }
 
 /** Filters and sorts rows. */
-export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Model<Row> {
+export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): TableModel<Row> {
   const { rowKey, onSort } = props;
   const columns = props.columns.flatMap((column, at) => (column ? [{ id: String(at), ...column }] : []));
   const [frame, size] = useSize<HTMLDivElement>({ width: innerWidth, height: 0 }, { isUrgent: true });
