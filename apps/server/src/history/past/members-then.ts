@@ -6,7 +6,7 @@ import { releasedLinesAt, releasedRole } from './released-roles.ts';
 
 const EPOCH = 2 ** 32;
 
-export interface Moment {
+export interface HistoryPoint {
   readonly zxid: number;
   readonly timeMs: number | null;
 }
@@ -16,7 +16,7 @@ export interface Moment {
  * leader, so the leader is looked up by the epoch of `zxid`.
  */
 export function membersThen(
-  { zxid, timeMs }: Moment,
+  { zxid, timeMs }: HistoryPoint,
   events: readonly LoggedEvent[],
   members: readonly MemberView[],
 ): PastMembers {

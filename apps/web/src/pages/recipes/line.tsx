@@ -7,7 +7,7 @@ import { Leaf } from './leaf.tsx';
 import css from './line.module.css';
 import { arrowsOf, GUTTER_PX, LEAF_PX, middleOf, ROW_PX } from './line-shape.ts';
 import { SessionLink } from './session-link.tsx';
-import type { Moment } from './standing.ts';
+import type { RecipeClock } from './standing.ts';
 import { valueText } from './value-text.ts';
 
 export interface WaitingLineProps {
@@ -16,7 +16,7 @@ export interface WaitingLineProps {
   /** Clients in queue order, starting with the lock holders or the leader. */
   readonly rows: readonly RecipeParticipant[];
   readonly total: number;
-  readonly moment: Moment;
+  readonly moment: RecipeClock;
   readonly hosts: ReadonlyMap<string, string>;
   readonly rt: RecipeTranslate;
 }
@@ -81,7 +81,7 @@ export function Line({ kind, label, rows, total, moment, hosts, rt }: WaitingLin
   );
 }
 
-function lookOf({ watches }: RecipeParticipant, { isUnconfirmed }: Moment) {
+function lookOf({ watches }: RecipeParticipant, { isUnconfirmed }: RecipeClock) {
   if (watches !== null) return 'waits';
   return isUnconfirmed ? 'unconfirmed' : 'holds';
 }
@@ -98,7 +98,7 @@ function Who({ text }: { readonly text: string | null }) {
 function stateOf(
   row: RecipeParticipant,
   kind: WaitingLineProps['kind'],
-  moment: Moment,
+  moment: RecipeClock,
   rt: RecipeTranslate,
 ) {
   const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, rt);

@@ -1,12 +1,12 @@
 import type { RecipeView } from '@vivarium/contract';
 import type { RecipeTranslate } from './en.ts';
-import type { Moment } from './standing.ts';
+import type { RecipeClock } from './standing.ts';
 
 /** Properties that all recipe views share. */
 export interface PartProps<F extends RecipeView['facts']> {
   readonly path: string;
   readonly facts: F;
-  readonly moment: Moment;
+  readonly moment: RecipeClock;
   /** Client address of each session, keyed by the alias that is shown in place of the session id. */
   readonly hosts: ReadonlyMap<string, string>;
   readonly rt: RecipeTranslate;

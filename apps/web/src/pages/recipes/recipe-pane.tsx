@@ -21,7 +21,7 @@ import { GroupPart } from './group-part.tsx';
 import { LockPart } from './lock-part.tsx';
 import { QueuePart } from './queue-part.tsx';
 import css from './recipes.module.css';
-import { type Moment, useMoment } from './standing.ts';
+import { type RecipeClock, useMoment } from './standing.ts';
 import { useHosts } from './use-hosts.ts';
 
 export interface RecipePaneProps {
@@ -101,7 +101,7 @@ function Drawing({ view, kind, isGone, rt }: DrawingProps) {
         <strong>{rt(`none.${kind}`)}</strong> {rt('none.point')}
       </p>
     );
-  const shown: Moment = isGone ? { ...moment, nowMs: view.atMs } : moment;
+  const shown: RecipeClock = isGone ? { ...moment, nowMs: view.atMs } : moment;
   const shared = { path: view.path, moment: shown, hosts, rt };
   return (
     <>

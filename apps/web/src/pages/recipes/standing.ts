@@ -9,7 +9,7 @@ export function isUnconfirmed(ensemble: EnsembleView | null): boolean {
   return kind === 'noQuorum' || kind === 'unreachable' || kind === 'electing';
 }
 
-export interface Moment {
+export interface RecipeClock {
   /** Reference time for ages such as "held for 5 s", by the server's clock. */
   readonly nowMs: number;
   /** Whether the displayed data may be outdated. */
@@ -23,7 +23,7 @@ export interface Moment {
  * Returns the reference time for ages such as "held for 5 s". For live data, this is the current time. If the data may
  * be outdated, it is `atMs`, the time of the last read. If the page shows the past, it is the time being viewed.
  */
-export function useMoment(atMs: number): Moment {
+export function useMoment(atMs: number): RecipeClock {
   const isLive = useLive((now) => now.link.state === 'live');
   const unconfirmed = useLive((now) => isUnconfirmed(now.ensemble));
   const hasSession = useLive((now) => now.ensemble?.client.state === 'connected');
