@@ -22,7 +22,7 @@ export interface MomentsDeps {
 }
 
 /** Finds the tree that a moment of a request means: in the recorded history, or in a backup. */
-export class Moments {
+export class MomentResolver {
   readonly #deps: MomentsDeps;
   readonly #copies: LiveCopies | undefined;
 

@@ -22,7 +22,7 @@ import type { Activity } from '../activity/open-activity.ts';
 import { Comparisons, type LaterTree } from './compare.ts';
 import { membersThen } from './members-then.ts';
 import { type PastReaders, readersOf } from './moment.ts';
-import { Moments, type MomentsDeps } from './moments.ts';
+import { MomentResolver, type MomentsDeps } from './moments.ts';
 
 /** Longest time to wait for a replica that has not received the newest transactions yet, ms. */
 const CATCH_UP_MS = 2_000;
@@ -111,7 +111,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
     readers = new WeakMap();
     comparisons = new Comparisons(transactions, masks.hides);
   });
-  const moments = new Moments(deps, (tree) => readers.delete(tree));
+  const moments = new MomentResolver(deps, (tree) => readers.delete(tree));
 
   const readersOfTree = (tree: PastTree): PastReaders => {
     const known =

@@ -27,14 +27,14 @@ export function momentText({ atMs, zxid }: PastMoment): string {
   return atMs === null ? zxid : formatTime(atMs);
 }
 
-export interface Moments {
+export interface MomentPair {
   readonly moment: PastMoment;
   /** The later moment that the past tree is compared with; null for the present. */
   readonly later: PastMoment | null;
 }
 
 /** Menu for choosing the later point in time that the past tree is compared with. */
-export function CompareMenu({ moment, later }: Moments) {
+export function CompareMenu({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
   const { go } = usePlace();
   const [isAsking, setAsking] = useState(false);

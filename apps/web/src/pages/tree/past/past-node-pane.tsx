@@ -21,7 +21,7 @@ import nodeCss from '../node/node.module.css';
 import { NodeHead } from '../node/node-head.tsx';
 import { StatTable } from '../node/stat-table.tsx';
 import { ExportDialog } from '../transfer/export-dialog.tsx';
-import { type Moments, momentText } from './compare-menu.tsx';
+import { type MomentPair, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
@@ -29,7 +29,7 @@ import { RestoreActs, type Restoring } from './restore-acts.tsx';
 
 const PARTS = ['data', 'stat', 'acl'] as const;
 
-export interface PastPaneProps extends Moments {
+export interface PastPaneProps extends MomentPair {
   readonly onRestore: (what: Restoring) => void;
 }
 

@@ -11,7 +11,7 @@ import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { here } from '../../../shared/wire/address.ts';
-import { type Moments, momentText } from './compare-menu.tsx';
+import { type MomentPair, momentText } from './compare-menu.tsx';
 import { type PastTreeTranslate, usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
 
@@ -19,7 +19,7 @@ const SIGN = { removed: '−', changed: '~', added: '+', same: '' } as const;
 const LISTED = 30;
 
 /** Lists the changes since `moment` in the top-level subtree that contains the selected znode. */
-export function SincePane({ moment, later }: Moments) {
+export function SincePane({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
   const { path } = usePlace();
   const top = lineageOf(path)[1] ?? '/';
