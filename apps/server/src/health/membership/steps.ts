@@ -5,12 +5,12 @@ import type { en } from './en.ts';
 import { say } from './say.ts';
 
 type Members = readonly MemberIdentity[];
-type More = Partial<Pick<FixStep, 'copy' | 'check'>>;
+type StepExtras = Partial<Pick<FixStep, 'copy' | 'check'>>;
 type Edit = Partial<Pick<Extract<FixAction, { kind: 'configure' }>, 'set' | 'remove'>>;
 
 const SAVED = 'saved';
 
-function step(members: Members, action: FixAction, text: LocalText, more: More = {}): FixStep {
+function step(members: Members, action: FixAction, text: LocalText, more: StepExtras = {}): FixStep {
   const addresses = members.map(({ address }) => address);
   return { members: addresses, action, text, copy: null, check: null, isLossy: false, ...more };
 }
