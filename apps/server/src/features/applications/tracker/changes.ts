@@ -31,7 +31,7 @@ export interface ApplicationChange {
 }
 
 /** The processes that have come and gone since the last read. */
-export interface Moves {
+export interface ProcessChanges {
   readonly left: readonly Process[];
   readonly joined: readonly { readonly process: Process; readonly isBack: boolean }[];
 }
@@ -43,7 +43,7 @@ type Part = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly wo
 export function changesOf(
   before: ApplicationState,
   after: ApplicationState,
-  moves: Moves,
+  moves: ProcessChanges,
 ): ApplicationChange[] {
   const { application } = after;
   const ofProcess = (kind: 'left' | 'joined', process: Process, verb: typeof kind | 'returned'): Part => ({

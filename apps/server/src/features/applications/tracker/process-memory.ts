@@ -1,6 +1,6 @@
 import type { Model, Process, Unit } from '@vivarium/applications';
 import { DAY_MS } from '@vivarium/timeline';
-import type { Moves } from './changes.ts';
+import type { ProcessChanges } from './changes.ts';
 import { keyOf } from './state.ts';
 
 /** A process that no znode names is listed for this long after it left, ms. */
@@ -37,7 +37,7 @@ export class ProcessMemory {
   }
 
   /** Compares a model with the earlier ones. In an incomplete model, a missing process may only be unread. */
-  note({ processes }: Model, isComplete: boolean, nowMs: number): Moves {
+  note({ processes }: Model, isComplete: boolean, nowMs: number): ProcessChanges {
     if (processes === null || (this.#present === null && !isComplete && processes.length === 0))
       return { left: [], joined: [] };
     const listed = new Map(processes.map((process) => [keyOf(process), process]));

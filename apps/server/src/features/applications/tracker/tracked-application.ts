@@ -11,14 +11,14 @@ import {
 import { ageOf, failureOf, type IndexResult, isRead } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
 import type { Demand, View } from '../../../tree/index/view.ts';
-import { type ApplicationChange, changesOf, type Moves, unitChangesOf } from './changes.ts';
+import { type ApplicationChange, changesOf, type ProcessChanges, unitChangesOf } from './changes.ts';
 import { ModelHistory } from './model-history.ts';
 import { modelView, type ReadModel } from './model-view.ts';
 import { ProcessMemory } from './process-memory.ts';
 import type { Retirement } from './retirement.ts';
 import { type ApplicationState, isComplete, isOverdue } from './state.ts';
 
-const NO_MOVES: Moves = { left: [], joined: [] };
+const NO_MOVES: ProcessChanges = { left: [], joined: [] };
 
 /** Follows one application: computes its model again when its znodes have changed, and notes what has happened. */
 export class TrackedApplication {
@@ -95,7 +95,7 @@ export class TrackedApplication {
     return isKnown;
   }
 
-  #judge(moves: Moves, nowMs: number): ApplicationChange[] {
+  #judge(moves: ProcessChanges, nowMs: number): ApplicationChange[] {
     if (this.#read === null) return [];
     const { coverage } = this.#read;
     const before = this.#state;
