@@ -4,11 +4,11 @@ import { faultCodeOf, KerberosFailed } from './kerberos-fault.ts';
 
 /** An opaque pointer of the C library. */
 export type Handle = unknown;
-type Native = (...args: unknown[]) => number;
+type NativeFunction = (...args: unknown[]) => number;
 
 /** The part of koffi that we use. Its own types would make the build depend on an optional package. */
 interface Koffi {
-  load(path: string): { func(declaration: string): Native };
+  load(path: string): { func(declaration: string): NativeFunction };
   struct(name: string, members: Record<string, string>): unknown;
   decode(pointer: unknown, type: string, length?: number): unknown;
 }
@@ -49,7 +49,7 @@ const DECLARATIONS = {
   hostRealm: 'krb5_get_host_realm(void *, const char *, _Out_ void **)',
   freeHostRealm: 'krb5_free_host_realm(void *, void *)',
 } as const;
-type Calls = Record<keyof typeof DECLARATIONS, Native>;
+type Calls = Record<keyof typeof DECLARATIONS, NativeFunction>;
 
 /** The handles of one login. Each is an array of one element, which the C library fills. */
 export interface GssContext {
