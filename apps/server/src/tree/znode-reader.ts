@@ -45,7 +45,7 @@ interface NameList {
 }
 
 /** A node as the page shows it (`view`), and its kind, such as container or TTL node (`made`). */
-export interface NodeRead {
+export interface NodeWithKind {
   readonly view: NodeView;
   readonly made: NodeKind;
 }
@@ -99,7 +99,7 @@ export class ZnodeReader {
   }
 
   /** Returns a node's current state, for editing. Never falls back to the last known state. */
-  async read(path: string): Promise<NodeRead> {
+  async read(path: string): Promise<NodeWithKind> {
     // Ask for the server as soon as the data arrive: the session may move before the other reads are answered.
     const data = this.#deps.tree.data(path).then((read) => [orThrow(read), this.#deps.server?.()] as const);
     const [[read, server], list] = await Promise.all([data, this.#acl(path)]);

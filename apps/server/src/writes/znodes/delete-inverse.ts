@@ -2,7 +2,7 @@ import type { ZooKeeper } from '@vivarium/client';
 import { isMaskedAcl } from '@vivarium/contract';
 import { clientTree } from '../../tree/client-tree.ts';
 import { orNull, orRefusal } from '../../tree/tree-reader.ts';
-import type { NodeRead, ZnodeReader } from '../../tree/znode-reader.ts';
+import type { NodeWithKind, ZnodeReader } from '../../tree/znode-reader.ts';
 import { ancestorsToStore } from '../undo/emptied-ancestors.ts';
 import { type Recreation, traitsOf, type UndoStep } from '../undo/undo-step.ts';
 
@@ -10,7 +10,7 @@ import { type Recreation, traitsOf, type UndoStep } from '../undo/undo-step.ts';
 export async function inverseOfDelete(
   client: ZooKeeper,
   reader: ZnodeReader,
-  node: NodeRead,
+  node: NodeWithKind,
 ): Promise<UndoStep | null> {
   const step = recreationOf(node);
   if (step === null) return null;
@@ -24,7 +24,7 @@ export async function inverseOfDelete(
 }
 
 /** An ephemeral node belongs to its session, and an ACL that cannot be read in full cannot be set again. */
-function recreationOf({ view, made }: NodeRead): Recreation | null {
+function recreationOf({ view, made }: NodeWithKind): Recreation | null {
   const { path, acl, stat } = view;
   const { kind, ttlMs } = made;
   if (kind === 'ephemeral' || view.aclFault !== null || isMaskedAcl(acl)) return null;
