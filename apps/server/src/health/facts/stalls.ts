@@ -37,7 +37,7 @@ interface MemberDurations {
   readonly spanMs: number | null;
 }
 
-type Noticed = Omit<Stall, 'withinMs'> & { readonly atMs: number; readonly afterMs: number | null };
+type ObservedStall = Omit<Stall, 'withinMs'> & { readonly atMs: number; readonly afterMs: number | null };
 
 /** The longest recent stall of each kind at each member outside this process. It sends nothing. */
 export const stalls: Collector<readonly Stall[]> = {
@@ -46,7 +46,7 @@ export const stalls: Collector<readonly Stall[]> = {
   open(_, follow) {
     const [metrics, polled, judged] = [follow(mntr), follow(polls), follow(status)];
     const earlier = new Map<string, readonly MemberDurations[]>();
-    let noticed: readonly Noticed[] = [];
+    let noticed: readonly ObservedStall[] = [];
     const note = (member: MemberView, kind: Stall['kind'], figures: MemberDurations | null): void => {
       if (figures === null) return;
       const key = `${kind} ${member.address}`;
@@ -82,7 +82,7 @@ export const stalls: Collector<readonly Stall[]> = {
 /** Whether a request was slow while other members were recorded as silent. That says nothing about its own member. */
 function hasWaitedIn(
   { cause, startedAtMs, endedAtMs }: FailoverSummary,
-  { kind, member, atMs, afterMs }: Noticed,
+  { kind, member, atMs, afterMs }: ObservedStall,
 ): boolean {
   if (kind !== 'request' || afterMs === null || seenCause(cause) !== 'silent') return false;
   const isOwn = cause.absent?.some((each) => each.member === member.id) === true;
@@ -99,7 +99,7 @@ export function stallOf(
 }
 
 /** Returns the longest stall of each kind; one of unknown age only if there is no other. */
-function worstOf(member: MemberView, noticed: readonly Noticed[], nowMs: number): Stall[] {
+function worstOf(member: MemberView, noticed: readonly ObservedStall[], nowMs: number): Stall[] {
   const own = noticed
     .filter((each) => each.member.address === member.address)
     .toSorted((a, b) => Number(a.afterMs !== null) - Number(b.afterMs !== null) || a.ms - b.ms);
@@ -117,7 +117,7 @@ function worstOf(member: MemberView, noticed: readonly Noticed[], nowMs: number)
 function stallIn(
   now: MemberDurations,
   earlier: readonly MemberDurations[],
-): Pick<Noticed, 'ms' | 'isEstimate' | 'afterMs'> | null {
+): Pick<ObservedStall, 'ms' | 'isEstimate' | 'afterMs'> | null {
   if (now.maxMs < STALL_MS) return null;
   const before = earlier.at(-1);
   const record = { ms: now.maxMs, isEstimate: false };

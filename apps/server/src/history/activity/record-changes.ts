@@ -30,7 +30,7 @@ export interface ChangeRecorderDeps {
   readonly hasWatches: () => boolean;
 }
 
-interface Noticed {
+interface ObservedChange {
   readonly change: ApplicationChange;
   readonly masked: LoggedChange['masked'];
   readonly more: number;
@@ -39,7 +39,7 @@ interface Noticed {
 /** Stores the changes of applications with what ZooKeeper did before each, and which elections it saw all changes of. */
 export class ChangeRecorder {
   readonly #deps: ChangeRecorderDeps;
-  #noticed: Noticed[] = [];
+  #noticed: ObservedChange[] = [];
   /** When each application was first read whole, by id. */
   readonly #readFromMs = new Map<string, number>();
   /** The elections whose cost is still open, each with the applications that were known before it. */
