@@ -30,7 +30,7 @@ export interface Subject extends Situation {
   readonly application: Application;
 }
 
-type Of<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
+type CheckOfKind<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
 type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: TextLanguage) => Omit<Wording, 'source'>;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
@@ -42,7 +42,7 @@ export function findingsOf(
   nowMs: number,
 ): ApplicationFinding[] {
   const of = <Kind extends CheckKind>(wanted: Kind) =>
-    checks.filter((each): each is Of<Kind> => each.kind === wanted);
+    checks.filter((each): each is CheckOfKind<Kind> => each.kind === wanted);
   return [
     ...of('gone').map((check) => gone(subject, check, nowMs)),
     ...of('noLeader').map((check) => noLeader(subject, check)),
@@ -116,7 +116,7 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
 const roleOf = ({ application }: Subject, role: string, language: TextLanguage): string =>
   application.words[language].leaders?.[role] ?? role;
 
-function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): ApplicationFinding {
+function noLeader(subject: Subject, { leader, sinceMs }: CheckOfKind<'noLeader'>): ApplicationFinding {
   const general: DefaultTextBuilder = (t, _, language) => ({
     ...t.noLeader,
     text: t.noLeader.text(roleOf(subject, leader.role, language)),
@@ -129,7 +129,7 @@ function noLeader(subject: Subject, { leader, sinceMs }: Of<'noLeader'>): Applic
 
 function leaderChanges(
   subject: Subject,
-  { leader, changes, sinceMs }: Of<'leaderChanges'>,
+  { leader, changes, sinceMs }: CheckOfKind<'leaderChanges'>,
 ): ApplicationFinding {
   const general: DefaultTextBuilder = (t, _, language) => ({
     ...t.leaderChanges,
@@ -171,7 +171,7 @@ function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
 function units(
   subject: Subject,
   kind: UnitProblem,
-  checks: readonly Of<UnitProblem>[],
+  checks: readonly CheckOfKind<UnitProblem>[],
 ): ApplicationFinding[] {
   const [first, ...others] = new Set(checks.map(({ unit }) => unit));
   if (first === undefined) return [];
@@ -204,7 +204,11 @@ function units(
 
 const SEVERITY: Readonly<Record<FindingLevel, number>> = { now: 2, soon: 1, advice: 0 };
 
-function backlogs(subject: Subject, checks: readonly Of<'backlog'>[], nowMs: number): ApplicationFinding[] {
+function backlogs(
+  subject: Subject,
+  checks: readonly CheckOfKind<'backlog'>[],
+  nowMs: number,
+): ApplicationFinding[] {
   const [worst, ...others] = checks.toSorted(
     ({ backlog: a }, { backlog: b }) =>
       SEVERITY[b.level ?? 'soon'] - SEVERITY[a.level ?? 'soon'] || (b.waiting ?? 0) - (a.waiting ?? 0),

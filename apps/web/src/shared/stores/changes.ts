@@ -1,7 +1,7 @@
 import type { Change } from '@vivarium/contract';
 
 type Kind = Change['kind'];
-type Of<K extends Kind> = Extract<Change, { kind: K }>;
+type ChangeOfKind<K extends Kind> = Extract<Change, { kind: K }>;
 
 const listeners = new Map<Kind, Set<(change: Change) => void>>();
 const listenersOfAll = new Set<(change: Change) => void>();
@@ -20,7 +20,7 @@ export const changes = {
     return () => listenersOfAll.delete(listener);
   },
   /** Subscribes to changes of one kind. Returns a function that unsubscribes. */
-  on<K extends Kind>(kind: K, listener: (change: Of<K>) => void): () => void {
+  on<K extends Kind>(kind: K, listener: (change: ChangeOfKind<K>) => void): () => void {
     const known = listeners.get(kind) ?? new Set();
     listeners.set(kind, known);
     const each = listener as (change: Change) => void;

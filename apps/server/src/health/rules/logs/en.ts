@@ -8,7 +8,7 @@ export type Where = Readonly<Record<'name' | 'path' | 'line', string>> & {
   /** Set if no known member serves. */
   readonly isOutage?: boolean;
 };
-type Of<Kind> = Where & Extract<LogProblem, { kind: Kind }>;
+type ProblemOfKind<Kind> = Where & Extract<LogProblem, { kind: Kind }>;
 
 const out = ({ isOutage }: Where): string =>
   isOutage
@@ -120,7 +120,7 @@ export const en = {
       consequence: `${out(v)} After an upgrade from 3.4 nothing is missing, because 3.4 could run without a snapshot.`,
       fix: `Check whether the logs begin with log.1 or log.100000001. Only then do they hold everything, which is the case that Apache's setting snapshot.trust.empty is for. ${OPEN}`,
     }),
-    found: (v: Of<'cannot-load'>): Wording => ({
+    found: (v: ProblemOfKind<'cannot-load'>): Wording => ({
       text: `${v.name} cannot load ${v.file ?? (v.part === null ? 'its data' : v.part === 'log' ? 'a transaction log' : 'a snapshot')}${v.damage === null ? '' : `: ${DAMAGES[v.damage]}`}`,
       ...quoted(v),
       consequence: out(v),
@@ -129,13 +129,13 @@ export const en = {
   },
   epochFiles: {
     title: 'Epoch files fit the data',
-    found: (v: Of<'epoch-files'>): Wording => ({
+    found: (v: ProblemOfKind<'epoch-files'>): Wording => ({
       text: `${v.name} cannot start: ${v.epoch === null ? `its file ${v.file} holds no epoch` : `its file ${v.file} says ${v.epoch}, but its data are of epoch ${v.atLeast}`}`,
       ...quoted(v),
       consequence: out(v),
       fix: OPEN,
     }),
-    ahead: (v: Of<'epoch-ahead'>): Wording => ({
+    ahead: (v: ProblemOfKind<'epoch-ahead'>): Wording => ({
       text: `${v.name} cannot join: it has accepted epoch ${v.epoch}, but the leader is in epoch ${v.leaderEpoch}`,
       ...quoted(v),
       consequence: out(v),
@@ -179,7 +179,7 @@ export const en = {
   },
   laterZxid: {
     title: 'No client is ahead of the members',
-    found: (v: Of<'later-zxid'> & { clients: number }): Wording => ({
+    found: (v: ProblemOfKind<'later-zxid'> & { clients: number }): Wording => ({
       text:
         v.clients === 1
           ? `${v.client} is refused, because it has seen a later zxid than ${v.name} has`
@@ -218,7 +218,7 @@ export const en = {
       consequence: 'The member stops, or keeps running with threads that have died.',
       fix: 'Its heap (-Xmx) should hold the tree three times, and fit the memory of the machine or container. Check whether the tree or the watches grow.',
     }),
-    cannotListen: (v: Of<'cannot-listen'>): Wording => ({
+    cannotListen: (v: ProblemOfKind<'cannot-listen'>): Wording => ({
       text: `${v.name} cannot open ${v.port === null ? 'a port' : `port ${v.port}`}: ${v.cause === 'in-use' ? 'it is in use' : 'its machine does not have that address'}`,
       ...quoted(v),
       consequence: out(v),
