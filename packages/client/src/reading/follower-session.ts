@@ -24,7 +24,7 @@ export interface FollowerDeps<S> {
   readonly siblingAt: (server: Endpoint) => S;
 }
 
-interface Opened<S> {
+interface OpenSession<S> {
   readonly session: S;
   /** Settles when the first attempt to connect has ended. */
   readonly connected: Promise<void>;
@@ -34,7 +34,7 @@ interface Opened<S> {
 /** A second session of a client, which takes long reads off the leader. All readers of the client share it. */
 export class FollowerSession<S extends Session> {
   private readonly deps: FollowerDeps<S>;
-  private opened: Opened<S> | null = null;
+  private opened: OpenSession<S> | null = null;
   private closing: Promise<unknown> = Promise.resolve();
   private isEnded = false;
 
@@ -85,7 +85,7 @@ export class FollowerSession<S extends Session> {
     await this.closing;
   }
 
-  private open(follower: Endpoint): Opened<S> {
+  private open(follower: Endpoint): OpenSession<S> {
     const session = this.deps.siblingAt(follower);
     const idle = setTimeout(() => (session.outstanding > 0 ? idle.refresh() : this.drop()), IDLE_MS);
     return { session, idle, connected: session.connect({ deadlineMs: DEADLINE_MS }) };
