@@ -14,7 +14,7 @@ import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { UndoStep } from '../undo/undo-step.ts';
 import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
 import { type AtomicPart, asTransaction, ROLLED_BACK } from './atomic-writes.ts';
-import { fitsMulti, JoinedWrites, largestMulti, type Operation } from './joined-writes.ts';
+import { fitsMulti, JoinedWrites, largestMulti, type MultiWrite } from './joined-writes.ts';
 import { type JobWritten, WriteTracker } from './write-tracker.ts';
 
 /** Number of writes whose audit records share one fsync. A `StepBatch` of small values can have more, and joins them. */
@@ -30,7 +30,7 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
   readonly requestBytes: number;
   readonly write: (client: ZooKeeper) => Promise<T>;
   /** The same write for a multi, if it may be part of one. */
-  readonly operation?: Operation<T> | undefined;
+  readonly operation?: MultiWrite<T> | undefined;
   /** Set for all writes of a batch, or for none. */
   readonly atomic?: AtomicPart<T> | undefined;
   /**

@@ -12,7 +12,7 @@ const OPERATION_BYTES = 48;
 const READ_ATTEMPTS = 3;
 
 /** A write as one operation of a multi. */
-export interface Operation<T> {
+export interface MultiWrite<T> {
   readonly path: string;
   /** Size of the data that it sends. */
   readonly bytes: number;
@@ -28,7 +28,7 @@ export class RolledBack extends ZooKeeperError {
   }
 }
 
-export function fitsMulti(operation: Operation<unknown> | undefined): boolean {
+export function fitsMulti(operation: MultiWrite<unknown> | undefined): boolean {
   return operation !== undefined && sizeOf(operation) <= MULTI_BYTES_MAX;
 }
 
@@ -37,12 +37,12 @@ export function largestMulti(operations: number, chroot: string): number {
   return MULTI_BYTES_MAX + OPERATION_BYTES + operations * Buffer.byteLength(chroot);
 }
 
-function sizeOf({ path, bytes }: Operation<unknown>): number {
+function sizeOf({ path, bytes }: MultiWrite<unknown>): number {
   return OPERATION_BYTES + Buffer.byteLength(path) + bytes;
 }
 
 interface Group {
-  readonly operations: Operation<unknown>[];
+  readonly operations: MultiWrite<unknown>[];
   readonly committed: Promise<Zxid>;
   bytes: number;
 }
@@ -60,10 +60,10 @@ export class JoinedWrites {
   }
 
   /** @throws RolledBack, and the errors of a lost connection */
-  send<T>(operation: Operation<T>): Promise<T> {
+  send<T>(operation: MultiWrite<T>): Promise<T> {
     const bytes = sizeOf(operation);
     if (this.#open === null || this.#open.bytes + bytes > MULTI_BYTES_MAX) {
-      const operations: Operation<unknown>[] = [];
+      const operations: MultiWrite<unknown>[] = [];
       this.#open = {
         operations,
         bytes: 0,
@@ -76,7 +76,7 @@ export class JoinedWrites {
   }
 
   /** Resolves to the czxid of the new znodes; 0 if the operations are no creates. */
-  async #commit(operations: readonly Operation<unknown>[]): Promise<Zxid> {
+  async #commit(operations: readonly MultiWrite<unknown>[]): Promise<Zxid> {
     this.#open = null;
     const multi = this.#client.multi();
     for (const { addTo } of operations) addTo(multi);
@@ -87,13 +87,13 @@ export class JoinedWrites {
   }
 
   /** Older servers return no stats from a multi. A znode that another client has replaced since has a higher czxid. */
-  async #czxidOf(operations: readonly Operation<unknown>[]): Promise<Zxid> {
+  async #czxidOf(operations: readonly MultiWrite<unknown>[]): Promise<Zxid> {
     const { lastZxid } = this.#client;
     const stats = await this.#statsOf(operations);
     return Math.min(lastZxid, ...stats.map((stat) => stat?.czxid ?? lastZxid)) as Zxid;
   }
 
-  async #statsOf(created: readonly Operation<unknown>[], attempt = 1): Promise<(Stat | null)[]> {
+  async #statsOf(created: readonly MultiWrite<unknown>[], attempt = 1): Promise<(Stat | null)[]> {
     try {
       const reads = created.map(({ path, bytes }) => cheapStat(this.#tree, path, bytes));
       return (await Promise.all(reads)).map(orNull);

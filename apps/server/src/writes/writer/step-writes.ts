@@ -27,7 +27,7 @@ import {
 } from '../undo/undo-step.ts';
 import { createOptions } from '../znodes/create-options.ts';
 import type { JobWrite } from './job-writes.ts';
-import type { Operation } from './joined-writes.ts';
+import type { MultiWrite } from './joined-writes.ts';
 
 // The four writes of a step. After a lost reply, each recognises its own result by the content and not by the version
 // alone. Otherwise its undo could revert the write of another client.
@@ -41,7 +41,7 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   const aversion = hasMark(acl) ? 1 : 0;
   const sent = sha256(data ?? '');
   const sentBytes = data?.length ?? 0;
-  const operation: Operation<Stat> = {
+  const operation: MultiWrite<Stat> = {
     path,
     bytes: sentBytes,
     addTo: (multi) => multi.create(path, data, options),
@@ -159,7 +159,7 @@ export function deleteWrite(path: string, now: LiveNode, isLeaf: boolean): JobWr
   const { version, czxid, aversion, cversion } = stat;
   const oldSha256 = data === undefined ? null : sha256(data ?? '');
   const inverse = recreationOf(path, now);
-  const operation: Operation<Stat> = {
+  const operation: MultiWrite<Stat> = {
     path,
     bytes: 0,
     addTo: (multi) => multi.delete(path, version),
