@@ -3,7 +3,7 @@ import type { ImportSize } from './import-size.ts';
 import type { Slice } from './intake.ts';
 
 /** A node to import, as `inOrder` yields it. `slice` is null if the file only implies that the node exists. */
-export interface Ordered {
+export interface OrderedNode {
   readonly path: string;
   readonly slice: Slice | null;
   readonly hasChildren: boolean;
@@ -18,7 +18,7 @@ export function* inOrder(
   folders: ReadonlySet<string>,
   root: string,
   size: ImportSize,
-): Generator<Ordered> {
+): Generator<OrderedNode> {
   const parents = new Set<string>();
   for (const path of [...slices.keys(), ...folders]) {
     for (let up = parentOrNull(path); up !== null && !parents.has(up); up = parentOrNull(up)) {
@@ -27,7 +27,7 @@ export function* inOrder(
     }
   }
   const done = new Set<string>();
-  const ordered = (path: string): Ordered => {
+  const ordered = (path: string): OrderedNode => {
     done.add(path);
     return { path, slice: slices.get(path) ?? null, hasChildren: parents.has(path) };
   };
