@@ -4,9 +4,9 @@ import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { parentOf, shellWord } from '@vivarium/jute';
 import {
+  type ComparisonOutcome,
   fatesBetween,
   fatesOf,
-  type Outcome,
   outcomeOf,
   type ZnodesByOutcome,
 } from '../backups/compare/missing-writes.ts';
@@ -37,13 +37,13 @@ export async function compareCopies({
   isExact,
   print,
   signal,
-}: CompareOptions): Promise<Outcome[]> {
+}: CompareOptions): Promise<ComparisonOutcome[]> {
   const external = await connectedEnsemble({ ...connection, signal }, (warning) =>
     print(`Warning: ${warning}`),
   );
   if (external === null || external.clients.chroot !== '')
     throw new ConfigError('name the ensemble with --connect or --connect-config, without a chroot');
-  const outcomes: Outcome[] = [];
+  const outcomes: ComparisonOutcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
     const client = external.clients.open();
@@ -75,11 +75,11 @@ export async function compareCopies({
 export async function compareWithFolder(
   folder: string,
   { sources, print, signal }: Pick<CompareOptions, 'sources' | 'print' | 'signal'>,
-): Promise<Outcome[]> {
+): Promise<ComparisonOutcome[]> {
   // A restored folder has no separate folder of logs.
   const restored = await readCopy(`${folder},${folder}`, signal);
   if (restored.isDamaged) throw new StartError(`${folder} has damaged files. Copy or restore it again`);
-  const outcomes: Outcome[] = [];
+  const outcomes: ComparisonOutcome[] = [];
   for (const source of sources) {
     const { znodes, isDamaged } = await readCopy(source, signal);
     const fates = fatesBetween(znodes, restored.znodes);

@@ -11,7 +11,7 @@ import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
 import { Mutes } from '../../src/health/engine/mutes.ts';
-import { defineRule, type Outcome, type Rule } from '../../src/health/engine/rule.ts';
+import { defineRule, type Rule, type RuleOutcome } from '../../src/health/engine/rule.ts';
 import { aboutZnode } from '../../src/health/engine/subjects.ts';
 import { rise, withHistory } from '../../src/health/facts/member-history.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
@@ -21,7 +21,7 @@ import { Hub } from '../../src/stream/hub.ts';
 import { answersOf, judge, member, metricsOf, settingOf } from './rule-bench.ts';
 
 const wording = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
-const problem = (path: string): Outcome => ({
+const problem = (path: string): RuleOutcome => ({
   found: [{ ...aboutZnode(path), words: { en: wording(`${path} is bad`), zh: wording('坏') }, copy: 'a=1' }],
 });
 const fact: Collector<number> = {
@@ -29,7 +29,7 @@ const fact: Collector<number> = {
   cost: 'commands',
   open: () => ({ everyMs: 0, read: () => ({}) }),
 };
-const ruleOf = (check: () => Outcome, more: Partial<Pick<Rule, 'holdMs' | 'isOutage' | 'level'>> = {}) =>
+const ruleOf = (check: () => RuleOutcome, more: Partial<Pick<Rule, 'holdMs' | 'isOutage' | 'level'>> = {}) =>
   defineRule({ id: 'rule', level: 'now', title: plain('Title'), when: '', needs: { fact }, check, ...more });
 
 /** Returns the health at each of the times. */
@@ -187,7 +187,7 @@ it('prints names from the tree as text, in a terminal and in Markdown', () => {
 it('applies the rules every five seconds while nothing happens, and every second after a change or a new verdict', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const check = vi.fn((): Outcome => ({}));
+  const check = vi.fn((): RuleOutcome => ({}));
   const settings = [settingOf({ ...ruleOf(check), needs: {} })];
   const viewModel = { current: { verdict: { kind: 'led' } }, view: () => ({ treeMeans: 'recursive watch' }) };
   const source = { status: { viewModel, subscribe: () => () => undefined }, sessions: {} };

@@ -20,10 +20,10 @@ import {
   watchedRequest,
 } from '@vivarium/jute';
 import {
+  type CallOutcome,
   type CreateCall,
   NONE,
   type OneCall,
-  type Outcome,
   type Result,
   type SimCall,
 } from '../history/call.ts';
@@ -127,8 +127,8 @@ export function readResult(reader: ByteReader, call: SimCall): Result {
   }
 }
 
-function readResults(reader: ByteReader): Outcome[] {
-  const results: Outcome[] = [];
+function readResults(reader: ByteReader): CallOutcome[] {
+  const results: CallOutcome[] = [];
   for (;;) {
     const header = multiHeader.read(reader);
     if (header.done) return results;
@@ -136,7 +136,7 @@ function readResults(reader: ByteReader): Outcome[] {
   }
 }
 
-function readOne(reader: ByteReader, type: number): Outcome {
+function readOne(reader: ByteReader, type: number): CallOutcome {
   switch (type) {
     case OpCode.error:
       return { err: reader.i32(), result: NONE };

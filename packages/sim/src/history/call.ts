@@ -72,14 +72,14 @@ export type Result =
   | { readonly type: 'stat'; readonly stat: Stat }
   | { readonly type: 'data'; readonly value: string; readonly stat: Stat }
   | { readonly type: 'children'; readonly names: readonly string[]; readonly stat: Stat }
-  | { readonly type: 'multi'; readonly results: readonly Outcome[] };
+  | { readonly type: 'multi'; readonly results: readonly CallOutcome[] };
 
-export interface Outcome {
+export interface CallOutcome {
   readonly err: number;
   readonly result: Result;
 }
 
-export interface Reply extends Outcome {
+export interface Reply extends CallOutcome {
   readonly zxid: Zxid;
 }
 

@@ -24,7 +24,7 @@ export type ZnodesByOutcome = Record<
 >;
 
 /** `unproven` if clients may have caused all differences. */
-export type Outcome = 'complete' | 'unproven' | 'incomplete';
+export type ComparisonOutcome = 'complete' | 'unproven' | 'incomplete';
 
 type Stored = ReadonlyMap<string, StoredZnode>;
 
@@ -102,7 +102,13 @@ export function fatesBetween(stored: Stored, other: Stored): ZnodesByOutcome {
   return fates;
 }
 
-export function outcomeOf({ changed, missing, different, undeleted, unreadable }: ZnodesByOutcome): Outcome {
+export function outcomeOf({
+  changed,
+  missing,
+  different,
+  undeleted,
+  unreadable,
+}: ZnodesByOutcome): ComparisonOutcome {
   if ([missing, different, undeleted, unreadable].some(({ length }) => length > 0)) return 'incomplete';
   return changed.length > 0 ? 'unproven' : 'complete';
 }

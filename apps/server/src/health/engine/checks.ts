@@ -7,7 +7,7 @@ import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, MissingData, Reading } from './collector.ts';
 import { inPodLog } from './diagnostic-command.ts';
 import { isOutOfSight } from './out-of-sight.ts';
-import type { FindingDraft, Outcome, Rule, RuleContext, UnitCheck } from './rule.ts';
+import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
 import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
@@ -51,7 +51,7 @@ export interface HealthCheck
   readonly times: number;
 }
 
-export interface RuleResult extends RuleSetting, Pick<Outcome, 'summary' | 'isUnused'> {
+export interface RuleResult extends RuleSetting, Pick<RuleOutcome, 'summary' | 'isUnused'> {
   readonly checks: readonly HealthCheck[];
   /** The findings that a reading has refuted. They are kept only in a check-up. */
   readonly ended: readonly HealthCheck[];
@@ -266,7 +266,7 @@ function withAdvice(found: FindingDraft, rule: Rule, latest: FactLookup): Findin
   return { ...advised, copy: inPodLog(advised.copy, kubeTarget, member?.name ?? '') };
 }
 
-function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): Outcome {
+function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): RuleOutcome {
   const needed = Object.values(rule.needs).map(latest);
   const gaps = needed.flatMap((reading) => reading.gaps ?? []);
   if (needed.some(({ value }) => value === undefined))

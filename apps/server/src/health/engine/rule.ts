@@ -65,7 +65,7 @@ export interface UnitCheck extends Timing {
 }
 
 /** The result of a rule. It has passed if there are neither findings nor gaps, of its own or of its facts. */
-export interface Outcome {
+export interface RuleOutcome {
   readonly found?: readonly FindingDraft[];
   /** Replaces `found` in a rule whose findings consist of units. */
   readonly failures?: readonly UnitCheck[];
@@ -133,7 +133,7 @@ export interface Rule extends Declaration {
   readonly uses: Collectors;
   /** The highest cost of its facts. */
   readonly cost: CheckCost;
-  check(facts: Readonly<Record<string, unknown>>, context: RuleContext): Outcome;
+  check(facts: Readonly<Record<string, unknown>>, context: RuleContext): RuleOutcome;
 }
 
 /**
@@ -144,7 +144,7 @@ export function defineRule<Needs extends Collectors, Uses extends Collectors = R
   rule: Declaration & {
     readonly needs: Needs;
     readonly uses?: Uses;
-    check(facts: FactsOf<Needs> & Partial<FactsOf<Uses>>, context: RuleContext): Outcome;
+    check(facts: FactsOf<Needs> & Partial<FactsOf<Uses>>, context: RuleContext): RuleOutcome;
   },
 ): Rule {
   const uses = rule.uses ?? {};

@@ -16,7 +16,7 @@ import {
 } from '../plans/step.ts';
 import { UndoFull, type UndoLedger } from '../undo/undo-ledger.ts';
 import { changed, type Obstacle } from './judge-step.ts';
-import { Outcome } from './outcome.ts';
+import { StepResults } from './outcome.ts';
 import { StepBatch } from './step-batch.ts';
 import { StepRunner } from './step-runner.ts';
 import { TreeMaker } from './tree-maker.ts';
@@ -77,7 +77,7 @@ class Run {
   readonly #maker: TreeMaker;
   readonly #steps: JobSteps;
   readonly #options: RunOptions;
-  readonly #outcome: Outcome;
+  readonly #outcome: StepResults;
   readonly #runner: StepRunner;
   /** Whether an earlier run of the job may have deleted some of the znodes itself. */
   readonly #hasDeleted: boolean;
@@ -103,7 +103,7 @@ class Run {
     this.#maker = maker;
     this.#steps = steps;
     this.#options = options;
-    this.#outcome = new Outcome(job, options.onSettled ?? (() => undefined));
+    this.#outcome = new StepResults(job, options.onSettled ?? (() => undefined));
     this.#runner = new StepRunner(
       job,
       tools,

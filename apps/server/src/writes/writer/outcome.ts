@@ -7,7 +7,7 @@ import { isCheck, type LeftOut, type WriteStep } from '../plans/step.ts';
 import { changed, failed, type Obstacle } from './judge-step.ts';
 
 /** Counts and lists what became of a plan's steps, and decides how the job ends. */
-export class Outcome {
+export class StepResults {
   readonly #job: Job<WritingJob>;
   readonly #names: ResultNames;
   readonly #onSettled: (step: WriteStep) => void;

@@ -25,7 +25,7 @@ import { EmptiedParents } from './emptied-parents.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
 import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
 import { NewParents } from './new-parents.ts';
-import type { Outcome } from './outcome.ts';
+import type { StepResults } from './outcome.ts';
 import { ReapedParents } from './reaped-parents.ts';
 import { dataWrite, deleteWrite, isIrreversible } from './step-writes.ts';
 import type { TreeMaker } from './tree-maker.ts';
@@ -55,7 +55,7 @@ export class StepRunner {
   readonly #tools: Tools;
   readonly #ledger: UndoLedger;
   readonly #maker: TreeMaker;
-  readonly #outcome: Outcome;
+  readonly #outcome: StepResults;
   readonly #newParents = new NewParents();
   readonly #emptied: EmptiedParents;
   readonly #reaped: ReapedParents;
@@ -75,7 +75,7 @@ export class StepRunner {
     tools: Tools,
     ledger: UndoLedger,
     maker: TreeMaker,
-    outcome: Outcome,
+    outcome: StepResults,
     isUnseen = false,
     parents: readonly CreateStep[] = [],
   ) {

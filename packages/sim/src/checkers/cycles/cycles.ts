@@ -1,5 +1,11 @@
 import { ErrorCode, type SessionId, type Stat } from '@vivarium/jute';
-import { isRead, type OneCall, type Outcome, type ReadCall, type SetAclCall } from '../../history/call.ts';
+import {
+  type CallOutcome,
+  isRead,
+  type OneCall,
+  type ReadCall,
+  type SetAclCall,
+} from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { name } from '../witness/real-time.ts';
@@ -74,7 +80,7 @@ class CycleCheck {
       this.notePart(call, reply, node);
   }
 
-  private notePart(call: OneCall | SetAclCall | ReadCall, { err, result }: Outcome, node: number): void {
+  private notePart(call: OneCall | SetAclCall | ReadCall, { err, result }: CallOutcome, node: number): void {
     if (err !== ErrorCode.ok) return;
     if (result.type === 'created' && call.type === 'create' && result.stat !== null) {
       this.wrote(this.version(result.path, result.stat), node, call.value);

@@ -1,5 +1,5 @@
 import { ErrorCode } from '@vivarium/jute';
-import type { OneCall, Outcome, ReadCall, SimCall } from '../../history/call.ts';
+import type { CallOutcome, OneCall, ReadCall, SimCall } from '../../history/call.ts';
 import type { Operation } from '../../history/history.ts';
 
 /** A znode as a register; null while it does not exist. */
@@ -21,7 +21,7 @@ export interface RegisterOperation {
   readonly invokedUs: number;
   /** Infinity if the result is unknown. */
   readonly returnedUs: number;
-  readonly parts: readonly { readonly call: RegisterCall; readonly outcome: Outcome | null }[];
+  readonly parts: readonly { readonly call: RegisterCall; readonly outcome: CallOutcome | null }[];
 }
 
 /**
@@ -40,7 +40,7 @@ export function step(state: RegisterState, operation: RegisterOperation): Regist
 function stepOne(
   state: RegisterState,
   call: RegisterCall,
-  outcome: Outcome | null,
+  outcome: CallOutcome | null,
 ): RegisterState | undefined {
   const expected = errorOf(state, call);
   const err = outcome === null ? ErrorCode.ok : outcome.err;
@@ -70,7 +70,7 @@ function effect(state: RegisterState, call: RegisterCall): RegisterState {
   }
 }
 
-function agrees(state: RegisterState, { result }: Outcome): boolean {
+function agrees(state: RegisterState, { result }: CallOutcome): boolean {
   if (result.type === 'data') return state?.value === result.value && state.version === result.stat.version;
   if (result.type === 'stat') return state?.version === result.stat.version;
   return true;
@@ -95,7 +95,7 @@ export function registerHistories(
 
 function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
   const { call, reply } = operation;
-  const byPath = new Map<string, { call: RegisterCall; outcome: Outcome | null }[]>();
+  const byPath = new Map<string, { call: RegisterCall; outcome: CallOutcome | null }[]>();
   if (!mattersTo(call, reply)) return byPath;
   const results = reply?.result.type === 'multi' ? reply.result.results : null;
   const calls = call.type === 'multi' ? call.ops : [call as RegisterCall];
@@ -113,7 +113,7 @@ function partsOf(operation: Operation, isRegister: (path: string) => boolean) {
 }
 
 /** False for calls that reveal nothing about a register, such as unanswered reads and calls with a session error. */
-function mattersTo(call: SimCall, reply: Outcome | null): boolean {
+function mattersTo(call: SimCall, reply: CallOutcome | null): boolean {
   if (ELSE.has(call.type)) return false;
   if (reply !== null) return reply.err !== ErrorCode.sessionExpired && reply.err !== ErrorCode.sessionMoved;
   return call.type !== 'getData' && call.type !== 'exists';

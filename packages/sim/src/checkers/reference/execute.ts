@@ -1,9 +1,9 @@
 import { ErrorCode, type SessionId, type Zxid } from '@vivarium/jute';
 import {
+  type CallOutcome,
   type CreateCall,
   NONE,
   type OneCall,
-  type Outcome,
   type ReadCall,
   type Result,
   type SetAclCall,
@@ -19,19 +19,19 @@ export interface Execution {
   readonly client: number;
 }
 
-function ok(result: Result): Outcome {
+function ok(result: Result): CallOutcome {
   return { err: ErrorCode.ok, result };
 }
 
-function error(err: number): Outcome {
+function error(err: number): CallOutcome {
   return { err, result: NONE };
 }
 
 /** Applies a write to the tree and returns the expected reply. */
-export function execute(tree: ReferenceTree, call: WriteCall, by: Execution): Outcome {
+export function execute(tree: ReferenceTree, call: WriteCall, by: Execution): CallOutcome {
   if (call.type !== 'multi') return executeOne(tree, call, by);
   tree.begin();
-  const results: Outcome[] = [];
+  const results: CallOutcome[] = [];
   for (const [at, op] of call.ops.entries()) {
     const outcome = executeOne(tree, op, by);
     if (outcome.err !== ErrorCode.ok) {
@@ -46,7 +46,7 @@ export function execute(tree: ReferenceTree, call: WriteCall, by: Execution): Ou
   return ok({ type: 'multi', results });
 }
 
-function executeOne(tree: ReferenceTree, call: OneCall | SetAclCall, by: Execution): Outcome {
+function executeOne(tree: ReferenceTree, call: OneCall | SetAclCall, by: Execution): CallOutcome {
   switch (call.type) {
     case 'create':
       return create(tree, call, by);
@@ -83,7 +83,7 @@ function refusal(node: ReferenceNode | undefined, client: number): number | null
   return node.ownedBy === null || node.ownedBy === client ? null : ErrorCode.noAuth;
 }
 
-function create(tree: ReferenceTree, call: CreateCall, by: Execution): Outcome {
+function create(tree: ReferenceTree, call: CreateCall, by: Execution): CallOutcome {
   const parent = tree.nodes.get(parentOf(call.path));
   const refused = refusal(parent, by.client);
   if (parent === undefined || refused !== null) return error(refused ?? ErrorCode.noNode);
@@ -111,7 +111,7 @@ function create(tree: ReferenceTree, call: CreateCall, by: Execution): Outcome {
   return ok({ type: 'created', path, stat: statOf(node) });
 }
 
-function remove(tree: ReferenceTree, path: string, version: number, by: Execution): Outcome {
+function remove(tree: ReferenceTree, path: string, version: number, by: Execution): CallOutcome {
   const refused = refusal(tree.nodes.get(parentOf(path)), by.client);
   if (refused !== null) return error(refused);
   const node = tree.nodes.get(path);
@@ -123,7 +123,7 @@ function remove(tree: ReferenceTree, path: string, version: number, by: Executio
 }
 
 /** Returns the expected reply to a read of this tree. */
-export function read(tree: ReferenceTree, call: ReadCall, client: number): Outcome {
+export function read(tree: ReferenceTree, call: ReadCall, client: number): CallOutcome {
   const node = tree.find(call.path);
   if (node === undefined) return error(ErrorCode.noNode);
   const refused = refusal(node, client);

@@ -1,4 +1,4 @@
-import type { Outcome, Result } from '../../history/call.ts';
+import type { CallOutcome, Result } from '../../history/call.ts';
 import type { InvariantId } from '../../run/violation.ts';
 import { statDifference } from '../reference/reference-tree.ts';
 
@@ -11,7 +11,7 @@ export interface OutcomeDifference {
  * Compares a reply with the expected reply. Returns the difference and the violated invariant, or null if the replies
  * are equal.
  */
-export function outcomeDifference(expected: Outcome, found: Outcome): OutcomeDifference | null {
+export function outcomeDifference(expected: CallOutcome, found: CallOutcome): OutcomeDifference | null {
   if (expected.err !== found.err) {
     // If either error is -102 (NOAUTH), report the invariant about ACLs (I30) instead of the general one (I17).
     const invariant = expected.err === -102 || found.err === -102 ? 'I30' : 'I17';
@@ -55,11 +55,14 @@ function differentStat(expected: Result, found: Result): OutcomeDifference | nul
   return message === null ? null : { invariant: 'I26', message };
 }
 
-function differentMulti(expected: readonly Outcome[], found: readonly Outcome[]): OutcomeDifference | null {
+function differentMulti(
+  expected: readonly CallOutcome[],
+  found: readonly CallOutcome[],
+): OutcomeDifference | null {
   if (expected.length !== found.length)
     return { invariant: 'I25', message: `${found.length} results in a multi` };
   for (const [at, outcome] of found.entries()) {
-    const wanted = expected[at] as Outcome;
+    const wanted = expected[at] as CallOutcome;
     if (wanted.err !== outcome.err) {
       return { invariant: 'I25', message: `operation ${at}: ${outcome.err} instead of ${wanted.err}` };
     }

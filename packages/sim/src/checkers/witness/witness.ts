@@ -1,10 +1,10 @@
 import type { TxnEntry } from '@vivarium/engine';
 import { ErrorCode, hex64, OpCode, type SessionId, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import {
+  type CallOutcome,
   isRead,
   isWrite,
   NONE,
-  type Outcome,
   type ReadCall,
   type Reply,
   type WriteCall,
@@ -214,7 +214,7 @@ class Witness {
     this.tree.sessions.delete(session);
   }
 
-  private compare(operation: Operation, expected: Outcome): void {
+  private compare(operation: Operation, expected: CallOutcome): void {
     if (operation.reply === null) return;
     this.looked('I17');
     for (const invariant of shownBy(expected)) this.looked(invariant);
@@ -238,7 +238,7 @@ function zxidOf(operation: Operation): Zxid {
 }
 
 /** Returns the invariants that a wrong reply of this kind violates, in addition to the general invariant I17. */
-function shownBy({ err, result }: Outcome): InvariantId[] {
+function shownBy({ err, result }: CallOutcome): InvariantId[] {
   if (err === ErrorCode.noAuth) return ['I30'];
   if (result.type === 'multi') return ['I25'];
   if (result.type === 'created') return ['I24', 'I26'];

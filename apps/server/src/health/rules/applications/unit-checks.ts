@@ -12,7 +12,7 @@ import type { ProblemState } from '../../../base/life-cycle.ts';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/problems.ts';
-import type { FindingDraft, Outcome, RuleContext, UnitCheck } from '../../engine/rule.ts';
+import type { FindingDraft, RuleContext, RuleOutcome, UnitCheck } from '../../engine/rule.ts';
 import { gapsOf } from '../../facts/applications.ts';
 import { isHidden } from './hidden-checks.ts';
 import { say } from './say.ts';
@@ -57,7 +57,7 @@ export function checkApplications(
   all: readonly ApplicationState[],
   { id: rule, kind, holdMsOf, amend = (found) => found, ...own }: ApplicationRule,
   { nowMs, waitMs }: RuleContext,
-): Outcome {
+): RuleOutcome {
   const { failedIn = ({ failedChecks }) => failedChecks.filter((each) => each.kind === kind) } = own;
   const states = all.filter(
     (state) =>

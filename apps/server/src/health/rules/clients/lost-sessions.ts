@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import { inServerLog, lookAt } from '../../engine/diagnostic-command.ts';
-import type { FindingDraft, Outcome, RuleContext } from '../../engine/rule.ts';
+import type { FindingDraft, RuleContext, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
 import { distinct, hasLogs, isRecent, type LogFacts, logged } from '../logs/logged.ts';
@@ -53,7 +53,7 @@ export function changingOwners(
   byPath: ReadonlyMap<string, readonly EphemeralRecreation[]>,
   facts: LogFacts,
   context: RuleContext,
-): Required<Pick<Outcome, 'found' | 'gaps'>> {
+): Required<Pick<RuleOutcome, 'found' | 'gaps'>> {
   const current = facts.serverLogs?.filter(({ isStale }) => !isStale);
   const isRefuted = hasLogs(current, facts.status.members) && logged(facts, 'session-expired').length === 0;
   const held = isRefuted ? [] : [...byPath].filter(([, all]) => isMostlyHeld(all));

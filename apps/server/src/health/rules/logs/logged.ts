@@ -3,7 +3,7 @@ import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
 import { occasionsOf, type Rate, rateOf, scheduledRateOf } from '../../../source/server-logs/recurrence.ts';
 import type { Repeat } from '../../../source/server-logs/trouble.ts';
-import type { FindingDraft, Outcome } from '../../engine/rule.ts';
+import type { FindingDraft, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
@@ -170,7 +170,7 @@ export function hasLogs(logs: LogFacts['serverLogs'] | undefined, members: reado
 }
 
 /** Returns a rule's outcome, with a gap for the members whose log is missing. */
-export function outcome({ status, serverLogs }: LogFacts, found: readonly FindingDraft[]): Outcome {
+export function outcome({ status, serverLogs }: LogFacts, found: readonly FindingDraft[]): RuleOutcome {
   if (serverLogs === null) return { isUnused: true };
   const missing = status.members.filter(({ id }) => !serverLogs.some(({ member }) => member?.id === id));
   if (missing.length === 0) return { found };

@@ -2,7 +2,7 @@ import { count, plain } from '@vivarium/base';
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { lookAt } from '../../engine/diagnostic-command.ts';
-import { defineRule, type FindingDraft, type Outcome } from '../../engine/rule.ts';
+import { defineRule, type FindingDraft, type RuleOutcome } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember } from '../../engine/subjects.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
@@ -97,7 +97,7 @@ export const memberPauses = defineRule({
         words: say((t) => t.memberPauses.allLate(sharedMs)),
       });
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
-    const isUnknown: Outcome['isUnknown'] = ({ value: { about } }) =>
+    const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>
       polls.some(({ member, polls: recent }) => member.name === about && !recent.at(-1)?.status);
     return { found, gaps, isUnknown, summary: plain(`${count(most)} %`) };
   },
