@@ -12,7 +12,7 @@ export interface ChatText {
 }
 
 /** An HTTP request to a destination. */
-export interface Outgoing {
+export interface OutgoingRequest {
   readonly address: URL;
   readonly body: unknown;
 }
@@ -22,7 +22,7 @@ export interface ChatService {
   /** Returns the JSON of a message, in a form that interprets no markup and mentions nobody. */
   body(text: ChatText): object;
   fits(text: ChatText): boolean;
-  sign?(request: Outgoing, secret: string, nowMs: number): Outgoing;
+  sign?(request: OutgoingRequest, secret: string, nowMs: number): OutgoingRequest;
   readonly rates: readonly Rate[];
   /** Codes for a wrong token, signature or message. After any other code, the message is repeated. */
   readonly final: readonly number[];

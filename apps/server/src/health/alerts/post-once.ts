@@ -1,6 +1,6 @@
 import type { DeliveryReason } from '@vivarium/contract';
 import { outgoingFetch, PROXY_FAILED } from '@vivarium/platform';
-import type { ChatService, Outgoing } from './chat-services.ts';
+import type { ChatService, OutgoingRequest } from './chat-services.ts';
 import { bodyVerdict, refusalText } from './refusal.ts';
 
 const DELIVERY_TIMEOUT_MS = 5_000;
@@ -24,7 +24,7 @@ interface Sending {
  * on success, else a reason that omits the URL, which may be secret. `pauseMs` is the pause that the destination asks for.
  */
 export async function postOnce(
-  { address, body }: Outgoing,
+  { address, body }: OutgoingRequest,
   { chat, secret, stopped }: Sending,
 ): Promise<Attempt> {
   const { username, password } = address;
