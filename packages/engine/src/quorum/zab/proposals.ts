@@ -3,7 +3,7 @@ import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import { RingQueue } from '../../ports/ring-queue.ts';
 import type { QuorumVerifier } from '../verifier/verifier.ts';
 
-interface Outstanding extends LoggedEntry {
+interface OutstandingProposal extends LoggedEntry {
   readonly proposedMs: number;
   /** Ids of the servers that acknowledged this proposal. There are few, so an array is cheaper than a set. */
   readonly acks: number[];
@@ -13,7 +13,7 @@ interface Outstanding extends LoggedEntry {
 export class Proposals {
   /** Last, minimum and maximum proposal size in bytes; -1 until the first proposal. */
   readonly bytes = { last: -1, min: -1, max: -1 };
-  private readonly queue = new RingQueue<Outstanding>();
+  private readonly queue = new RingQueue<OutstandingProposal>();
   private readonly verifier: QuorumVerifier;
 
   constructor(verifier: QuorumVerifier) {
@@ -47,7 +47,7 @@ export class Proposals {
   /** Records that a member's log is durable up to this zxid. */
   ackUpTo(sid: number, zxid: Zxid): void {
     for (let at = 0; at < this.queue.length; at++) {
-      const each = this.queue.at(at) as Outstanding;
+      const each = this.queue.at(at) as OutstandingProposal;
       if (each.zxid > zxid) return;
       if (!each.acks.includes(sid)) each.acks.push(sid);
     }
