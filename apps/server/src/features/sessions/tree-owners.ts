@@ -19,10 +19,10 @@ const DEMAND = { priority: 'user', pauseMs: 4_000 } as const;
 const PATIENCE_MS = 2_000;
 
 /** An ephemeral znode and the unsigned id of its session. */
-type Owned = readonly [path: string, session: bigint];
+type OwnedZnode = readonly [path: string, session: bigint];
 
 interface Searched {
-  readonly owned: readonly Owned[];
+  readonly owned: readonly OwnedZnode[];
   readonly isPartial: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface Owners {
 export interface TreeOwnersDeps {
   readonly index: Pick<TreeIndex, 'view'>;
   /** Returns the znodes by which the processes of recognised applications register. */
-  readonly registered: () => readonly Owned[];
+  readonly registered: () => readonly OwnedZnode[];
   readonly isConnected: () => boolean;
   readonly wallMs: () => number;
 }
@@ -79,7 +79,7 @@ export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Pr
     isCut ||= stat === 'NOAUTH';
     if (typeof stat === 'string') return null;
     const session = BigInt.asUintN(64, stat.ephemeralOwner);
-    if (isSession(session)) return { found: [path, session] as Owned, next: [] };
+    if (isSession(session)) return { found: [path, session] as OwnedZnode, next: [] };
     if (stat.numChildren === 0) return null;
     const isTooMany = stat.numChildren > CHILDREN_MAX || listed >= znodesMax;
     if (!isTooMany) listed += stat.numChildren;
@@ -88,7 +88,7 @@ export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Pr
     if (names === null || typeof names === 'string') return null;
     return { found: null, next: names.map((name) => joinPath(path, name)).filter(isSearched) };
   };
-  const { found, isPartial } = await collect<Owned | null>(visit, READS_IN_FLIGHT, (level, { visits }) =>
+  const { found, isPartial } = await collect<OwnedZnode | null>(visit, READS_IN_FLIGHT, (level, { visits }) =>
     level.slice(0, znodesMax - visits),
   );
   return { owned: found.filter((each) => each !== null), isPartial: isPartial || isCut };
