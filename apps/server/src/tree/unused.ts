@@ -1,4 +1,4 @@
-import type { Owner } from '@vivarium/applications';
+import type { OwningApplication } from '@vivarium/applications';
 import { nameOf, parentOf, type Stat } from '@vivarium/jute';
 import type { ChangeTimes } from './listing/change-times.ts';
 import { isSession } from './node-kind.ts';
@@ -46,7 +46,7 @@ export class UnusedJudge {
     return isEmptyParent(stat) && (this.#families.get(familyOf(path)) ?? 0) >= SIBLINGS_MIN;
   }
 
-  verdictOf(node: NodeWithStat, owner: Owner | null): Verdict {
+  verdictOf(node: NodeWithStat, owner: OwningApplication | null): Verdict {
     const { stat } = node;
     if (stat.numChildren > 0 || isSession(BigInt.asUintN(64, stat.ephemeralOwner))) return 'inUse';
     if (owner !== null) return whyOwned(owner);
@@ -56,7 +56,7 @@ export class UnusedJudge {
   }
 }
 
-export function whyOwned({ isKnown }: Owner): 'managed' | 'maybeManaged' {
+export function whyOwned({ isKnown }: OwningApplication): 'managed' | 'maybeManaged' {
   return isKnown ? 'managed' : 'maybeManaged';
 }
 

@@ -9,7 +9,7 @@ const LENGTH_BYTES = 4;
 /** An expiry that has moved by more than this shows that the client was heard, ms. */
 const MOVED_MS = 2_500;
 
-export interface Owner extends SessionFact {
+export interface EphemeralOwner extends SessionFact {
   /** Size of the list of paths in the transaction that will end the session. */
   readonly pathBytes: number;
   readonly growth: Trend | null;
@@ -18,7 +18,7 @@ export interface Owner extends SessionFact {
 }
 
 export interface Owners {
-  readonly owners: readonly Owner[];
+  readonly owners: readonly EphemeralOwner[];
   readonly hasExpiries: boolean;
   /** `jute.maxbuffer` of embedded members; null for other members, which do not report it. */
   readonly limitBytes: number | null;
@@ -45,7 +45,7 @@ export const owners: Collector<Owners> = {
         const before = missed;
         missed = new Map();
         trends.nextRound();
-        const all = value.sessions.flatMap((session): Owner[] => {
+        const all = value.sessions.flatMap((session): EphemeralOwner[] => {
           const { id, alias, isOwn, connection, expiresMs, ephemerals } = session;
           if (isOwn || ephemerals.length === 0) return [];
           const pathBytes = ephemerals.reduce((sum, path) => sum + LENGTH_BYTES + Buffer.byteLength(path), 0);

@@ -1,4 +1,4 @@
-import type { Owner } from '@vivarium/applications';
+import type { OwningApplication } from '@vivarium/applications';
 import { sequenceCounterOf, type Trend, Trends } from '@vivarium/base';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { ApplicationOwners } from '../../features/applications/ownership/application-owners.ts';
@@ -31,7 +31,7 @@ export interface FollowedNode {
   /** The children that the last walk has read. */
   readonly sample: readonly WalkedNode[];
   /** The application that the znode and its children belong or may belong to. */
-  readonly owner: Owner | null;
+  readonly owner: OwningApplication | null;
 }
 
 export interface TreeTrends {

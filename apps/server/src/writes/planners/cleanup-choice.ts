@@ -1,5 +1,5 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import type { Owner, Owners } from '@vivarium/applications';
+import type { Owners, OwningApplication } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
 import { type CleanupRule, type CountName, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
@@ -83,8 +83,8 @@ function patient(job: Job<'cleanupPlan'>, tree: TreeReader): TreeReader {
 async function ownersOf(
   { job, owners, notes }: Survey,
   nodes: readonly CleanupCandidate[],
-): Promise<(Owner | null)[]> {
-  const found: (Owner | null)[] = [];
+): Promise<(OwningApplication | null)[]> {
+  const found: (OwningApplication | null)[] = [];
   for (let at = 0; at < nodes.length; at += CHUNK) {
     // Cached answers never wait, so let other requests run between the chunks.
     if (at > 0) await pause();

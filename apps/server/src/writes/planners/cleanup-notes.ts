@@ -1,4 +1,4 @@
-import type { Owner } from '@vivarium/applications';
+import type { OwningApplication } from '@vivarium/applications';
 import { familyOf, type NodeWithStat } from '../../tree/unused.ts';
 import type { Job } from '../jobs/job.ts';
 
@@ -22,7 +22,7 @@ export class CleanupNotes {
     return this.#commands < COMMANDS_MAX;
   }
 
-  owner({ name, isKnown, root }: Owner): void {
+  owner({ name, isKnown, root }: OwningApplication): void {
     const key = `${isKnown} ${name} ${root}`;
     if (this.#applications.size >= APPLICATIONS_MAX || this.#applications.has(key)) return;
     this.#applications.add(key);

@@ -1,8 +1,8 @@
 import {
   APPLICATIONS,
   type ApplicationInstance,
-  type Owner,
   type Owners,
+  type OwningApplication,
   productOf,
 } from '@vivarium/applications';
 import { isWithin, nameOf, parentOf } from '@vivarium/jute';
@@ -27,7 +27,7 @@ export class ApplicationOwners implements Owners {
     this.#namesMax = namesMax;
   }
 
-  async of(path: string): Promise<Owner | null> {
+  async of(path: string): Promise<OwningApplication | null> {
     if (path === '/') return null;
     const declared = this.#declared.find(({ root }) => isWithin(path, root));
     if (declared !== undefined)
@@ -39,7 +39,7 @@ export class ApplicationOwners implements Owners {
     return surer(above, parts.get(nameOf(path)) ?? rest);
   }
 
-  async within(path: string): Promise<Owner | null> {
+  async within(path: string): Promise<OwningApplication | null> {
     const above = await this.of(path);
     return above?.isKnown === true ? above : surer(above, (await this.#claimsAt(path)).rest);
   }
@@ -59,6 +59,6 @@ export class ApplicationOwners implements Owners {
   }
 }
 
-function surer(outer: Owner | null, inner: Owner | null): Owner | null {
+function surer(outer: OwningApplication | null, inner: OwningApplication | null): OwningApplication | null {
   return inner?.isKnown === true ? inner : (outer ?? inner);
 }

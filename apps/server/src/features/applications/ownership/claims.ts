@@ -1,4 +1,10 @@
-import { APPLICATIONS, type Application, group, type Owner, productOf } from '@vivarium/applications';
+import {
+  APPLICATIONS,
+  type Application,
+  group,
+  type OwningApplication,
+  productOf,
+} from '@vivarium/applications';
 import { nameOf } from '@vivarium/jute';
 import type { Refusal, TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
@@ -10,9 +16,9 @@ const GENERAL_READS_MAX = 300;
 /** The owners of one znode's children. */
 export interface OwnershipClaims {
   /** Owners of single children, by name. */
-  readonly parts: ReadonlyMap<string, Owner>;
+  readonly parts: ReadonlyMap<string, OwningApplication>;
   /** Owner of all other children. */
-  readonly rest: Owner | null;
+  readonly rest: OwningApplication | null;
 }
 
 interface Attempt {
@@ -23,11 +29,15 @@ interface Attempt {
 
 /** Examines one znode. With more than `namesMax` children it is not listed, and its owner is unknown. */
 export async function claimsAt(tree: TreeReader, root: string, namesMax: number): Promise<OwnershipClaims> {
-  const unknown: Owner = { name: null, isKnown: false, root };
+  const unknown: OwningApplication = { name: null, isKnown: false, root };
   const listed = await new LimitedSample(tree, 1).names(root, namesMax);
   if (typeof listed === 'string') return { parts: new Map(), rest: unknown };
   const names = new Set(listed);
-  const ownerOf = (each: Application, isKnown = true): Owner => ({ name: productOf(each).en, isKnown, root });
+  const ownerOf = (each: Application, isKnown = true): OwningApplication => ({
+    name: productOf(each).en,
+    isKnown,
+    root,
+  });
   const parts = new Map(namedParts(names).map(([part, each]) => [part, ownerOf(each)]));
   const found: Application[] = [];
   let isComplete = true;

@@ -1,4 +1,4 @@
-import type { Owner } from '@vivarium/applications';
+import type { OwningApplication } from '@vivarium/applications';
 import { bytes, count, many, type Wording } from '@vivarium/base';
 import type { StatCounterName } from '../../facts/tree-trends.ts';
 
@@ -14,7 +14,7 @@ const limitOf = ({ size, limit, isAssumed }: Size): string =>
 
 const over = ({ size, limit }: Size): string => (size > limit ? ', over the limit' : '');
 
-const belongs = ({ name, isKnown }: Owner): string =>
+const belongs = ({ name, isKnown }: OwningApplication): string =>
   `${isKnown ? 'belongs' : 'may belong'} to ${name ?? 'an application that Vivarium could not identify'}`;
 
 const COUNTERS: Record<StatCounterName, { name: string; consequence: string; fix: string }> = {
@@ -80,7 +80,7 @@ export const en = {
       name: StatCounterName;
       left: number;
       perSecond: number | null;
-      owner: Owner | null;
+      owner: OwningApplication | null;
       /** True if only an upper bound of the counter is known. */
       isBound: boolean;
     }): Wording => ({
@@ -113,7 +113,7 @@ export const en = {
       idle: number;
       days: number;
       isWaste: boolean;
-      owner: Owner | null;
+      owner: OwningApplication | null;
       perSecond: number | null;
     }): Wording => ({
       text: `${v.path} has ${count(v.children)} children${v.isWaste ? ', and many are left over from locks' : v.perSecond === null ? '' : ', and their number keeps growing'}`,

@@ -1,4 +1,4 @@
-import type { Owner } from '@vivarium/applications';
+import type { OwningApplication } from '@vivarium/applications';
 import { bytes, count } from '@vivarium/base';
 import type { en, Size } from './en.ts';
 
@@ -7,7 +7,7 @@ const limitOf = ({ size, limit, isAssumed }: Size): string =>
 
 const over = ({ size, limit }: Size): string => (size > limit ? '，已超过上限' : '');
 
-const belongs = ({ name, isKnown }: Owner): string =>
+const belongs = ({ name, isKnown }: OwningApplication): string =>
   `${isKnown ? '' : '可能'}属于${name === null ? '某个未能识别的应用' : ` ${name}`}`;
 
 const COUNTERS = {
