@@ -22,7 +22,7 @@ export { solr } from './kinds/solr/solr.ts';
 export { storm } from './kinds/storm/storm.ts';
 export { yarn } from './kinds/yarn/yarn.ts';
 export { meaningsOf } from './meanings/meanings.ts';
-export type { Owners, OwningApplication } from './meanings/owners.ts';
+export type { OwnerLookup, OwningApplication } from './meanings/owners.ts';
 export { isSecret, secretsOf } from './meanings/secrets.ts';
 export { matchZnode } from './meanings/znode-pattern.ts';
 export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';

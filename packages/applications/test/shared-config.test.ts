@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { kafka } from '../src/kinds/kafka/kafka.ts';
 import { meaningsOf } from '../src/meanings/meanings.ts';
-import type { Owners } from '../src/meanings/owners.ts';
+import type { OwnerLookup } from '../src/meanings/owners.ts';
 
-const owners = { within: async () => ({ name: 'Kafka', isKnown: true, root: '/' }) } as unknown as Owners;
+const owners = {
+  within: async () => ({ name: 'Kafka', isKnown: true, root: '/' }),
+} as unknown as OwnerLookup;
 
 it.each([
   ['/config', true],

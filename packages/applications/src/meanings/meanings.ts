@@ -11,7 +11,7 @@ import {
 import { APPLICATIONS } from '../kinds/all.ts';
 import { group } from '../kinds/group/group.ts';
 import { en } from './en.ts';
-import type { Owners } from './owners.ts';
+import type { OwnerLookup } from './owners.ts';
 import { zh } from './zh.ts';
 import { matchZnode } from './znode-pattern.ts';
 
@@ -25,7 +25,7 @@ type Place = Omit<ApplicationInstance, 'certainty'>;
 export async function meaningsOf(
   path: string,
   located: readonly ApplicationInstance[],
-  owners: Owners,
+  owners: OwnerLookup,
 ): Promise<ZnodeMeanings> {
   const deepestFirst = located.toSorted((a, b) => b.root.length - a.root.length);
   const candidates = deepestFirst.filter((each) => owns(each, path) || kindOf(each, path) !== null);
@@ -79,7 +79,7 @@ function meaningOf(place: Place, path: string): ZnodeMeaning {
 }
 
 /** Returns the meaning of a znode whose application the search has not found, because it is damaged or far down. */
-async function traced(path: string, owners: Owners): Promise<ZnodeMeaning | null> {
+async function traced(path: string, owners: OwnerLookup): Promise<ZnodeMeaning | null> {
   const owner = await owners.within(path);
   if (owner?.isKnown !== true || owner.name === null) return null;
   const { root } = owner;

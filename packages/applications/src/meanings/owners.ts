@@ -9,7 +9,7 @@ export interface OwningApplication {
 }
 
 /** Says which application znodes belong to. A result of null means that recognition was complete and found none. */
-export interface Owners {
+export interface OwnerLookup {
   of(path: string): Promise<OwningApplication | null>;
   /** Like `of`, but also examines the znode itself, which may be the root of an application. */
   within(path: string): Promise<OwningApplication | null>;

@@ -25,7 +25,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { nodeKind } from '../../tree/node-kind.ts';
 import type { SafeMode } from '../../writes/guard/safe-mode.ts';
 import { type EndedSessionsDeps, endedSessions } from './ended-sessions.ts';
-import { type Owners, type TreeOwners, unseen, withOwners } from './tree-owners.ts';
+import { type EphemeralOwners, type TreeOwners, unseen, withOwners } from './tree-owners.ts';
 
 export interface SessionRegistryOptions {
   readonly sources: SessionSources;
@@ -99,7 +99,7 @@ export class SessionRegistry {
     found: SessionsFound,
     limits: readonly ConnectionLimit[],
     readAtMs: number,
-    owners: Owners | null,
+    owners: EphemeralOwners | null,
   ): SessionReading {
     const { ownIds, ended } = this.#options;
     const { blind, timeoutsCount } = found;

@@ -26,7 +26,7 @@ interface Searched {
   readonly isPartial: boolean;
 }
 
-export interface Owners {
+export interface EphemeralOwners {
   readonly search: OwnerSearch;
   /** The sorted ephemeral znodes of each session. */
   readonly paths: ReadonlyMap<bigint, readonly string[]>;
@@ -50,7 +50,7 @@ export class TreeOwners {
     this.#view = deps.index.view((tree) => searchOwners(tree), { keptMs: KEPT_MS });
   }
 
-  async read(): Promise<Owners> {
+  async read(): Promise<EphemeralOwners> {
     const { registered, isConnected, wallMs } = this.#deps;
     const late = delay(PATIENCE_MS, null, { ref: false });
     const known = (await Promise.race([this.#view.read(DEMAND), late])) ?? this.#view.latest;
@@ -104,7 +104,7 @@ export function unseen(id: bigint): SessionFacts {
 /** Adds the owners to the sessions that the members have listed. Only a whole search proves that one owns nothing. */
 export function withOwners(
   listed: ReadonlyMap<bigint, SessionFacts>,
-  { search, paths }: Owners,
+  { search, paths }: EphemeralOwners,
 ): Map<bigint, SessionFacts> {
   const none = search.isPartial ? null : [];
   return new Map(

@@ -17,7 +17,7 @@ export interface EphemeralOwner extends SessionFact {
   readonly absent: { readonly sinceMs: number; readonly untilMs: number } | null;
 }
 
-export interface Owners {
+export interface OwnersFact {
   readonly owners: readonly EphemeralOwner[];
   readonly hasExpiries: boolean;
   /** `jute.maxbuffer` of embedded members; null for other members, which do not report it. */
@@ -25,7 +25,7 @@ export interface Owners {
 }
 
 /** The sessions of other programs that own ephemeral znodes. */
-export const owners: Collector<Owners> = {
+export const owners: Collector<OwnersFact> = {
   name: 'owners',
   cost: 'commands',
   open({ source: { transactions } }, follow) {

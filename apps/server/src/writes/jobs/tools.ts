@@ -1,4 +1,4 @@
-import type { Owners } from '@vivarium/applications';
+import type { OwnerLookup } from '@vivarium/applications';
 import type { PastTree } from '@vivarium/observe';
 import type { Author } from '../../base/author.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
@@ -28,7 +28,7 @@ export interface Tools extends Required<Sources> {
   readonly sides: Sides;
   readonly listings: Listings;
   /** Returns who owns the znodes of a tree, as it is from now on. */
-  readonly ownersIn: (tree: TreeReader) => Owners;
+  readonly ownersIn: (tree: TreeReader) => OwnerLookup;
   /** Returns the tree at an earlier moment, or that of a backup. */
   readonly pastAt: (at: string) => Promise<PastTree>;
   /** Temporary ACL entry that lets a job create a node's children even if the node's final ACL forbids it. */

@@ -1,5 +1,5 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import type { Owners, OwningApplication } from '@vivarium/applications';
+import type { OwnerLookup, OwningApplication } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
 import { type CleanupRule, type CountName, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
@@ -29,7 +29,7 @@ export type CleanupCandidate = Pick<Walked, 'path' | 'stat' | 'made'>;
 interface Survey {
   readonly job: Job<'cleanupPlan'>;
   readonly tools: Tools;
-  readonly owners: Owners;
+  readonly owners: OwnerLookup;
   readonly notes: CleanupNotes;
   readonly isProtected: (path: string) => boolean;
   /** Counts a znode that stays, and lists it after the notes. */

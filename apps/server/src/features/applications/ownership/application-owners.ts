@@ -1,7 +1,7 @@
 import {
   APPLICATIONS,
   type ApplicationInstance,
-  type Owners,
+  type OwnerLookup,
   type OwningApplication,
   productOf,
 } from '@vivarium/applications';
@@ -14,7 +14,7 @@ import { claimsAt, type OwnershipClaims } from './claims.ts';
  * Finds the owner of a znode by examining each of its ancestors. The list of applications would not do: it is cached,
  * and its search has limits of depth and width. Each ancestor is examined once, so use an instance for one task only.
  */
-export class ApplicationOwners implements Owners {
+export class ApplicationOwners implements OwnerLookup {
   readonly #tree: TreeReader;
   readonly #namesMax: number;
   readonly #declared: readonly ApplicationInstance[];
