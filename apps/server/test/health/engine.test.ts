@@ -6,7 +6,7 @@ import type { FindingLevel } from '@vivarium/contract';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Author } from '../../src/base/author.ts';
 import { Checks } from '../../src/health/engine/checks.ts';
-import type { Collector, CollectorDeps, Pace, Reading } from '../../src/health/engine/collector.ts';
+import type { CollectionPace, Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
 import { HealthEngine } from '../../src/health/engine/engine.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
@@ -97,7 +97,7 @@ describe('a collector', () => {
     const collector: Collector<number> = { ...fact, open: () => ({ everyMs, read }) };
     let nowMs = 0;
     const store = new FactStore([collector], {} as CollectorDeps, () => nowMs);
-    return async (seconds: number, pace: Pace) => {
+    return async (seconds: number, pace: CollectionPace) => {
       for (const end = nowMs + seconds * 1_000; nowMs < end; nowMs += 1_000) await store.readDue(pace);
       return store.latest(collector);
     };

@@ -2,7 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { RecipeReader } from '../../src/features/recipes/recipe-reader.ts';
 import { RecipeSurvey } from '../../src/features/recipes/recipe-survey.ts';
-import type { CollectorDeps, Pace } from '../../src/health/engine/collector.ts';
+import type { CollectionPace, CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { BACKGROUND_OFF } from '../../src/health/facts/indexed.ts';
 import { recipeSearch } from '../../src/health/facts/recipes.ts';
@@ -55,7 +55,7 @@ function open(readsInBackground = true) {
   const deps = { index, recipes: { survey: survey.read.bind(survey) } };
   const facts = new FactStore([recipeSearch], deps as unknown as CollectorDeps, wallMs);
   /** Returns the reading, with the paths that it has requested from the server. */
-  const readAt = async (atMs: number, pace: Pace = 'watched', isForced = false) => {
+  const readAt = async (atMs: number, pace: CollectionPace = 'watched', isForced = false) => {
     nowMs = atMs;
     for (const spy of spies) spy.mockClear();
     await facts.readDue(pace, isForced ? ['reads'] : []);

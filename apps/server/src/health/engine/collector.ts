@@ -43,11 +43,11 @@ export interface Reading<T> {
 }
 
 /** `rest`: nobody looks. `watched`: a page shows the findings. `hurried`: `vivarium doctor`, or "check now". */
-export type Pace = 'rest' | 'watched' | 'hurried';
+export type CollectionPace = 'rest' | 'watched' | 'hurried';
 
 export interface Round {
   readonly nowMs: number;
-  readonly pace: Pace;
+  readonly pace: CollectionPace;
   /** Set for "Check now", which no pause may delay. */
   readonly isForced?: boolean;
 }
@@ -55,7 +55,7 @@ export interface Round {
 /** Reads one fact of one ensemble, and keeps what it needs between reads. */
 export interface FactReader<T> {
   /** Time between two reads, ms. */
-  readonly everyMs: number | Readonly<Record<Pace, number>>;
+  readonly everyMs: number | Readonly<Record<CollectionPace, number>>;
   /** A failure is thrown. The last reading then stays valid for three intervals. A reader of the index returns its age too. */
   read(round: Round): Reading<T> | IndexResult<Reading<T>> | Promise<Reading<T> | IndexResult<Reading<T>>>;
   /** Drops znode data that it has kept, because the masks have changed. */

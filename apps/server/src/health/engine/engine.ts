@@ -4,7 +4,7 @@ import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Checks, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
-import type { CollectorDeps, Pace } from './collector.ts';
+import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { healthOf } from './health-view.ts';
 import type { Mutes } from './mutes.ts';
@@ -160,7 +160,7 @@ export class HealthEngine {
     this.#facts.close();
   }
 
-  get #pace(): Pace {
+  get #pace(): CollectionPace {
     const { hub, wallMs, checkUpMs } = this.#options;
     if (checkUpMs !== undefined) return 'hurried';
     return hub.isOutlineSeen() || wallMs() - this.#watchedAtMs < WATCHED_MS ? 'watched' : 'rest';

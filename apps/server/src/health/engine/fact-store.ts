@@ -2,7 +2,15 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { CheckCost, HealthView } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
 import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
-import type { Collector, CollectorDeps, FactReader, MissingData, Pace, Reading, Round } from './collector.ts';
+import type {
+  CollectionPace,
+  Collector,
+  CollectorDeps,
+  FactReader,
+  MissingData,
+  Reading,
+  Round,
+} from './collector.ts';
 import { sayCommon } from './say.ts';
 
 /** After a failure, the last reading stays valid for this many intervals. */
@@ -50,7 +58,7 @@ export class FactStore {
   readonly latest = <T>(collector: Collector<T>): Reading<T> => this.#open(collector).reading as Reading<T>;
 
   /** Starts the reads that are due, and all those of the `forced` costs. Resolves when they have ended, and never rejects. */
-  async readDue(pace: Pace, forced: readonly CheckCost[] = []): Promise<void> {
+  async readDue(pace: CollectionPace, forced: readonly CheckCost[] = []): Promise<void> {
     const round = { nowMs: this.#wallMs(), pace };
     const reads: Promise<void>[] = [];
     for (const each of this.#running.values()) {
@@ -170,7 +178,7 @@ function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'read
   };
 }
 
-function intervalOf({ everyMs }: FactReader<unknown>, pace: Pace): number {
+function intervalOf({ everyMs }: FactReader<unknown>, pace: CollectionPace): number {
   return typeof everyMs === 'number' ? everyMs : everyMs[pace];
 }
 

@@ -8,7 +8,7 @@ import type {
   Timing,
 } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
-import type { Collector, MissingData, Pace } from '../engine/collector.ts';
+import type { CollectionPace, Collector, MissingData } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
@@ -20,7 +20,7 @@ const AT_ONCE_MS = 35_000;
 export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'kept' | 'apartMs'> {
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
-  readonly everyMs: Readonly<Record<Pace, number>>;
+  readonly everyMs: Readonly<Record<CollectionPace, number>>;
   readonly ask: (source: LiveSource, timing: Timing) => Promise<MemberReplies<T>>;
   /** Returns the least time until the command is sent again, ms. Default: only `everyMs` applies. */
   readonly pauseAfter?: (costs?: readonly AnswerCost[]) => number;
@@ -87,7 +87,7 @@ export function blocked(
   word: Word,
   members: readonly MemberIdentity[],
   words: FourLetterClient,
-  pace: Pace,
+  pace: CollectionPace,
 ): MissingData[] {
   const [first] = members;
   if (first === undefined) return [];

@@ -4,7 +4,7 @@ import type { MemberView } from '@vivarium/contract';
 import type { LiveSource } from '../../source/source.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk } from '../../tree/tree-reader.ts';
-import type { Collector, Pace } from '../engine/collector.ts';
+import type { CollectionPace, Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { hash } from './commands.ts';
 import { compareMembers, type MemberComparison } from './compare-members.ts';
@@ -14,7 +14,11 @@ import { isAwaited, isServing } from './status.ts';
 
 /** Znodes to compare, with and without a sign that some differ. Embedded members always get the larger number. */
 const BUDGET = { suspected: 20_000, otherwise: 1_000 };
-const AGAIN_MS: Readonly<Record<Pace, number>> = { rest: 1_800_000, watched: 300_000, hurried: 60_000 };
+const AGAIN_MS: Readonly<Record<CollectionPace, number>> = {
+  rest: 1_800_000,
+  watched: 300_000,
+  hurried: 60_000,
+};
 /** A comparison that found nothing is valid this long, ms. */
 const VALID_MS = 1_800_000;
 const RETRY_MS = 10_000;
@@ -72,7 +76,7 @@ export const differences: Collector<Differences> = {
 
 interface Occasion {
   readonly nowMs: number;
-  readonly pace: Pace;
+  readonly pace: CollectionPace;
   readonly isSuspected: boolean;
   readonly isAsked: boolean;
   readonly isEmbedded: boolean;
