@@ -15,7 +15,7 @@ import css from './load.module.css';
 import { NoRanking, Ranking } from './ranking.tsx';
 import { type ClientRow, formatRate, formatShare } from './rates.ts';
 
-export interface PaneProps extends Selection {
+export interface RequestPaneProps extends Selection {
   readonly view: LoadView;
   /** Heading of the columns with curves. */
   readonly period: string;
@@ -35,7 +35,7 @@ function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
   return { blind, nameOf, isWithheld, isAll: blind.length > 0 && blind.length >= asked.length };
 }
 
-export function ClientsPane({ view, period, chosen, onChoose }: PaneProps) {
+export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps) {
   const lt = useLoadTexts();
   const nameOfClient = useClientName();
   const { blind, nameOf, isAll, isWithheld } = useBlind(view, 'cons');
@@ -91,7 +91,7 @@ export function ClientsPane({ view, period, chosen, onChoose }: PaneProps) {
   );
 }
 
-export function HostsPane({ view, period, chosen }: PaneProps) {
+export function HostsPane({ view, period, chosen }: RequestPaneProps) {
   const lt = useLoadTexts();
   const { isAll } = useBlind(view, 'cons');
   const { hosts, clients } = view;
@@ -122,7 +122,7 @@ export function HostsPane({ view, period, chosen }: PaneProps) {
   );
 }
 
-export function PathsPane({ view, period }: PaneProps) {
+export function PathsPane({ view, period }: RequestPaneProps) {
   const lt = useLoadTexts();
   const { blind, nameOf, isAll, isWithheld } = useBlind(view, 'mntr');
   const { paths, withoutPaths } = view;

@@ -12,11 +12,11 @@ import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
 import { NoRanking, Ranking } from './ranking.tsx';
 import { formatRate, restOf } from './rates.ts';
-import type { PaneProps } from './request-panes.tsx';
+import type { RequestPaneProps } from './request-panes.tsx';
 
 type WriterRow = NonNullable<LoadView['writers']>['rows'][number];
 
-export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoose }: PaneProps) {
+export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoose }: RequestPaneProps) {
   const lt = useLoadTexts();
   const client = useClientColumn();
   if (writers === null) return hasTap ? <NoRanking name="writers" text={lt('writers.waiting')} /> : null;
