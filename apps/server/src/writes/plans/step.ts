@@ -20,7 +20,7 @@ interface StepBase {
 }
 
 /** The facts that decide whether a znode needs the temporary ACL entry of `UnfinishedMark`. */
-export interface Parenthood {
+export interface ParentFacts {
   /** Whether the plan may create children of this znode. */
   readonly hasChildren?: boolean | undefined;
   /** The original's sequence counter; undefined if it is unknown. */
@@ -28,7 +28,7 @@ export interface Parenthood {
 }
 
 /** Creates a znode that must still be absent. */
-export interface CreateStep extends StepBase, Parenthood {
+export interface CreateStep extends StepBase, ParentFacts {
   readonly op: 'create';
   /** Base64, or null for no data. */
   readonly data: string | null;
@@ -57,7 +57,7 @@ export interface OldValue {
 }
 
 /** Sets the data, the ACL or both of an existing znode. */
-export interface ChangeStep extends StepBase, Parenthood {
+export interface ChangeStep extends StepBase, ParentFacts {
   readonly op: 'change';
   readonly expects: ExpectedStat;
   readonly data?: { readonly before: OldValue | null; readonly after: string | null };

@@ -18,7 +18,7 @@ import {
   readBeforeDelete,
   readLive,
 } from '../plans/live-node.ts';
-import type { ChangeStep, CounterStep, CreateStep, Parenthood, WriteStep } from '../plans/step.ts';
+import type { ChangeStep, CounterStep, CreateStep, ParentFacts, WriteStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import { type JobWrite, WRITES_AT_ONCE, writeAll } from './job-writes.ts';
 import { raiseCounters } from './raise-counters.ts';
@@ -231,7 +231,7 @@ export class TreeMaker {
 
   /** Returns each ACL as it is set at first: unchanged, or with the temporary entry. */
   async #aclsForNow(
-    all: readonly (readonly [readonly AclView[], Parenthood])[],
+    all: readonly (readonly [readonly AclView[], ParentFacts])[],
   ): Promise<(readonly AclView[])[]> {
     const canMark =
       this.#session !== null ||
@@ -286,7 +286,7 @@ function comparedEntries(step: WriteStep): readonly AclView[] {
  * counter. Only a `world:anyone` entry is certain to allow that. Other entries may not match: digest hashes are hidden,
  * and `ip` entries can be ranges.
  */
-function mayForbidChildren(acl: readonly AclView[], { hasChildren, counter = 0 }: Parenthood): boolean {
+function mayForbidChildren(acl: readonly AclView[], { hasChildren, counter = 0 }: ParentFacts): boolean {
   const needed = Perms.create | Perms.delete;
   const isOpen = ({ scheme, id, perms }: AclView): boolean =>
     scheme === 'world' && id === 'anyone' && (perms & needed) === needed;
