@@ -65,7 +65,7 @@ export function parseUpArguments(args: readonly string[]): DashboardOptions {
 }
 
 /** @throws UsageError for a flag that describes one ensemble */
-function checkSaved(options: Parsed): void {
+function checkSaved(options: FlagValues): void {
   const allowed = [
     ...Object.keys(PAGE_OPTIONS),
     'saved',
@@ -83,7 +83,7 @@ function checkSaved(options: Parsed): void {
 }
 
 /** @throws UsageError, or ConfigError if the keytab cannot be read */
-function loginOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 'kerberos'> {
+function loginOf(options: FlagValues, isElsewhere: boolean): Pick<DashboardOptions, 'kerberos'> {
   const kerberos = kerberosOf(options);
   if (kerberos === null) return {};
   if (!isElsewhere)
@@ -92,7 +92,10 @@ function loginOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 
 }
 
 /** @throws UsageError */
-function routeOf(options: Parsed, isElsewhere: boolean): RouteFlags & Pick<DashboardOptions, 'clientFiles'> {
+function routeOf(
+  options: FlagValues,
+  isElsewhere: boolean,
+): RouteFlags & Pick<DashboardOptions, 'clientFiles'> {
   const stray = ['proxy', 'ssh', 'client-config'].find((flag) => flag in options);
   if (!isElsewhere && stray !== undefined) throw new UsageError(`--${stray} needs --connect`);
   const { connect, 'connect-config': file, 'client-config': clientFiles } = options;
@@ -134,7 +137,7 @@ const SNAPSHOTS_MIN = 3;
 
 /** @throws UsageError */
 function snapshotsOf(
-  { 'keep-snapshots': kept }: Parsed,
+  { 'keep-snapshots': kept }: FlagValues,
   isElsewhere: boolean,
 ): Pick<DashboardOptions, 'keepSnapshots'> {
   if (kept === undefined) return {};
@@ -154,7 +157,7 @@ function snapshotsOf(
  * @throws UsageError
  */
 function settingsOf(
-  { set, 'keep-snapshots': kept }: Parsed,
+  { set, 'keep-snapshots': kept }: FlagValues,
   isElsewhere: boolean,
 ): Pick<DashboardOptions, 'settings'> {
   if (set === undefined) return {};
@@ -179,7 +182,7 @@ function settingsOf(
 }
 
 /** @throws UsageError */
-function demoOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, 'demo'> {
+function demoOf(options: FlagValues, isElsewhere: boolean): Pick<DashboardOptions, 'demo'> {
   const { demo, 'no-demo': isBare } = options;
   if (demo !== undefined && demo !== 'small' && demo !== 'large')
     throw new UsageError(`--demo ${demo}: must be small or large`);
@@ -194,7 +197,7 @@ function demoOf(options: Parsed, isElsewhere: boolean): Pick<DashboardOptions, '
 
 const SAFE_MODES = ['open', 'review', 'locked'] as const;
 
-function guardOf(options: Parsed): Pick<DashboardOptions, 'safeMode' | 'protectedPrefixes'> {
+function guardOf(options: FlagValues): Pick<DashboardOptions, 'safeMode' | 'protectedPrefixes'> {
   const { 'safe-mode': chosen, protect } = options;
   const safeMode = SAFE_MODES.find((mode) => mode === chosen);
   if (chosen !== undefined && safeMode === undefined)
@@ -243,10 +246,10 @@ export const OPTIONS = {
   ...BACKUP_OPTIONS,
 } as const;
 
-type Parsed = ReturnType<typeof parseArgs<{ readonly options: typeof OPTIONS }>>['values'];
+type FlagValues = ReturnType<typeof parseArgs<{ readonly options: typeof OPTIONS }>>['values'];
 
 /** @throws UsageError */
-export function upFlagValues(args: readonly string[]): Parsed {
+export function upFlagValues(args: readonly string[]): FlagValues {
   try {
     return parseArgs({ args: [...args], options: OPTIONS }).values;
   } catch (error) {

@@ -9,7 +9,7 @@ type Forge = typeof forge;
 
 const PEM = '-----BEGIN ';
 
-interface Parsed {
+interface ParsedStore {
   readonly state: string;
   readonly contents: StoreContents;
 }
@@ -24,7 +24,7 @@ export class KeyStores {
    * than the rest of startup.
    */
   private readonly forge: Forge | null;
-  private readonly parsed = new Map<string, Parsed>();
+  private readonly parsed = new Map<string, ParsedStore>();
 
   private constructor(forge: Forge | null) {
     this.forge = forge;
