@@ -1,5 +1,5 @@
 import { SessionLostError } from '@vivarium/client';
-import type { Actor } from './actors/part.ts';
+import type { Actor } from './actors/actor-context.ts';
 import { type Fact, type FactDetails, type FactKind, FactLog } from './fact.ts';
 import type { Stage } from './stage/stage.ts';
 

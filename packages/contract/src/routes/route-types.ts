@@ -21,13 +21,13 @@ export type RoutePath<Method extends 'GET' | 'POST', Having = unknown> = {
     : never;
 }[RouteKey];
 
-type Part<Key, Name extends string, Otherwise> = Key extends RouteKey
+type RouteField<Key, Name extends string, Otherwise> = Key extends RouteKey
   ? Routes[Key] extends Readonly<Record<Name, infer Schema extends TSchema>>
     ? Static<Schema>
     : Otherwise
   : never;
 
-export type RouteQuery<Key> = Part<Key, 'query', Record<string, never>>;
-export type RouteBody<Key> = Part<Key, 'body', Record<string, never>>;
+export type RouteQuery<Key> = RouteField<Key, 'query', Record<string, never>>;
+export type RouteBody<Key> = RouteField<Key, 'body', Record<string, never>>;
 /** The JSON response of a route; `never` if the route sends something else. */
-export type RouteResponse<Key> = Part<Key, 'response', never>;
+export type RouteResponse<Key> = RouteField<Key, 'response', never>;

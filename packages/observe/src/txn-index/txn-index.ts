@@ -21,7 +21,7 @@ export interface TxnIndexOptions {
 }
 
 /** A full segment of the index. `rows` is null if the rows are only on disk. */
-interface Part {
+interface SealedSegment {
   /** Position of the segment's first row in the whole index. */
   readonly base: number;
   readonly head: Pick<SegmentHead, 'fromMs' | 'toMs' | 'lastZxid' | 'writers'>;
@@ -42,7 +42,7 @@ const HEAD_BYTES = 65_536;
 export class TxnIndex {
   readonly #options: TxnIndexOptions;
   /** Full segments, oldest first. */
-  #parts: Part[];
+  #parts: SealedSegment[];
   #current: TxnSegment;
   #base: number;
   #lastZxid: number;
@@ -52,7 +52,7 @@ export class TxnIndex {
 
   private constructor(
     options: TxnIndexOptions,
-    parts: Part[],
+    parts: SealedSegment[],
     current: TxnSegment,
     base: number,
     lastZxid: number,
@@ -70,7 +70,7 @@ export class TxnIndex {
     const { directory } = options;
     await mkdir(directory, { recursive: true, mode: 0o700 });
     const names = (await readdir(directory)).filter((name) => NAME.test(name)).sort();
-    const parts: Part[] = [];
+    const parts: SealedSegment[] = [];
     let current: TxnSegment | null = null;
     let [base, lastZxid] = [0, 0];
     for (const name of names) {

@@ -1,5 +1,11 @@
 import { Group, Membership, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { type Actor, createUnlessThere, isOutcomeUnknown, type Part, untilAborted } from './part.ts';
+import {
+  type Actor,
+  type ActorContext,
+  createUnlessThere,
+  isOutcomeUnknown,
+  untilAborted,
+} from './actor-context.ts';
 
 const TOPICS: Readonly<Record<string, readonly (readonly number[])[]>> = {
   clicks: [
@@ -60,7 +66,7 @@ export function broker(root: string, id: number): Actor {
  * Returns a function that re-elects the partition leaders if this broker is the controller. Re-elections never overlap:
  * a call during a re-election starts another one after it has finished.
  */
-function settling(part: Part, root: string, ids: Group, fail: (error: unknown) => void) {
+function settling(part: ActorContext, root: string, ids: Group, fail: (error: unknown) => void) {
   let epoch: number | null = null;
   let isWanted = false;
   let isRunning = false;
@@ -127,7 +133,7 @@ async function nextEpoch(client: ZooKeeper, root: string): Promise<number> {
  * of in-sync replicas stays unchanged.
  */
 async function electLeaders(
-  part: Part,
+  part: ActorContext,
   root: string,
   alive: readonly number[],
   epoch: number,

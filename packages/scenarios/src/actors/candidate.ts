@@ -1,5 +1,5 @@
 import { type CandidateState, LeaderElection } from '@vivarium/client';
-import { type Actor, untilAborted } from './part.ts';
+import { type Actor, untilAborted } from './actor-context.ts';
 
 /** Joins an election with a `master-…` node, then leads or stands by until the actor is stopped. */
 export function candidate(path: string): Actor {

@@ -1,12 +1,12 @@
 import { Configuration, SessionLostError } from '@vivarium/client';
 import {
   type Actor,
+  type ActorContext,
   createUnlessThere,
   isOutcomeUnknown,
-  type Part,
   unlessAborted,
   untilAborted,
-} from './part.ts';
+} from './actor-context.ts';
 
 export interface Publishing {
   readonly path: string;
@@ -21,7 +21,7 @@ export function publisher(work: Publishing): Actor {
   return (part) => unlessAborted(part.signal, publishAll(part, work));
 }
 
-async function publishAll(part: Part, { path, everyMs, versions, text }: Publishing): Promise<void> {
+async function publishAll(part: ActorContext, { path, everyMs, versions, text }: Publishing): Promise<void> {
   const { client, stage, signal } = part;
   const configuration = new Configuration(client, path);
   for (let count = 1; count <= versions && !signal.aborted; ) {
@@ -65,7 +65,7 @@ export function subscriberWithDefault(path: string, text: string): Actor {
 }
 
 /** Returns a promise that rejects when the actor's session ends. */
-export function lossOf(part: Part): Promise<never> {
+export function lossOf(part: ActorContext): Promise<never> {
   const lost = new Promise<never>((_resolve, reject) => {
     part.client.subscribe((state) => {
       if (state.name === 'expired' || state.name === 'auth-failed') reject(new SessionLostError(state.name));

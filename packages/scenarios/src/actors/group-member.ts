@@ -1,5 +1,5 @@
 import { Group, Membership } from '@vivarium/client';
-import { type Actor, untilAborted } from './part.ts';
+import { type Actor, untilAborted } from './actor-context.ts';
 
 /** Joins a group, reports members that join and leave, and leaves when it is told to stop. */
 export function groupMember(path: string): Actor {

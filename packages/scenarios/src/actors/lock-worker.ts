@@ -1,5 +1,5 @@
 import { Lock } from '@vivarium/client';
-import { type Actor, isPassing, type Part, unlessAborted } from './part.ts';
+import { type Actor, type ActorContext, isPassing, unlessAborted } from './actor-context.ts';
 
 export interface LockWork {
   readonly path: string;
@@ -14,7 +14,7 @@ export function lockWorker(work: LockWork): Actor {
   return (part) => unlessAborted(part.signal, compete(part, work));
 }
 
-async function compete(part: Part, { path, holdMs, restMs, rounds }: LockWork): Promise<void> {
+async function compete(part: ActorContext, { path, holdMs, restMs, rounds }: LockWork): Promise<void> {
   const { client, stage, signal } = part;
   const lock = new Lock(client, path);
   for (let round = 0; round < rounds && !signal.aborted; round += 1) {

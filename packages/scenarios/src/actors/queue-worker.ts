@@ -1,5 +1,11 @@
 import { WorkQueue } from '@vivarium/client';
-import { type Actor, isOutcomeUnknown, isPassing, type Part, unlessAborted } from './part.ts';
+import {
+  type Actor,
+  type ActorContext,
+  isOutcomeUnknown,
+  isPassing,
+  unlessAborted,
+} from './actor-context.ts';
 
 export interface Producing {
   readonly path: string;
@@ -15,7 +21,7 @@ export function producer(work: Producing): Actor {
   return (part) => unlessAborted(part.signal, produce(part, work));
 }
 
-async function produce(part: Part, work: Producing): Promise<void> {
+async function produce(part: ActorContext, work: Producing): Promise<void> {
   const { path, everyMs, items, waitingMax = Number.POSITIVE_INFINITY, text } = work;
   const { client, stage, signal } = part;
   const queue = new WorkQueue(client, path);
@@ -40,7 +46,7 @@ export function consumer(path: string, workMs: number): Actor {
   return (part) => unlessAborted(part.signal, consume(part, path, workMs));
 }
 
-async function consume(part: Part, path: string, workMs: number): Promise<void> {
+async function consume(part: ActorContext, path: string, workMs: number): Promise<void> {
   const { client, stage, signal } = part;
   const queue = new WorkQueue(client, path);
   while (!signal.aborted) {

@@ -1,10 +1,10 @@
 import { MINUTE_MS } from '@vivarium/timeline';
+import type { Actor } from '../actors/actor-context.ts';
 import { broker } from '../actors/broker.ts';
 import { candidate } from '../actors/candidate.ts';
 import { publisher, subscriber, subscriberWithDefault } from '../actors/configuration.ts';
 import { groupMember } from '../actors/group-member.ts';
 import { lockWorker } from '../actors/lock-worker.ts';
-import type { Actor } from '../actors/part.ts';
 import { consumer, producer } from '../actors/queue-worker.ts';
 import { solrNodes } from '../actors/solr-node.ts';
 

@@ -1,5 +1,5 @@
 import { type NodeData, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { createUnlessThere } from '../actors/part.ts';
+import { createUnlessThere } from '../actors/actor-context.ts';
 import { removeTree } from '../remove-tree.ts';
 
 /** Maximum number of creates in one multi. If their data is short, such a multi takes the ensemble a few ms. */

@@ -1,5 +1,5 @@
 import { Membership, MultiError, type Transaction } from '@vivarium/client';
-import { type Actor, isOutcomeUnknown, type Part, untilAborted } from '../actors/part.ts';
+import { type Actor, type ActorContext, isOutcomeUnknown, untilAborted } from '../actors/actor-context.ts';
 import type { LargeTree, TreeNode } from './large-tree.ts';
 
 /** Delay until a client tries again to create nodes that its previous session still owns, ms. */
@@ -47,13 +47,13 @@ export function serviceClient(tree: LargeTree, duties: ServiceDuties): Actor {
   };
 }
 
-function seatOf({ client }: Part, root: string, [path, data]: TreeNode): Membership {
+function seatOf({ client }: ActorContext, root: string, [path, data]: TreeNode): Membership {
   const slash = path.lastIndexOf('/');
   return new Membership(client, `${root}${path.slice(0, slash)}`, path.slice(slash + 1), data);
 }
 
 /** Creates all ephemeral nodes in one transaction. Retries while a crashed predecessor's session still owns them. */
-async function register({ client, stage, signal }: Part, root: string, owns: readonly TreeNode[]) {
+async function register({ client, stage, signal }: ActorContext, root: string, owns: readonly TreeNode[]) {
   for (;;) {
     const transaction = client.multi();
     for (const [path, data] of owns) transaction.create(`${root}${path}`, data, { mode: 'ephemeral' });
@@ -67,7 +67,7 @@ async function register({ client, stage, signal }: Part, root: string, owns: rea
   }
 }
 
-async function work(part: Part, root: string, { everyMs, write }: ServiceDuties): Promise<void> {
+async function work(part: ActorContext, root: string, { everyMs, write }: ServiceDuties): Promise<void> {
   const { client, stage, signal } = part;
   for (let count = Math.floor(stage.random() * 1_000); ; count += 1) {
     await stage.wait(everyMs * (0.5 + stage.random()), signal);

@@ -30,7 +30,7 @@ const EPHEMERALS = /^(?:ephemeral nodes dump:|Sessions with Ephemerals \()/;
 const SESSIONLESS = /^\tip: \S+ sessionId: 0x0$/;
 const SESSIONLESS_WITHIN_MS = 20_000;
 
-type Part = 'sessions' | 'ephemerals' | 'connections';
+type DumpSection = 'sessions' | 'ephemerals' | 'connections';
 
 /** Parses the output of `dump`. Each path is on its own line after a tab, and may contain anything but a line feed. */
 export function parseDump(text: string): Dump {
@@ -38,7 +38,7 @@ export function parseDump(text: string): Dump {
   const timeouts = new Map<bigint, number>();
   const ephemerals = new Map<bigint, string[]>();
   const coming: ComingTime[] = [];
-  let part: Part = 'sessions';
+  let part: DumpSection = 'sessions';
   let time: PrintedTime | null = null;
   let paths: string[] | null = null;
   for (const line of text.split('\n')) {

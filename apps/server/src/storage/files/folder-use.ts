@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import type { StorageView } from '@vivarium/contract';
 import { MISSING, nullIf } from '@vivarium/platform';
 
-type Part = Exclude<keyof StorageView, 'folder' | 'freeBytes'>;
+type StorageCategory = Exclude<keyof StorageView, 'folder' | 'freeBytes'>;
 
 const BLOCK_BYTES = 512;
 
 /** Maps relative paths in the data folder, written with `/`, to storage categories. Other files count as `records`. */
-const PARTS: readonly (readonly [RegExp, Part])[] = [
+const PARTS: readonly (readonly [RegExp, StorageCategory])[] = [
   [/^member-\d+\//, 'members'],
   [/^(?:ensembles\/[^/]+\/)?history\//, 'history'],
   [/^audit(?:-[\d-]+)?\.jsonl$/, 'audit'],

@@ -15,16 +15,16 @@ export interface PartSource<T> {
   readonly agedBy?: RegExp | undefined;
 }
 
-class Part extends Computation<unknown> {
+class SubView extends Computation<unknown> {
   readonly compute: (tree: TreeReader) => Promise<unknown>;
   isBusy = false;
   isWanted = true;
   retryAtMs = Number.NEGATIVE_INFINITY;
   /** Its znodes must have been read at this time or later; see `Parts.confirms`. */
   doubtedAtMs = Number.NEGATIVE_INFINITY;
-  readonly #unsettled: Set<Part>;
+  readonly #unsettled: Set<SubView>;
 
-  constructor(store: EntryStore, source: PartSource<unknown>, path: string, unsettled: Set<Part>) {
+  constructor(store: EntryStore, source: PartSource<unknown>, path: string, unsettled: Set<SubView>) {
     const { agedBy } = source;
     super(store, agedBy && ((changed) => agedBy.test(changed.slice(path.length))));
     this.staleSinceMs = store.wallMs();
@@ -45,7 +45,7 @@ class Part extends Computation<unknown> {
 
 /** Parts that wait to be read, oldest first, and the workers that read them. */
 class Line {
-  readonly waiting = new Set<Part>();
+  readonly waiting = new Set<SubView>();
   readonly workers = new Set<Promise<void>>();
   /** The number of parts that are being read, and its limit. */
   busy = 0;
@@ -55,15 +55,15 @@ class Line {
 /** The parts of one view. Each is computed by itself, so a change costs only its own part. */
 export class Parts {
   /** The parts whose new result the view has not used yet, with the time since which the used one is stale. */
-  readonly #unused = new Map<Part, number>();
+  readonly #unused = new Map<SubView, number>();
   #failure: unknown;
   readonly #store: EntryStore;
   /** See `Terms.fromMs`. */
   #fromMs = Number.NEGATIVE_INFINITY;
-  readonly #bySource = new Map<PartSource<unknown>, Map<string, Part>>();
-  readonly #all = new Set<Part>();
+  readonly #bySource = new Map<PartSource<unknown>, Map<string, SubView>>();
+  readonly #all = new Set<SubView>();
   /** Includes each part that is stale, due or being read, so that a tree at rest needs no scan of all parts. */
-  readonly #unsettled = new Set<Part>();
+  readonly #unsettled = new Set<SubView>();
   /** Changes that decide have their own line, so that they wait neither for a sweep nor for frequent changes. */
   readonly #changed = new Line();
   readonly #swept = new Line();
@@ -111,10 +111,10 @@ export class Parts {
 
   /** Returns the result for each path; null for those that are not read when `patience` ends. @throws as `refresh` */
   async results<T>(source: PartSource<T>, paths: readonly string[], patience: () => Promise<void>) {
-    const known = this.#bySource.get(source) ?? new Map<string, Part>();
+    const known = this.#bySource.get(source) ?? new Map<string, SubView>();
     this.#bySource.set(source, known);
     const parts = paths.map((path) => {
-      const part = known.get(path) ?? new Part(this.#store, source, path, this.#unsettled);
+      const part = known.get(path) ?? new SubView(this.#store, source, path, this.#unsettled);
       known.set(path, part);
       this.#all.add(part);
       part.isWanted = true;
@@ -176,7 +176,7 @@ export class Parts {
     if (failure !== undefined) throw failure;
   }
 
-  #schedule(part: Part, line: Line): void {
+  #schedule(part: SubView, line: Line): void {
     if (part.isBusy || part.retryAtMs > this.#store.wallMs() || !this.#hasRoomFor(part)) return;
     line.waiting.add(part);
     if (line.busy >= line.width) return;
@@ -184,7 +184,7 @@ export class Parts {
     line.workers.add(worker);
   }
 
-  #hasRoomFor(part: Part): boolean {
+  #hasRoomFor(part: SubView): boolean {
     return part.result !== null || this.#store.hasRoomForParts;
   }
 

@@ -3,7 +3,7 @@ import type { FoundSteps, UndoStore } from './undo-store.ts';
 import { isUnconfirmed, stateAfter, stateBefore, type ZnodeState } from './znode-state.ts';
 
 /** The data and the ACL of a znode have a version each. */
-type Part = 'version' | 'aversion';
+type VersionedField = 'version' | 'aversion';
 
 interface Revision {
   readonly czxid: string;
@@ -16,7 +16,7 @@ type Restored = ReadonlyMap<string, Revision>;
 /** How far the clock may have been set back between two writes, ms. */
 const CLOCK_SLACK_MS = 86_400_000;
 
-const PARTS: Readonly<Record<NodeInverse['op'], readonly Part[]>> = {
+const PARTS: Readonly<Record<NodeInverse['op'], readonly VersionedField[]>> = {
   setData: ['version'],
   setACL: ['aversion'],
   create: ['version', 'aversion'],
@@ -54,7 +54,7 @@ function expectedBy(step: UndoStep, restored: Restored): ZnodeState {
   return acl.czxid === own.czxid ? { ...own, aversion: acl.version } : {};
 }
 
-function follow(restored: Restored, path: string, part: Part, from: Revision): Revision {
+function follow(restored: Restored, path: string, part: VersionedField, from: Revision): Revision {
   let last = from;
   // Versions can repeat after the servers were restored from a backup, so the chain may be a circle.
   for (let left = restored.size; left > 0; left -= 1) {
@@ -95,11 +95,11 @@ async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<Restored>
   return restored;
 }
 
-function revisionOf(state: ZnodeState | null, part: Part): Revision | null {
+function revisionOf(state: ZnodeState | null, part: VersionedField): Revision | null {
   const version = state?.[part];
   return state?.czxid === undefined || version === undefined ? null : { czxid: state.czxid, version };
 }
 
-function keyOf(path: string, part: Part, { czxid, version }: Revision): string {
+function keyOf(path: string, part: VersionedField, { czxid, version }: Revision): string {
   return `${czxid} ${part} ${version} ${path}`;
 }

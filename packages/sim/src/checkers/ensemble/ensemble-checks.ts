@@ -6,7 +6,7 @@ import { AgreedLog } from './committed-log.ts';
 import { Electorate, isMajority } from './electorate.ts';
 import { LinkWatch, type Surroundings } from './link-watch.ts';
 import { type MemberLogEntry, readRecords } from './member-log.ts';
-import { checkTypes, type Part } from './type-ok.ts';
+import { checkTypes, type RoleSnapshot } from './type-ok.ts';
 
 /** The effects of one simulation step, in which a member handled one input. */
 export interface Step {
@@ -39,7 +39,7 @@ export class EnsembleChecks {
   private readonly judge: InvariantChecker;
   readonly electorate: Electorate;
   private readonly broadcasts: Broadcasts;
-  private readonly parts = new Map<number, Part>();
+  private readonly parts = new Map<number, RoleSnapshot>();
   private readonly leaderOf = new Map<number, number>();
   private readonly flushed = new Map<number, Zxid>();
   /** Learners that acknowledged NEWLEADER, by leader and epoch. */
@@ -170,7 +170,7 @@ export class EnsembleChecks {
    * Records the log entries that the member appended in this step. If one is its first proposal as the leader of an
    * epoch, returns that epoch; otherwise null.
    */
-  private append({ sid, appended }: Step, before: Part | undefined): number | null {
+  private append({ sid, appended }: Step, before: RoleSnapshot | undefined): number | null {
     const part = this.parts.get(sid);
     const log = this.log.log(sid);
     let began: number | null = null;
@@ -180,7 +180,8 @@ export class EnsembleChecks {
           this.judge.report('I10', `proposalInconsistent: member ${sid} logged ${hex64(logged.zxid)} again`);
         }
         const epoch = epochOf(logged.zxid);
-        const leads = (each: Part | undefined): boolean => each?.isLeading === true && each.epoch === epoch;
+        const leads = (each: RoleSnapshot | undefined): boolean =>
+          each?.isLeading === true && each.epoch === epoch;
         if (leads(part) || leads(before)) {
           if (this.broadcasts.proposed(sid, logged)) began = epoch;
         } else if (part?.isServing === true) this.checkFollows(sid, part, logged);
@@ -190,7 +191,7 @@ export class EnsembleChecks {
   }
 
   /** Checks that a serving follower logs the same transaction as its leader, after the same predecessor. */
-  private checkFollows(sid: number, part: Part, logged: MemberLogEntry): void {
+  private checkFollows(sid: number, part: RoleSnapshot, logged: MemberLogEntry): void {
     const leader = this.leaderOfPart(part);
     if (leader === null) return;
     this.judge.looked('I12');
@@ -206,7 +207,7 @@ export class EnsembleChecks {
   }
 
   /** Returns the member's leader if that server still leads the member's epoch; otherwise null. */
-  private leaderOfPart(part: Part): number | null {
+  private leaderOfPart(part: RoleSnapshot): number | null {
     const { leader, epoch } = part;
     const other = leader === null ? undefined : this.parts.get(leader);
     return other?.isLeading === true && other.epoch === epoch ? leader : null;
@@ -233,7 +234,7 @@ export class EnsembleChecks {
 
   private look(sid: number, view: QuorumView): void {
     const before = this.parts.get(sid);
-    const part: Part = {
+    const part: RoleSnapshot = {
       isServing: view.serving,
       isLeading: view.serving && view.state === 'leading',
       epoch: view.epoch,
@@ -265,7 +266,7 @@ export class EnsembleChecks {
   }
 
   /** Checks a member that starts to serve: a leader needs a quorum, a learner needs UPTODATE. */
-  private began(sid: number, part: Part): void {
+  private began(sid: number, part: RoleSnapshot): void {
     const { epoch, leader, isLeading } = part;
     this.judge.looked('I10');
     const isEntitled = isLeading

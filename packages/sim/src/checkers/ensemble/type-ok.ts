@@ -2,7 +2,7 @@ import type { QuorumView } from '@vivarium/engine';
 import type { InvariantChecker } from '../invariant-checker.ts';
 
 /** A member's role and epochs, as the checks last saw them. */
-export interface Part {
+export interface RoleSnapshot {
   readonly isServing: boolean;
   readonly isLeading: boolean;
   readonly epoch: number;
@@ -15,7 +15,7 @@ export interface Part {
 export function checkTypes(
   sid: number,
   view: QuorumView,
-  before: Part | undefined,
+  before: RoleSnapshot | undefined,
   judge: InvariantChecker,
 ): void {
   judge.looked('I15');

@@ -37,7 +37,7 @@ export interface ProcessChanges {
 }
 
 type Wording = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
-type Part = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly words: Wording };
+type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly words: Wording };
 
 /** Returns the changes of processes and leaders. */
 export function changesOf(
@@ -46,7 +46,11 @@ export function changesOf(
   moves: ProcessChanges,
 ): ApplicationChange[] {
   const { application } = after;
-  const ofProcess = (kind: 'left' | 'joined', process: Process, verb: typeof kind | 'returned'): Part => ({
+  const ofProcess = (
+    kind: 'left' | 'joined',
+    process: Process,
+    verb: typeof kind | 'returned',
+  ): ChangeDraft => ({
     kind,
     path: process.path,
     session: process.sessions[0] ?? null,
@@ -66,7 +70,7 @@ export function changesOf(
 
 function worded(
   { id, application, root, readAtMs: atMs }: ApplicationState,
-  parts: readonly Part[],
+  parts: readonly ChangeDraft[],
 ): ApplicationChange[] {
   return parts.map(({ words, ...part }) => ({
     ...part,
@@ -79,7 +83,11 @@ function worded(
   }));
 }
 
-function leaderChange(before: ApplicationState, { application }: ApplicationState, now: Leadership): Part[] {
+function leaderChange(
+  before: ApplicationState,
+  { application }: ApplicationState,
+  now: Leadership,
+): ChangeDraft[] {
   const { holder, path, role } = now;
   const then = before.model.leaders?.find((each) => each.role === role);
   if (then === undefined || then.holder.is === 'unknown' || holder.is === 'unknown') return [];
@@ -118,7 +126,7 @@ export function unitChangesOf(before: ApplicationState, after: ApplicationState)
   const parts = (['unitsDown', 'unitsBack', 'unitsMoved'] as const)
     .filter((kind) => counts[kind] > 0)
     .map(
-      (kind): Part => ({
+      (kind): ChangeDraft => ({
         kind,
         path: after.root,
         session: null,

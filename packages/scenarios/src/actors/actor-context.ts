@@ -9,7 +9,7 @@ import type { FactDetails, FactKind } from '../fact.ts';
 import type { Stage } from '../stage/stage.ts';
 
 /** Context of an actor: its name, its client, and a signal to stop. */
-export interface Part {
+export interface ActorContext {
   readonly name: string;
   readonly client: ZooKeeper;
   readonly stage: Stage;
@@ -19,7 +19,7 @@ export interface Part {
 }
 
 /** Runs until the signal aborts or its work is done; rejects with SessionLostError if its session ends. */
-export type Actor = (part: Part) => Promise<void>;
+export type Actor = (part: ActorContext) => Promise<void>;
 
 /** Resolves when the signal aborts. Rejects if `lost` rejects first. */
 export function untilAborted(signal: AbortSignal, lost: Promise<never>): Promise<void> {
