@@ -5,8 +5,8 @@ import { spanText } from '../../shared/i18n/span-text.ts';
 import { visible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
 import type { RecipeTranslate } from './en.ts';
-import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
+import type { RecipeViewProps } from './recipe-view-props.ts';
 import { Watchers } from './watchers.tsx';
 
 /** The server cuts the text of each configuration version to this many characters. */
@@ -15,7 +15,7 @@ const TEXT_MAX = 200;
 const OPEN_FIRST = 2;
 
 /** Lists the versions of a configuration with their changes, and the sessions that watch it. */
-export function ConfigurationPart({ path, facts, moment, rt }: PartProps<ConfigurationFacts>) {
+export function ConfigurationPart({ path, facts, moment, rt }: RecipeViewProps<ConfigurationFacts>) {
   const t = useTranslate();
   const { current, versions } = facts;
   const isCut = versions.some(({ text }) => text !== null && text.length >= TEXT_MAX);

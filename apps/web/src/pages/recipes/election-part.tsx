@@ -9,13 +9,13 @@ import edges from '../../shared/ui/scroller.module.css';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { Line } from './line.tsx';
-import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
+import type { RecipeViewProps } from './recipe-view-props.ts';
 import { type ReignBand, reignBands } from './reigns.ts';
 import { valueText } from './value-text.ts';
 
 /** Shows the previous leaders in a row. Below that row, lists the current leader and the candidates. */
-export function ElectionPart({ facts, moment, hosts, rt }: PartProps<ElectionFacts>) {
+export function ElectionPart({ facts, moment, hosts, rt }: RecipeViewProps<ElectionFacts>) {
   const { leader, candidates } = facts;
   const next = candidates[0];
   return (

@@ -4,14 +4,14 @@ import { Table } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { memberName } from './member-name.ts';
-import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
 import { type Presence, type PresenceStrip, presenceStrip } from './presence.ts';
+import type { RecipeViewProps } from './recipe-view-props.ts';
 import { SessionLink } from './session-link.tsx';
 import { valueText } from './value-text.ts';
 
 /** Shows the members of a group, and who joined and left. */
-export function GroupPart({ facts, moment, hosts, rt }: PartProps<GroupFacts>) {
+export function GroupPart({ facts, moment, hosts, rt }: RecipeViewProps<GroupFacts>) {
   const strip = presenceStrip(facts, moment.nowMs);
   return (
     <>

@@ -3,11 +3,11 @@ import { TriangleAlert } from 'lucide-react';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import type { RecipeTranslate } from './en.ts';
 import { Line } from './line.tsx';
-import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
+import type { RecipeViewProps } from './recipe-view-props.ts';
 
 /** Shows who holds the lock, who waits and who is next. */
-export function LockPart({ facts, moment, hosts, rt }: PartProps<LockFacts>) {
+export function LockPart({ facts, moment, hosts, rt }: RecipeViewProps<LockFacts>) {
   return (
     <>
       <p className={`caption ${css.fact}`}>{nextSentence(facts, rt)}</p>

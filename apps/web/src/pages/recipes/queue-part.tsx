@@ -10,8 +10,8 @@ import { SessionName } from '../../shared/ui/links.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
-import type { PartProps } from './part-props.ts';
 import css from './parts.module.css';
+import type { RecipeViewProps } from './recipe-view-props.ts';
 import { valueText } from './value-text.ts';
 
 /** The backlog counts as growing above this rate, items/s. Anything less is normal variation. */
@@ -20,7 +20,7 @@ const GROWS_ABOVE = 0.2;
 const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
-export function QueuePart({ facts, moment, rt }: PartProps<QueueFacts>) {
+export function QueuePart({ facts, moment, rt }: RecipeViewProps<QueueFacts>) {
   const { depth, items, inPerSecond, outPerSecond, ratesOverMs } = facts;
   const [head] = items;
   const growth = inPerSecond === null || outPerSecond === null ? 0 : inPerSecond - outPerSecond;

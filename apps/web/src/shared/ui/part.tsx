@@ -3,7 +3,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { say } from './toast.ts';
 import { TypedAhead } from './typed-ahead.tsx';
 
-export interface PartProps {
+export interface LazyBoundaryProps {
   /** Shown while the code loads, and if loading fails. */
   readonly fallback: ReactNode;
   /** Set for dialogs with a text field: keys typed while the code loads go into that field. */
@@ -14,7 +14,7 @@ export interface PartProps {
 }
 
 /** Loading and error boundary for a lazily loaded component. If loading fails, the rest of the page keeps working. */
-export function Part({ fallback, takesKeys = false, onCancel, children }: PartProps) {
+export function Part({ fallback, takesKeys = false, onCancel, children }: LazyBoundaryProps) {
   return (
     <Catch fallback={<Missing>{fallback}</Missing>}>
       <Suspense fallback={takesKeys ? <TypedAhead onCancel={onCancel} /> : fallback}>{children}</Suspense>
@@ -22,7 +22,7 @@ export function Part({ fallback, takesKeys = false, onCancel, children }: PartPr
   );
 }
 
-class Catch extends Component<PartProps, { readonly isFailed: boolean }> {
+class Catch extends Component<LazyBoundaryProps, { readonly isFailed: boolean }> {
   override state = { isFailed: false };
 
   static getDerivedStateFromError(): { readonly isFailed: boolean } {

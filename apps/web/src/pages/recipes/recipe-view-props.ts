@@ -3,7 +3,7 @@ import type { RecipeTranslate } from './en.ts';
 import type { RecipeClock } from './standing.ts';
 
 /** Properties that all recipe views share. */
-export interface PartProps<F extends RecipeView['facts']> {
+export interface RecipeViewProps<F extends RecipeView['facts']> {
   readonly path: string;
   readonly facts: F;
   readonly moment: RecipeClock;
