@@ -8,7 +8,7 @@ import { zh } from './zh.ts';
 
 const say = sayIn({ en, zh });
 
-export interface Participant {
+export interface HelixParticipant {
   readonly isLive: boolean;
   /** Its InstanceConfig; null if that is unknown. */
   readonly config: ZnRecord | null;
@@ -23,12 +23,16 @@ export interface Resource {
   readonly statesOf: (partition: string) => ReadonlyMap<string, string> | null;
 }
 
-type Participants = ReadonlyMap<string, Participant>;
+type Participants = ReadonlyMap<string, HelixParticipant>;
 
-export const isEnabled = ({ config }: Participant): boolean => config?.simple.HELIX_ENABLED !== 'false';
+export const isEnabled = ({ config }: HelixParticipant): boolean => config?.simple.HELIX_ENABLED !== 'false';
 
 /** An instance's config lists its disabled partitions by resource, separated by commas (InstanceConfig.java). */
-function isSwitchedOff(participant: Participant | undefined, resource: string, partition: string): boolean {
+function isSwitchedOff(
+  participant: HelixParticipant | undefined,
+  resource: string,
+  partition: string,
+): boolean {
   if (participant === undefined) return false;
   const listed = objectOf(participant.config?.maps.HELIX_DISABLED_PARTITION)[resource];
   return !isEnabled(participant) || (typeof listed === 'string' && listed.split(',').includes(partition));

@@ -13,7 +13,7 @@ import {
   textOf,
 } from '../../model/reading.ts';
 import type { SampledNode } from '../../model/tree-sample.ts';
-import { isEnabled, type Participant, partitionsOf, type Resource } from './partitions.ts';
+import { type HelixParticipant, isEnabled, partitionsOf, type Resource } from './partitions.ts';
 import { CURRENT, hasBuckets, RECORD, recordIn, type ZnRecord } from './records.ts';
 
 /** A participant that starts gets a message for each of its partitions. */
@@ -41,7 +41,7 @@ export async function readHelix(root: string, tree: ModelTree): Promise<Model> {
   const liveByName = new Map(live?.map((child) => [child.name, child]));
   const names = [...new Set([...liveByName.keys(), ...(instances ?? [])])].sort();
   const configs = await recordsAt(at('CONFIGS/PARTICIPANT'), names, tree);
-  const participants = new Map<string, Participant>();
+  const participants = new Map<string, HelixParticipant>();
   const processes = names.map((name): Process => {
     const child = liveByName.get(name);
     const participant = { isLive: child !== undefined, config: known(configs.get(name)) };
@@ -106,7 +106,7 @@ async function messagesOf(root: string, live: readonly Child[], tree: ModelTree)
 }
 
 interface Cluster {
-  readonly participants: ReadonlyMap<string, Participant>;
+  readonly participants: ReadonlyMap<string, HelixParticipant>;
   readonly live: readonly Child[];
   /** Whether no controller keeps the external view current. */
   readonly isFrozen: boolean;
