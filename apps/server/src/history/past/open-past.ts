@@ -34,7 +34,7 @@ export interface ComparedMoments {
 }
 
 /** Reads past states of the tree. Each `at` is a zxid, a time or a backup, as a string; see `moment` in the API contract. */
-export interface Past {
+export interface PastTreeReader {
   /** Resolves the zxid or time `at` to a transaction, and reports whether the tree at that point is available. */
   moment(at: string): Promise<MomentView>;
   /** Returns the leader and the members' states at the zxid or time `at`. @throws PAST_NOT_KEPT */
@@ -63,8 +63,8 @@ export interface Past {
   restorePlan(at: string, path: string, isWhole: boolean, hides: MaskPredicate): Promise<RestorePlan>;
 }
 
-/** The part of `Past` that needs no running ensemble. */
-export type PastReader = Omit<Past, 'members' | 'restorePlan'>;
+/** The part of `PastTreeReader` that needs no running ensemble. */
+export type PastReader = Omit<PastTreeReader, 'members' | 'restorePlan'>;
 
 export interface PastReaderDeps extends MomentsDeps {
   readonly masks: PastMasks;
@@ -79,7 +79,7 @@ export interface PastDeps extends PastReaderDeps {
   readonly events: Activity['events'];
 }
 
-export function openPast(deps: PastDeps): Past {
+export function openPast(deps: PastDeps): PastTreeReader {
   const { status, transactions, writer, events } = deps;
   const reader = openPastReader(deps);
   return {

@@ -4,7 +4,7 @@ import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
-import type { Past, PastReader } from '../../history/past/open-past.ts';
+import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts';
 import { countOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { tickedView } from '../../writes/plans/ticked-plan.ts';
@@ -27,7 +27,7 @@ const pastReading = ({ past }: PastReadingDeps) =>
 export const pastReadingRoutes = (deps: PastReadingDeps): Routes => implementSome('past', pastReading(deps));
 
 interface PastRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
-  readonly past: Past;
+  readonly past: PastTreeReader;
   readonly jobs: JobRunner;
 }
 

@@ -1,10 +1,10 @@
 import type { TreeReaders } from '../../history/past/moment.ts';
-import type { Past } from '../../history/past/open-past.ts';
+import type { PastTreeReader } from '../../history/past/open-past.ts';
 
 export interface ReadersDeps {
   /** Returns the readers of the live tree, or of the last tree in opened files. */
   readonly lastReaders: () => TreeReaders | Promise<TreeReaders>;
-  readonly past: Pick<Past, 'readersAt'>;
+  readonly past: Pick<PastTreeReader, 'readersAt'>;
 }
 
 /** Returns the readers of the znode tree as it was at `at`; those of the last tree if `at` is undefined. */
