@@ -9,7 +9,7 @@ import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { isOpenAcl } from '../acl/acl-rules.ts';
 import { type Sources, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import type { Needs, Patience, StepChecks } from '../plans/step-checks.ts';
+import type { Needs, Retrier, StepChecks } from '../plans/step-checks.ts';
 import { toUndoDelete } from '../plans/undo-needs.ts';
 import { emptiedAncestors } from '../undo/emptied-ancestors.ts';
 
@@ -48,7 +48,7 @@ export interface JudgedDeletes {
 
 /** Predicts which of these deletes the servers refuse, and which znodes an undo would not bring back. Children come first. */
 export async function judgeDeletes(
-  job: Patience,
+  job: Retrier,
   sources: Sources,
   checks: StepChecks,
   all: readonly NodeToDelete[],
@@ -118,7 +118,7 @@ export async function judgeDeletes(
   return { aclOf, warnings, lost };
 }
 
-async function readAcls(job: Patience, sources: Sources, nodes: readonly NodeToDelete[]): Promise<AclOf> {
+async function readAcls(job: Retrier, sources: Sources, nodes: readonly NodeToDelete[]): Promise<AclOf> {
   const replica = sources.replica();
   const tree = replica === null ? sources.tree : replicaTree(() => replica);
   const restricted = new Map<string, Acl>();

@@ -3,12 +3,12 @@ import { Perms, parentOf } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
 import { readLive } from '../plans/live-node.ts';
-import { type CheckTools, type Patience, StepChecks } from '../plans/step-checks.ts';
+import { type CheckTools, type Retrier, StepChecks } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { judgeDeletes } from './delete-warnings.ts';
 
 /** A request is answered at once, so its reads are not repeated. */
-const ONCE: Patience = { patiently: (read) => read() };
+const ONCE: Retrier = { patiently: (read) => read() };
 
 export type SingleWrite = { readonly path: string } & (
   | { readonly op: 'create'; readonly acl: readonly AclView[] | null }

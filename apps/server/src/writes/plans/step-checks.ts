@@ -51,7 +51,7 @@ export interface UndoNeeds {
 export type CheckTools = Pick<Tools, 'client' | 'writes' | 'identity' | 'quotas'>;
 
 /** Runs a read. A job repeats it until the ensemble answers. */
-export type Patience = Pick<Job, 'patiently'>;
+export type Retrier = Pick<Job, 'patiently'>;
 
 /**
  * Predicts which steps the servers will refuse. A refusal that depends on their settings, such as `skipACL` and
@@ -68,7 +68,7 @@ export class StepChecks {
   readonly #schemes: Set<string>;
 
   private constructor(
-    job: Patience,
+    job: Retrier,
     { writes, client }: CheckTools,
     us: Standing,
     quotas: QuotaView[],
@@ -83,7 +83,7 @@ export class StepChecks {
   }
 
   /** @param roots the subtrees that the plan writes to */
-  static async open(job: Patience, tools: CheckTools, ...roots: [string, ...string[]]): Promise<StepChecks> {
+  static async open(job: Retrier, tools: CheckTools, ...roots: [string, ...string[]]): Promise<StepChecks> {
     const [us, ...quotas] = await job.patiently(() =>
       Promise.all([tools.identity.standing(), ...roots.map((root) => tools.quotas.around(root))]),
     );
