@@ -1,9 +1,9 @@
 import { remembered } from '../remembered.ts';
 import { createStore, useStore } from '../store.ts';
 
-type Pen = (text: string, font: string) => number;
+type TextMeasurer = (text: string, font: string) => number;
 
-function createPen(): Pen {
+function createPen(): TextMeasurer {
   let context: CanvasRenderingContext2D | null = null;
   const measure = remembered((key) => {
     const [font = '', text = ''] = key.split('\0');
@@ -24,6 +24,6 @@ const renew = (): void => pen.set(createPen());
  * Returns a function that measures the width of a text in a CSS font, in px. Returns a new function when a font has
  * loaded, so that callers measure again.
  */
-export function usePen(): Pen {
+export function usePen(): TextMeasurer {
   return useStore(pen, (now) => now);
 }
