@@ -7,7 +7,7 @@ import {
   type FollowedRecipe,
   type ResetMessage,
 } from '@vivarium/contract';
-import { Pending } from './pending.ts';
+import { ChangeBuffer } from './change-buffer.ts';
 import { Ring } from './ring.ts';
 import type { ShownZnodes } from './shown-znodes.ts';
 
@@ -53,7 +53,7 @@ export class Hub {
   readonly stream = randomBytes(9).toString('base64url');
   readonly #wallMs: () => number;
   readonly #ring = new Ring<Change>(CHANGES_KEPT);
-  readonly #pending = new Pending();
+  readonly #pending = new ChangeBuffer();
   /** Cache for `isSeen`, cleared with each batch and when a page changes what it shows. */
   readonly #seen = new Map<string, boolean>();
   readonly #subscribers = new Set<Subscriber>();

@@ -1,5 +1,5 @@
 import type { Change, LinkCounts } from '@vivarium/contract';
-import { Pending } from './pending.ts';
+import { ChangeBuffer } from './change-buffer.ts';
 
 /** Fields that change constantly and are only displayed as numbers, so their updates can be throttled. */
 const FIGURES: ReadonlySet<string> = new Set([
@@ -123,7 +123,7 @@ export class Throttle {
  * between members, are summed into one change.
  */
 export function merged(changes: readonly Change[]): readonly Change[] {
-  const pending = new Pending();
+  const pending = new ChangeBuffer();
   const links: LinkCounts[] = [];
   for (const change of changes) {
     if (change.kind === 'links') links.push(change.links);

@@ -1,6 +1,6 @@
 import type { Change } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
-import { Pending } from '../../src/stream/pending.ts';
+import { ChangeBuffer } from '../../src/stream/change-buffer.ts';
 
 const znode = (change: 'created' | 'changed' | 'deleted' | 'stat', path: string): Change => ({
   kind: 'znode',
@@ -11,7 +11,7 @@ const znode = (change: 'created' | 'changed' | 'deleted' | 'stat', path: string)
 
 describe('changes for the next batch', () => {
   it('are sent once, in order', () => {
-    const pending = new Pending();
+    const pending = new ChangeBuffer();
     const all = [znode('created', '/a'), znode('changed', '/a'), znode('deleted', '/a')];
     for (const change of all) pending.add(change);
     expect(pending.drain()).toEqual(all);
@@ -19,7 +19,7 @@ describe('changes for the next batch', () => {
   });
 
   it('contain only the latest of repeated changes to a znode, at its last position', () => {
-    const pending = new Pending();
+    const pending = new ChangeBuffer();
     for (let at = 0; at < 1_000; at += 1) pending.add(znode('changed', `/k${at % 2}`));
     pending.add(znode('deleted', '/k0'));
     pending.add(znode('changed', '/k0'));
@@ -31,7 +31,7 @@ describe('changes for the next batch', () => {
   });
 
   it('contain every creation and deletion of a znode', () => {
-    const pending = new Pending();
+    const pending = new ChangeBuffer();
     const all = [znode('created', '/a'), znode('deleted', '/a'), znode('created', '/a')];
     for (const change of all) pending.add(change);
     expect(pending.drain()).toEqual(all);

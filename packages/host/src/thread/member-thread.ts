@@ -7,7 +7,7 @@ import type { ServerOptions } from '../server/start-server.ts';
 import { fromMachineMs } from './machine-clock.ts';
 import type { CallName, Calls, ThreadMessage, ThreadPorts } from './messages.ts';
 
-interface Pending {
+interface PendingCall {
   readonly resolve: (value: never) => void;
   readonly reject: (cause: Error) => void;
 }
@@ -24,7 +24,7 @@ export class MemberThread {
   readonly failed: Promise<Error>;
   private readonly worker: Worker;
   private readonly logger: Logger;
-  private readonly pending = new Map<number, Pending>();
+  private readonly pending = new Map<number, PendingCall>();
   private readonly listeners = new Set<EventListener>();
   private readonly trafficListeners = new Set<TrafficListener>();
   private readonly gate: Int32Array<SharedArrayBuffer>;

@@ -1,7 +1,7 @@
 import type { Change } from '@vivarium/contract';
 
 /** Changes that wait for the next batch. If a change replaces an earlier one, only the newer is sent. */
-export class Pending {
+export class ChangeBuffer {
   readonly #changes = new Map<string | number, Change>();
   #serial = 0;
 
