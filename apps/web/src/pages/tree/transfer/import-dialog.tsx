@@ -17,7 +17,7 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { resolvedPath, withSlash } from '../node/typed-paths.ts';
 import { fileOfText, PasteField } from './paste-field.tsx';
-import type { Picked } from './picked-folder.ts';
+import type { PickedSource } from './picked-folder.ts';
 import { ReadAs } from './read-as.tsx';
 import { SourcePicker } from './source-picker.tsx';
 import { obviousTarget, TargetChoice } from './target-choice.tsx';
@@ -53,7 +53,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
     if (isPasted && next.trim() !== '') void send(fileOfText(next), {});
     else clear();
   };
-  const onPick = (next: Picked): void => {
+  const onPick = (next: PickedSource): void => {
     setText(null);
     void send(next, {});
   };

@@ -16,7 +16,7 @@ export interface PickedFolder {
   readonly isUnreadable?: true;
 }
 
-export type Picked = File | PickedFolder;
+export type PickedSource = File | PickedFolder;
 
 /** The folder around several files that were dropped together, and the name for a folder that is itself hidden. */
 const UNNAMED = 'files';
@@ -38,7 +38,7 @@ export function chosenFolder(files: readonly File[]): PickedFolder {
 }
 
 /** Returns what was dropped; null if it has no files. Call it during the event, which alone may read the data. */
-export async function dropped(data: DataTransfer): Promise<Picked | null> {
+export async function dropped(data: DataTransfer): Promise<PickedSource | null> {
   const tops = [...data.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const [first] = tops;
   if (first === undefined || (tops.length === 1 && first.isFile)) return data.files[0] ?? null;

@@ -5,12 +5,12 @@ import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
-import { bytesOf, chosenFolder, dropped, type Picked } from './picked-folder.ts';
+import { bytesOf, chosenFolder, dropped, type PickedSource } from './picked-folder.ts';
 import own from './transfer.module.css';
 
 interface SourcePickerProps {
-  readonly picked: Picked | null;
-  readonly onPick: (picked: Picked) => void;
+  readonly picked: PickedSource | null;
+  readonly onPick: (picked: PickedSource) => void;
 }
 
 /** Lets the user choose or drop the file or folder to import. */
@@ -26,7 +26,7 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
     target.value = '';
     if (files[0] !== undefined) onPick(target.webkitdirectory ? chosenFolder(files) : files[0]);
   };
-  const describe = (what: Picked): string => {
+  const describe = (what: PickedSource): string => {
     if (what instanceof File) return `${visible(what.name)} · ${formatBytes(what.size, tt)}`;
     const n = what.entries.filter(({ file }) => file !== null).length;
     return t('import.folder', { name: visible(what.name), n, size: formatBytes(bytesOf(what), tt) });
@@ -55,7 +55,7 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
 }
 
 /** Takes files that are dropped anywhere, because a browser opens one that misses its aim. Returns whether any hover. */
-function useDrop(onPick: (picked: Picked) => void): boolean {
+function useDrop(onPick: (picked: PickedSource) => void): boolean {
   const [isOver, setOver] = useState(false);
   const pick = useEffectEvent(onPick);
   useEffect(() => {
