@@ -10,7 +10,7 @@ const LINE_BYTES_MAX = 134_217_728;
 const NEWLINE = 0x0a;
 
 /** Complete lines of a file. */
-export interface Piece {
+export interface LineChunk {
   readonly from: number;
   readonly bytes: Buffer;
 }
@@ -18,7 +18,7 @@ export interface Piece {
 /**
  * Reads a file from an offset to its end in chunks of complete lines. The last line may lack its line feed.
  */
-export async function* readOn(path: string, from = 0): AsyncGenerator<Piece> {
+export async function* readOn(path: string, from = 0): AsyncGenerator<LineChunk> {
   const file = await open(path, 'r');
   try {
     let rest: Buffer[] = [];
@@ -46,7 +46,7 @@ export async function* readOn(path: string, from = 0): AsyncGenerator<Piece> {
 }
 
 /** Reads a file backwards from an offset, or from its end, in chunks of complete lines. */
-export async function* readBack(path: string, end?: number): AsyncGenerator<Piece> {
+export async function* readBack(path: string, end?: number): AsyncGenerator<LineChunk> {
   const file = await open(path, 'r');
   try {
     let at = end ?? (await file.stat()).size;
