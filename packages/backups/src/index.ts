@@ -52,6 +52,7 @@ export { Repair } from './repair/repair.ts';
 export { isInOpened, type OpenedFiles, type RepairCommand, repairCommand } from './repair/repair-command.ts';
 export { checkRecipients, encrypt, encryptBytes, loadIdentities } from './store/age.ts';
 export { archiveOf } from './store/archive.ts';
+export { type BackupDraft, type BackupStorage, ignorePlaceError } from './store/backup-storage.ts';
 export {
   type BackupStore,
   ManagedStore,
@@ -71,7 +72,6 @@ export {
   startOf,
   storePiece,
 } from './store/pieces.ts';
-export { type BackupDraft, ignorePlaceError, type Place } from './store/place.ts';
 export { addRecord, removeRecords } from './store/records.ts';
 export { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
 export { S3Place } from './store/s3-place.ts';

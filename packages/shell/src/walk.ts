@@ -17,7 +17,7 @@ import { byUnits, errorOf, readerOf } from './visit.ts';
 const LISTED_ALONE_FROM = 1_000;
 const NONE: readonly string[] = [];
 
-interface Place {
+interface WalkPosition {
   readonly path: string;
   readonly name: string;
   /** 0 for the root of the walk. */
@@ -26,7 +26,7 @@ interface Place {
   readonly isLast: boolean;
 }
 
-export interface WalkedNode extends Place {
+export interface WalkedNode extends WalkPosition {
   /** Null if the ACL forbids reading the znode. */
   readonly content: NodeContent | null;
 }
@@ -88,7 +88,7 @@ export class Walk {
   }
 
   // A leaf costs one callback here. Async functions would allocate twice as much for each znode.
-  private readonly visit: Visit<WalkedNode, Place> = (place) => {
+  private readonly visit: Visit<WalkedNode, WalkPosition> = (place) => {
     const { path } = place;
     const needs = this.options.needs?.(path);
     if (needs !== 'data') return this.list(place, needs === 'size', null);
@@ -101,7 +101,11 @@ export class Walk {
     });
   };
 
-  private list(place: Place, withStat: boolean, read: NodeRead | null): ReturnType<Visit<WalkedNode, Place>> {
+  private list(
+    place: WalkPosition,
+    withStat: boolean,
+    read: NodeRead | null,
+  ): ReturnType<Visit<WalkedNode, WalkPosition>> {
     const use = (listed: string[] | ChildrenRead | Refusal) => {
       if (typeof listed === 'string') return this.visited(place, listed);
       const children = (Array.isArray(listed) ? listed : listed.children).sort(byUnits);
@@ -115,7 +119,7 @@ export class Walk {
     return withStat ? this.reader.children(place.path).then(use) : this.reader.names(place.path).then(use);
   }
 
-  private visited({ path, name, depth, isLast }: Place, content: NodeContent | Refusal) {
+  private visited({ path, name, depth, isLast }: WalkPosition, content: NodeContent | Refusal) {
     if (typeof content === 'string') {
       if (depth === 0) throw errorOf(content, path);
       return content === 'NONODE' ? null : { found: { path, name, depth, isLast, content: null }, next: [] };
@@ -130,7 +134,7 @@ export class Walk {
     return { found: { path, name, depth, isLast, content }, next, bytes: content.data?.length };
   }
 
-  private readonly sizeOf = async ({ path }: Place): Promise<number> => {
+  private readonly sizeOf = async ({ path }: WalkPosition): Promise<number> => {
     const stat = this.options.needs?.(path) === 'data' ? await this.reader.stat(path) : null;
     return stat === null || typeof stat === 'string' ? 0 : stat.dataLength;
   };

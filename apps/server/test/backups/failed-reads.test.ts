@@ -4,7 +4,7 @@ import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findPoint, folderPlace, type Place, type RestoreSource, S3Place } from '@vivarium/backups';
+import { type BackupStorage, findPoint, folderPlace, type RestoreSource, S3Place } from '@vivarium/backups';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -57,7 +57,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 async function failEachRead(
   seed: number,
   dir: string,
-  place: Place,
+  place: BackupStorage,
   from: Partial<RestoreSource>,
 ): Promise<void> {
   Object.assign(reads, { left: Infinity, failed: '' });

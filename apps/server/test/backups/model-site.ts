@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ManagedStore, type Place, type StoredBackup } from '@vivarium/backups';
+import { type BackupStorage, ManagedStore, type StoredBackup } from '@vivarium/backups';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
@@ -23,7 +23,7 @@ export class ModelSite {
   readonly #dir: string;
   #copier: TransactionCopier | null = null;
 
-  constructor(dir: string, place: Place, nowMs: number) {
+  constructor(dir: string, place: BackupStorage, nowMs: number) {
     this.#dir = dir;
     this.model = new ModelEnsemble(join(dir, 'history'));
     this.store = new ManagedStore(place, NO_ENSEMBLE.ensemble);

@@ -3,7 +3,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { folderPlace, historyOf, ManagedStore, type Place } from '@vivarium/backups';
+import { type BackupStorage, folderPlace, historyOf, ManagedStore } from '@vivarium/backups';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
 import { DAY_MS } from '@vivarium/timeline';
@@ -40,14 +40,14 @@ function faulty<T extends object>(place: T, check: (call: string) => void): T {
 }
 
 /** A killed process makes no further call. */
-function killedAfter(place: Place, calls: number): Place {
+function killedAfter(place: BackupStorage, calls: number): BackupStorage {
   let left = calls;
   return faulty(place, () => {
     if (left-- <= 0) throw Object.assign(new Error('killed'), { errno: -5 });
   });
 }
 
-function full(place: Place, isFreedByDeleting: boolean): Place {
+function full(place: BackupStorage, isFreedByDeleting: boolean): BackupStorage {
   let isFull = true;
   return faulty(place, (call) => {
     if (call === 'remove' && isFreedByDeleting) isFull = false;

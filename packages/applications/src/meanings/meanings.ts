@@ -19,7 +19,7 @@ const say = sayIn({ en, zh });
 
 const BELOW_MAX = 50;
 
-type Place = Omit<ApplicationInstance, 'certainty'>;
+type ApplicationLocation = Omit<ApplicationInstance, 'certainty'>;
 
 /** Returns what a znode is to the application that owns it, and which applications lie below it. */
 export async function meaningsOf(
@@ -44,11 +44,11 @@ export async function meaningsOf(
   };
 }
 
-function isUnread({ application, root }: Place, path: string): boolean {
+function isUnread({ application, root }: ApplicationLocation, path: string): boolean {
   return root === '/' && application.unreadPaths?.test(path) === true;
 }
 
-function owns({ application, root }: Place, path: string): boolean {
+function owns({ application, root }: ApplicationLocation, path: string): boolean {
   // A group says nothing about the znodes that are not its members, and applications share `/`.
   if (application === group || isUnread({ application, root }, path)) return false;
   return root === '/'
@@ -56,7 +56,7 @@ function owns({ application, root }: Place, path: string): boolean {
     : isWithin(path, root);
 }
 
-function kindOf({ application, root }: Place, path: string) {
+function kindOf({ application, root }: ApplicationLocation, path: string) {
   // A pattern must not claim the neighbours of an application that shares `/`.
   if (root === '/' && !owns({ application, root }, path)) return null;
   for (const [id, kind] of Object.entries(application.znodes)) {
@@ -66,7 +66,7 @@ function kindOf({ application, root }: Place, path: string) {
   return null;
 }
 
-function meaningOf(place: Place, path: string): ZnodeMeaning {
+function meaningOf(place: ApplicationLocation, path: string): ZnodeMeaning {
   const { application, root } = place;
   const name = productOf(application);
   const found = kindOf(place, path);

@@ -10,10 +10,10 @@ import { locateFiles } from '../files/locate-files.ts';
 import { isBackupId, MANIFEST, parseManifest } from '../files/manifest.ts';
 import { LOST_FILE, type MemberFiles } from '../files/member-files.ts';
 import { loadIdentities } from '../store/age.ts';
+import type { BackupStorage } from '../store/backup-storage.ts';
 import { ManagedStore } from '../store/backup-store.ts';
 import { folderPlace } from '../store/folder-place.ts';
 import { openBackup } from '../store/open-backup.ts';
-import type { Place } from '../store/place.ts';
 import { S3Place } from '../store/s3-place.ts';
 import { isAfter, spanOf } from '../store/spans.ts';
 import { keyNeeded, MANIFEST_FAULTS } from '../verify/problems.ts';
@@ -56,7 +56,7 @@ async function readSource(
   { source, s3File, ...choice }: RestoreSource,
   identities: readonly string[],
 ): Promise<RestorePoint> {
-  const storeAt = (place: Place) => new ManagedStore(place, null, { identities });
+  const storeAt = (place: BackupStorage) => new ManagedStore(place, null, { identities });
   if (s3File !== undefined) {
     const store = storeAt(new S3Place(await loadS3(s3File), tmpdir()));
     return fromStore(store, { ...choice, id: source === undefined ? undefined : basename(source) });

@@ -10,15 +10,15 @@ import {
   parseManifest,
 } from '../files/manifest.ts';
 import { NoIdentityError } from './age.ts';
-import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
 import {
   ArchivedError,
   type BackupFolder,
+  type BackupStorage,
   type CheckMarker,
   ignorePlaceError,
-  type Place,
   type Unavailable,
-} from './place.ts';
+} from './backup-storage.ts';
+import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
 import { recordsIn } from './records.ts';
 
 export { type FetchedBackup, sha256Of };
@@ -72,7 +72,7 @@ const isAboutReading = (name: CheckMarker): boolean => ['damaged', 'archived', '
 
 /** A store that can also be changed. Its methods throw BACKUP_STORE if the place fails. */
 export class ManagedStore implements BackupStore {
-  readonly place: Place;
+  readonly place: BackupStorage;
   /** Secret keys of age. */
   readonly identities: readonly string[];
   readonly #ensemble: EnsembleMark | null;
@@ -82,7 +82,7 @@ export class ManagedStore implements BackupStore {
 
   /** @param ensemble null for the backups of all ensembles */
   constructor(
-    place: Place,
+    place: BackupStorage,
     ensemble: EnsembleMark | null,
     { identities = [] }: { readonly identities?: readonly string[] | undefined } = {},
   ) {

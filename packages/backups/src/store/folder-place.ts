@@ -12,13 +12,19 @@ import {
   syncDirectory,
 } from '@vivarium/platform';
 import { isBackupId, MANIFEST } from '../files/manifest.ts';
-import { type BackupFolder, isPlaceError, type Place, RECORD, TRANSACTIONS } from './place.ts';
+import {
+  type BackupFolder,
+  type BackupStorage,
+  isPlaceError,
+  RECORD,
+  TRANSACTIONS,
+} from './backup-storage.ts';
 import { unreadableRecord } from './records.ts';
 
 const IN_FLIGHT = 8;
 
 /** Backups in a folder. Each is made under another name, and appears by one rename. */
-export function folderPlace(folder: string): Place {
+export function folderPlace(folder: string): BackupStorage {
   const entry = async (id: string): Promise<BackupFolder | null> => {
     const dir = join(folder, id);
     const files = new Map<string, number>();
@@ -82,7 +88,9 @@ export function folderPlace(folder: string): Place {
   };
 }
 
-function folderPieces(folder: string): Pick<Place, 'pieces' | 'putPiece' | 'getPiece' | 'removePieces'> {
+function folderPieces(
+  folder: string,
+): Pick<BackupStorage, 'pieces' | 'putPiece' | 'getPiece' | 'removePieces'> {
   const top = join(folder, TRANSACTIONS);
   const namesIn = async (dir: string) => (await readdir(dir).catch(nullIf(...MISSING))) ?? [];
   return {

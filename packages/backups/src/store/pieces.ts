@@ -3,8 +3,8 @@ import type { LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
 import { sayBackup } from '../verify/problems.ts';
 import { decryptBytes, encryptBytes, NoIdentityError } from './age.ts';
+import { ignorePlaceError, isPlaceError, type PieceName } from './backup-storage.ts';
 import type { ManagedStore, StoredBackup } from './backup-store.ts';
-import { ignorePlaceError, isPlaceError, type PieceName } from './place.ts';
 
 // The transactions after a backup are stored in pieces, each a log in ZooKeeper's format. A piece's name says all that
 // is needed to choose and check it: log.AFTER-LAST-TIME-SHA256, with `.age` if it is encrypted.

@@ -1,6 +1,12 @@
 import { createHash } from 'node:crypto';
 import type { Position } from '@vivarium/observe';
-import { type BackupFolder, ignorePlaceError, type Marker, type Place, RECORD } from './place.ts';
+import {
+  type BackupFolder,
+  type BackupStorage,
+  ignorePlaceError,
+  type Marker,
+  RECORD,
+} from './backup-storage.ts';
 
 // A record complete-ZXID-TIME says that the pieces up to that zxid were stored, and hold every write up to that time.
 // It lies beside the manifest, so that it also shows the loss of all pieces. Each round overwrites one file with it and
@@ -32,7 +38,7 @@ export function unreadableRecord(error: unknown): string {
 
 /** Stores a record, unless the backup has one that reaches further. */
 export async function addRecord(
-  place: Place,
+  place: BackupStorage,
   entry: BackupFolder,
   { zxid, timeMs }: Position,
 ): Promise<void> {
@@ -42,7 +48,7 @@ export async function addRecord(
   await place.putRecord(entry.id, lineOf(`complete-${zxid.toString(16)}-${timeMs}`));
 }
 
-export async function removeRecords(place: Place, { id, files }: BackupFolder): Promise<void> {
+export async function removeRecords(place: BackupStorage, { id, files }: BackupFolder): Promise<void> {
   for (const name of files.keys())
     if (name === RECORD || NAME.test(name)) await place.mark(id, name as Marker, false);
 }

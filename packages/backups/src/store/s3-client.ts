@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type DeclaredS3, readSecret } from '@vivarium/config';
 import { outgoingFetch } from '@vivarium/platform';
 import { AwsV4Signer } from 'aws4fetch';
-import { ArchivedError, PlaceError } from './place.ts';
+import { ArchivedError, PlaceError } from './backup-storage.ts';
 import { elements, rootOf, textIn } from './s3-xml.ts';
 
 const TRIES = 3;

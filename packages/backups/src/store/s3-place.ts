@@ -16,13 +16,13 @@ import {
   ArchivedError,
   type BackupDraft,
   type BackupFolder,
+  type BackupStorage,
   ignorePlaceError,
   type Marker,
   type PieceName,
-  type Place,
   RECORD,
   TRANSACTIONS,
-} from './place.ts';
+} from './backup-storage.ts';
 import { unreadableRecord } from './records.ts';
 import { S3Client, S3Error, type S3Object } from './s3-client.ts';
 import { abortUploads, download, upload } from './s3-files.ts';
@@ -39,7 +39,7 @@ type Objects = Map<string, S3Object>;
  * Backups in a bucket. S3 cannot rename, so a backup exists exactly while its manifest does: it is written last and
  * deleted first. Meanwhile an empty object names the process at work, so that others can clean up after it.
  */
-export class S3Place implements Place {
+export class S3Place implements BackupStorage {
   readonly label: string;
   readonly #s3: S3Client;
   readonly #prefix: string;

@@ -4,7 +4,7 @@ import { CALL } from '../option-names.ts';
 import { readOptions, warnOfStray } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
-import { inOrder, Place, theOneAhead, type WaitingLine } from './line.ts';
+import { inOrder, LinePosition, theOneAhead, type WaitingLine } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
 import { absent, type RecipeOptions, Term, within } from './term.ts';
 
@@ -150,7 +150,7 @@ export class LeaderElection {
   /** Runs one candidacy: creates the candidate's node, waits for its turn, and leads until the node is lost. */
   private async takePart(term: Term): Promise<void> {
     this.become({ name: 'entering' });
-    const place = await Place.take(term, this.line, this.id);
+    const place = await LinePosition.take(term, this.line, this.id);
     let lease: Lease | null = null;
     try {
       await place.turn(term, theOneAhead, (ahead) => {

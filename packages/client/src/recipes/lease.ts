@@ -2,7 +2,7 @@ import { CALL } from '../option-names.ts';
 import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { type Hold, type LeaseState, SessionHold } from './hold.ts';
-import type { Place } from './line.ts';
+import type { LinePosition } from './line.ts';
 import { PlaceLostError, SessionLostError } from './recipe-error.ts';
 import { type RecipeOptions, within } from './term.ts';
 
@@ -16,11 +16,11 @@ export class Lease implements Hold {
    */
   readonly token: number;
   private readonly client: ZooKeeper;
-  private readonly place: Place;
+  private readonly place: LinePosition;
   private readonly hold: SessionHold;
   private released: Promise<void> | null = null;
 
-  constructor(client: ZooKeeper, place: Place) {
+  constructor(client: ZooKeeper, place: LinePosition) {
     this.client = client;
     this.place = place;
     this.path = place.path;

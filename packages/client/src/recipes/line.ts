@@ -54,13 +54,13 @@ export type WaitsFor = (places: readonly string[], mine: number) => string | nul
 export const theOneAhead: WaitsFor = (places, mine) => places[mine - 1] ?? null;
 
 /**
- * Paths that already belong to a `Place`, per client. `findMine` skips them when it searches for a node whose create
+ * Paths that already belong to a `LinePosition`, per client. `findMine` skips them when it searches for a node whose create
  * reply was lost.
  */
 const standing = new WeakMap<ZooKeeper, Set<string>>();
 
 /** This client's place in the waiting line of a lock or an election: one sequential ephemeral node. */
-export class Place {
+export class LinePosition {
   readonly path: string;
   readonly name: string;
   /** Zxid of the node's creation. It grows from node to node, so it can serve as a fencing token. */
@@ -88,7 +88,7 @@ export class Place {
    * Creates a node at the end of the line. If the operation is cancelled (`term` ends) before the result is known, any
    * node that was created is deleted in the background; otherwise it would block the line until the session ends.
    */
-  static async take(term: Term, line: WaitingLine, data: NodeData): Promise<Place> {
+  static async take(term: Term, line: WaitingLine, data: NodeData): Promise<LinePosition> {
     const { client } = term;
     const id = randomUUID();
     const mark = line.isProtected ? `_c_${id}-${line.prefix}` : line.prefix;
@@ -103,14 +103,14 @@ export class Place {
           mayHaveMade = true;
           const path = joinPath(line.path, mark);
           const created = await term.once((call) => client.create(path, data, { ...options, ...call }));
-          return await Place.stand(term, line, created.path, created.stat.czxid);
+          return await LinePosition.stand(term, line, created.path, created.stat.czxid);
         } catch (error) {
           if (!(error instanceof ZooKeeperError)) throw error;
           mayHaveMade = error.outcomeUnknown;
           if (error.code === ErrorCode.noNode) await ensurePath(term, line.path);
           else if (error.outcomeUnknown) {
             const found = await findMine(term, line, mark, data);
-            if (found !== null) return await Place.stand(term, line, found.path, found.czxid);
+            if (found !== null) return await LinePosition.stand(term, line, found.path, found.czxid);
           } else if (error.code !== ErrorCode.connectionLoss && error.code !== ErrorCode.requestTimeout) {
             throw error;
           }
@@ -122,8 +122,13 @@ export class Place {
     }
   }
 
-  private static async stand(term: Term, line: WaitingLine, path: string, czxid: number): Promise<Place> {
-    const place = new Place(term.client, line, path.slice(path.lastIndexOf('/') + 1), czxid);
+  private static async stand(
+    term: Term,
+    line: WaitingLine,
+    path: string,
+    czxid: number,
+  ): Promise<LinePosition> {
+    const place = new LinePosition(term.client, line, path.slice(path.lastIndexOf('/') + 1), czxid);
     try {
       await place.watchOver(term);
     } catch (error) {

@@ -4,7 +4,7 @@ import { CALL } from '../option-names.ts';
 import { readOptions } from '../read-options.ts';
 import type { ZooKeeper } from '../zookeeper.ts';
 import { Lease } from './lease.ts';
-import { Place, theOneAhead, type WaitingLine, type WaitsFor } from './line.ts';
+import { LinePosition, theOneAhead, type WaitingLine, type WaitsFor } from './line.ts';
 import { type RecipeOptions, within } from './term.ts';
 
 const LOCK = 'lock-';
@@ -93,7 +93,7 @@ function acquire(
 ): Promise<Lease> {
   const { data = null, onWait, ...options } = readOptions('acquire(options)', ACQUIRE, given, stray);
   return within(client, options, async (term) => {
-    const place = await Place.take(term, line, data);
+    const place = await LinePosition.take(term, line, data);
     try {
       await place.turn(term, waitsFor, (ahead) => onWait?.(place.path, ahead));
       return new Lease(client, place);

@@ -50,7 +50,7 @@ export class ControlError extends Error {
   }
 }
 
-interface Place {
+interface MemberSlot {
   readonly member: LaidOutMember;
   state: ThreadState;
   thread: MemberThread | null;
@@ -65,7 +65,7 @@ interface Place {
  */
 export class EmbeddedEnsemble {
   private readonly options: EmbeddedEnsembleOptions;
-  private readonly places: readonly Place[];
+  private readonly places: readonly MemberSlot[];
   private readonly blocks: PortBlocks;
   private readonly listeners = new Set<(event: MemberEvent) => void>();
   private readonly trafficListeners = new Set<EnsembleTrafficListener>();
@@ -253,13 +253,13 @@ export class EmbeddedEnsemble {
     return this.cutLinks.filter(({ a, b }) => a === sid || b === sid).map(({ a, b }) => (a === sid ? b : a));
   }
 
-  private placeOf(sid: number): Place {
+  private placeOf(sid: number): MemberSlot {
     const place = this.places.find(({ member }) => member.sid === sid);
     if (place === undefined) throw new ControlError('NO_SUCH_MEMBER', `there is no member ${sid}`);
     return place;
   }
 
-  private async inTurn(sid: number, act: (place: Place) => Promise<void>): Promise<void> {
+  private async inTurn(sid: number, act: (place: MemberSlot) => Promise<void>): Promise<void> {
     const place = this.placeOf(sid);
     const mine = place.turn.then(() => {
       if (this.isStopping) throw notRunning(sid);
@@ -269,7 +269,7 @@ export class EmbeddedEnsemble {
     await mine;
   }
 
-  private async startPlace(place: Place): Promise<void> {
+  private async startPlace(place: MemberSlot): Promise<void> {
     const { dataDir, settings = {}, logger } = this.options;
     const { sid } = place.member;
     this.changeState(place, 'starting', {
@@ -302,7 +302,7 @@ export class EmbeddedEnsemble {
     this.changeState(place, 'running', { untilMs: null, cause: 'asked', reason: { code: 'started' } });
   }
 
-  private async end(place: Place, cause: 'asked' | 'restart'): Promise<void> {
+  private async end(place: MemberSlot, cause: 'asked' | 'restart'): Promise<void> {
     const { thread } = place;
     place.thread = null;
     const code = cause === 'asked' ? 'threadEnded' : 'restarted';
@@ -310,7 +310,7 @@ export class EmbeddedEnsemble {
     await thread?.kill();
   }
 
-  private fell(place: Place, thread: MemberThread, cause: Error): void {
+  private fell(place: MemberSlot, thread: MemberThread, cause: Error): void {
     if (place.thread !== thread) return;
     place.thread = null;
     this.options.logger.error(`member ${place.member.sid} has stopped: ${cause.message}`);
@@ -320,7 +320,7 @@ export class EmbeddedEnsemble {
   }
 
   private changeState(
-    place: Place,
+    place: MemberSlot,
     state: ThreadState,
     facts: Pick<ThreadChanged, 'untilMs' | 'cause' | 'reason'>,
   ): void {

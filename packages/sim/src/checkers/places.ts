@@ -7,26 +7,29 @@ import type { InvariantId } from '../run/violation.ts';
  */
 type When = 'each step' | 'end' | 'history' | 'unit';
 
-export interface Place {
+export interface CheckLocation {
   readonly when: When;
   /** Path from the root of the repository. */
   readonly file: string;
 }
 
-const checker = (when: When, file: string): Place => ({ when, file: `packages/sim/src/checkers/${file}` });
-const unit = (file: string): Place => ({ when: 'unit', file });
+const checker = (when: When, file: string): CheckLocation => ({
+  when,
+  file: `packages/sim/src/checkers/${file}`,
+});
+const unit = (file: string): CheckLocation => ({ when: 'unit', file });
 
 const committedLog = checker('each step', 'ensemble/committed-log.ts');
 const ensemble = checker('each step', 'ensemble/ensemble-checks.ts');
 const witness = checker('history', 'witness/witness.ts');
 const sessions = checker('history', 'sessions/session-order.ts');
-const online: Place = { when: 'each step', file: 'packages/sim/src/run/online-checks.ts' };
-const liveness: Place = { when: 'end', file: 'packages/sim/src/run/liveness.ts' };
+const online: CheckLocation = { when: 'each step', file: 'packages/sim/src/run/online-checks.ts' };
+const liveness: CheckLocation = { when: 'end', file: 'packages/sim/src/run/liveness.ts' };
 
 /**
  * Maps each invariant to the source files that check it. For each invariant, a test contains a run that violates it.
  */
-export const PLACES: Readonly<Record<InvariantId, readonly [Place, ...Place[]]>> = {
+export const PLACES: Readonly<Record<InvariantId, readonly [CheckLocation, ...CheckLocation[]]>> = {
   I1: [ensemble],
   I2: [ensemble],
   I3: [committedLog],

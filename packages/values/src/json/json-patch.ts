@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
 import { isJson } from './json-layout.ts';
-import { JsonTokens, type Place } from './json-tokens.ts';
+import { JsonTokens, type TokenPosition } from './json-tokens.ts';
 
 /** Most removed and added tokens that the comparison tries. Its cost grows with the square of this number. */
 const EDITS_MAX = 1_000;
@@ -90,7 +90,7 @@ class Spacing {
     }
   }
 
-  gap(place: Place, depth: number, inArray: boolean): string {
+  gap(place: TokenPosition, depth: number, inArray: boolean): string {
     const known = this.#gaps.get(`${place} ${inArray} ${depth}`);
     if (known !== undefined) return known;
     const open = this.#gaps.get('open') ?? '';

@@ -42,7 +42,7 @@ export class JsonTokens {
   }
 
   /** Returns the place in the syntax of the blanks before a token. */
-  place(at: number): Place {
+  place(at: number): TokenPosition {
     if (at === 0) return 'start';
     if (at === this.count) return 'end';
     const before = this.text[this.starts[at - 1] as number];
@@ -55,7 +55,7 @@ export class JsonTokens {
   }
 }
 
-export type Place =
+export type TokenPosition =
   | 'start'
   | 'end'
   | 'open'

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import {
   asBackupError,
   type BackupDraft,
+  type BackupStorage,
   type EnsembleMark,
   encrypt,
   encryptBytes,
@@ -15,7 +16,6 @@ import {
   noKey,
   noSession,
   noSource,
-  type Place,
   SourceError,
   type StoredBackup,
   sha256Of,
@@ -44,7 +44,7 @@ const SUFFIXES: Readonly<Record<number, string>> = { 31: '.gz', 130: '.snappy' }
 export type Progress = Omit<NonNullable<BackupsView['running']>, 'startedAtMs'>;
 
 export interface BackupDeps {
-  readonly place: Place;
+  readonly place: BackupStorage;
   readonly ensemble: EnsembleMark;
   readonly clients: EnsembleClients;
   /** Public keys of age. Without any, the backup is not encrypted. */

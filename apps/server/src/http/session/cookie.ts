@@ -1,7 +1,7 @@
 import type { Served } from '../../auth/public-address.ts';
 
 /** The cookie settings that depend on the server's public URL. */
-export interface Place {
+export interface CookieScope {
   /** Base path of the dashboard's URL, with a slash at both ends. */
   readonly path: string;
   /** Whether browsers use https. */
@@ -22,7 +22,7 @@ export function cookieName(port: number): string {
  * Derives the cookie settings from the public URL. With https and the base path `/`, the session cookie gets the prefix
  * `__Host-`: browsers then accept it from this host alone, over https.
  */
-export function placeOf({ team, port }: Served): Place {
+export function placeOf({ team, port }: Served): CookieScope {
   const url = team?.current().server.publicUrl;
   const [path, isSecure] = [url?.pathname ?? '/', url?.protocol === 'https:'];
   return { path, isSecure, cookie: isSecure && path === '/' ? '__Host-vivarium' : cookieName(port()) };
@@ -37,11 +37,11 @@ export function cookieOf(header: string | undefined, name: string): string | und
   return undefined;
 }
 
-export function sessionCookie({ cookie, path, isSecure }: Place, secret: string): string {
+export function sessionCookie({ cookie, path, isSecure }: CookieScope, secret: string): string {
   return `${cookie}=${secret}; Path=${path}; HttpOnly; SameSite=Strict${isSecure ? '; Secure' : ''}`;
 }
 
 /** Returns the header that deletes the cookie of an ended session. */
-export function endedCookie(place: Place): string {
+export function endedCookie(place: CookieScope): string {
   return `${sessionCookie(place, '')}; Max-Age=0`;
 }

@@ -5,7 +5,7 @@ import { personOf } from '../../auth/login/oidc-person.ts';
 import type { OidcProvider, SignInAttempt } from '../../auth/login/oidc-provider.ts';
 import { addressOf } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
-import { cookieOf, type Place, placeOf } from '../session/cookie.ts';
+import { type CookieScope, cookieOf, placeOf } from '../session/cookie.ts';
 import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enter, wantedPath } from './entered.ts';
 import { type Cause, causeOf } from './oidc-cause.ts';
@@ -126,13 +126,13 @@ function titleOf({ declared }: OidcProvider): string {
 }
 
 /** Each attempt has its own cookie, so that several tabs can sign in at the same time. */
-function attemptName({ cookie }: Place, state: string): string {
+function attemptName({ cookie }: CookieScope, state: string): string {
   return `${cookie}-${state.replace(/[^\w-]/g, '').slice(0, 12)}`;
 }
 
 /** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
 function attemptCookie(
-  place: Place,
+  place: CookieScope,
   { state, nonce, verifier, triesGroups }: SignInAttempt,
   to: string,
 ): string {
@@ -145,7 +145,7 @@ function attemptCookie(
 
 function attemptIn(
   { headers }: FastifyRequest,
-  place: Place,
+  place: CookieScope,
   state: string,
 ): { readonly attempt: SignInAttempt; readonly to: string } | null {
   const [known, nonce, verifier, to, triesGroups] =

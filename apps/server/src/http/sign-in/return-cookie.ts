@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify';
-import { cookieOf, type Place } from '../session/cookie.ts';
+import { type CookieScope, cookieOf } from '../session/cookie.ts';
 
 const MAX_AGE_S = 30 * 24 * 3_600;
 
@@ -8,13 +8,13 @@ const MAX_AGE_S = 30 * 24 * 3_600;
  * `isWanted` is false. After a server restart, a browser with this cookie is redirected straight to the provider, so
  * the user does not have to type anything.
  */
-export function rememberProvider(place: Place, isWanted: boolean): string {
+export function rememberProvider(place: CookieScope, isWanted: boolean): string {
   const end = `Path=${place.path}; HttpOnly; SameSite=Lax${place.isSecure ? '; Secure' : ''}`;
   return isWanted
     ? `${place.cookie}-by=oidc; ${end}; Max-Age=${MAX_AGE_S}`
     : `${place.cookie}-by=; ${end}; Max-Age=0`;
 }
 
-export function usesProvider({ headers }: FastifyRequest, place: Place): boolean {
+export function usesProvider({ headers }: FastifyRequest, place: CookieScope): boolean {
   return cookieOf(headers.cookie, `${place.cookie}-by`) === 'oidc';
 }

@@ -1,7 +1,7 @@
 import { readOn } from '../files/whole-lines.ts';
 
 /** An audit record's sequence number, and the position in the log from which to search for its outcome. */
-export interface Place {
+export interface LogPosition {
   readonly seq: number;
   /** Index in the list of audit log files. */
   readonly file: number;
@@ -31,7 +31,7 @@ const MARKS =
  */
 export async function findOutcomes(
   files: readonly string[],
-  places: readonly Place[],
+  places: readonly LogPosition[],
 ): Promise<Map<number, ActionOutcome>> {
   const found = new Map<number, ActionOutcome>();
   const wanted = new Set(places.map(({ seq }) => seq));
@@ -51,7 +51,7 @@ export async function findOutcomes(
  */
 async function follow(
   files: readonly string[],
-  place: Place,
+  place: LogPosition,
   wanted: Set<number>,
   found: Map<number, ActionOutcome>,
 ): Promise<number> {

@@ -13,7 +13,7 @@ import { readBack, readOn } from '../files/whole-lines.ts';
 import { actionFilter, isNoAction } from './action-filter.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
-import { type ActionOutcome, findOutcomes, type Place } from './audit-outcomes.ts';
+import { type ActionOutcome, findOutcomes, type LogPosition } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck, type ChainLink } from './chain-check.ts';
 
@@ -30,7 +30,7 @@ export interface AuditSearch extends AuditQuery {
   readonly shows?: (line: Line) => boolean;
 }
 
-interface AuditHit extends Place {
+interface AuditHit extends LogPosition {
   readonly line: Line;
 }
 

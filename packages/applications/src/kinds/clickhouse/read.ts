@@ -7,7 +7,15 @@ import { livesOf, type ProcessStates } from '../../model/unit-status.ts';
 import { SHOW_LOST } from './commands.ts';
 import { readDdl } from './ddl.ts';
 import { en } from './en.ts';
-import { DEPTH_MAX, OTHER_PLACE, otherFolders, PLACE, type Place, placeOf, type Table } from './tables.ts';
+import {
+  DEPTH_MAX,
+  OTHER_PLACE,
+  otherFolders,
+  PLACE,
+  placeOf,
+  type Table,
+  type TableLocation,
+} from './tables.ts';
 import { zh } from './zh.ts';
 
 const say = sayIn({ en, zh });
@@ -26,7 +34,7 @@ interface Folder {
 }
 
 interface Search {
-  readonly reader: PartReader<Place>;
+  readonly reader: PartReader<TableLocation>;
   readonly tables: Table[];
   readonly unread: Folder[];
 }

@@ -59,9 +59,9 @@ export interface Table {
 }
 
 /** A table, or a znode above tables. `folders` is null if it could not be listed. */
-export type Place = { readonly table: Table } | { readonly folders: readonly string[] | null };
+export type TableLocation = { readonly table: Table } | { readonly folders: readonly string[] | null };
 
-const placeReader = (partOf: (path: string) => string): PartReader<Place> => ({
+const placeReader = (partOf: (path: string) => string): PartReader<TableLocation> => ({
   // Every insert changes these.
   agedBy: /^\/(log\/|replicas\/[^/]+\/(queue|log_pointer|min_unprocessed))/,
   async read(path, tree) {

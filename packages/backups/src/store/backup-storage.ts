@@ -85,7 +85,7 @@ export interface BackupDraft {
 }
 
 /** A folder or a bucket that holds backups. Several processes may use it at once. */
-export interface Place {
+export interface BackupStorage {
   readonly label: string;
   /** Returns the folders that have a manifest: all, or only the one with this id. */
   entries(id?: string): Promise<BackupFolder[]>;
