@@ -11,7 +11,7 @@ const NO_LINE = 0;
 const QUOTED_LENGTH = 200;
 const ENCODINGS = { gbk: 'gbk', latin1: 'cp437', detect: undefined } as const;
 
-interface Placed {
+interface ZipEntryPath {
   readonly entry: ZipEntry;
   /** The entry's path below the folder that becomes the top znode. */
   readonly parts: readonly string[];
@@ -51,7 +51,7 @@ export async function readZipTree(
   }
 }
 
-function checked(entry: ZipEntry): Placed {
+function checked(entry: ZipEntry): ZipEntryPath {
   const parts = pathPartsOf(entry.name);
   if (entry.isEncrypted) throw refusal('PASSWORD', entry);
   if (parts === null) throw refusal('OUTSIDE', entry);
@@ -61,9 +61,9 @@ function checked(entry: ZipEntry): Placed {
 }
 
 /** Leaves out what is hidden, and notes each hidden file or folder once. The folders around them stay. */
-function withoutHidden(all: readonly Placed[], into: Findings): Placed[] {
+function withoutHidden(all: readonly ZipEntryPath[], into: Findings): ZipEntryPath[] {
   const hidden = new Set<string>();
-  const shown = all.map(({ entry, parts }): Placed => {
+  const shown = all.map(({ entry, parts }): ZipEntryPath => {
     const at = parts.findIndex(isHiddenName);
     if (at < 0) return { entry, parts };
     if (parts[at] !== MAC_FOLDER) hidden.add(parts.slice(0, at + 1).join('/'));
@@ -74,19 +74,19 @@ function withoutHidden(all: readonly Placed[], into: Findings): Placed[] {
 }
 
 /** Returns the name of the folder that contains everything; null if there is none. */
-function topFolderOf(all: readonly Placed[]): string | null {
+function topFolderOf(all: readonly ZipEntryPath[]): string | null {
   const name = all[0]?.parts[0] ?? null;
-  const isInside = ({ entry, parts }: Placed): boolean =>
+  const isInside = ({ entry, parts }: ZipEntryPath): boolean =>
     parts[0] === name && (parts.length > 1 || entry.type === 'directory');
   return all.every(isInside) ? name : null;
 }
 
-function below(all: readonly Placed[], folder: string): Placed[] {
+function below(all: readonly ZipEntryPath[], folder: string): ZipEntryPath[] {
   return all.flatMap(({ entry, parts: [first, ...parts] }) => (first === folder ? { entry, parts } : []));
 }
 
 /** Like Solr, takes only the folder `conf` if `solrconfig.xml` is there and not at the top. */
-function configsetOf(all: readonly Placed[], into: Findings): readonly Placed[] {
+function configsetOf(all: readonly ZipEntryPath[], into: Findings): readonly ZipEntryPath[] {
   const has = (path: string): boolean => all.some(({ parts }) => parts.join('/') === path);
   if (has('solrconfig.xml') || !has('conf/solrconfig.xml')) return all;
   into.found('SOLR_CONF', NO_LINE);
@@ -100,7 +100,7 @@ function rootOf(top: string | null, fileName: string): string {
   return `/${names.find((name) => name !== '' && !name.includes('/') && isPath(`/${name}`)) ?? 'files'}`;
 }
 
-async function add({ entry, parts }: Placed, root: string, into: Findings): Promise<void> {
+async function add({ entry, parts }: ZipEntryPath, root: string, into: Findings): Promise<void> {
   const isFile = entry.type === 'file';
   const path = [root, ...(isFile && parts.at(-1) === DATA_FILE ? parts.slice(0, -1) : parts)].join('/');
   if (!isFile) into.folder(path, NO_LINE);

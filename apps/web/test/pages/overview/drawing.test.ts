@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
 import { DrawnTree } from '../../../src/pages/overview/drawing/drawn-tree.ts';
-import { type Placed, ROW_MIN } from '../../../src/pages/overview/drawing/layout.ts';
+import { type PositionedBranch, ROW_MIN } from '../../../src/pages/overview/drawing/layout.ts';
 import { compareNames, lineageOf, nameOf, parentOf } from '../../../src/shared/path.ts';
 import { TreeModel } from '../../../src/shared/stores/tree-model.ts';
 
@@ -32,8 +32,8 @@ async function drawn(leaves: readonly string[]) {
   return { tree, model, placed: () => tree.drawing.get()?.placed ?? [] };
 }
 
-function areApart(a: Placed, b: Placed): boolean {
-  const isBefore = (one: Placed, other: Placed) =>
+function areApart(a: PositionedBranch, b: PositionedBranch): boolean {
+  const isBefore = (one: PositionedBranch, other: PositionedBranch) =>
     one.branch.children.length > 0 && one.x + one.width < other.x;
   return (
     isBefore(a, b) || isBefore(b, a) || Math.abs(a.row - b.row) > (a.branch.rows + b.branch.rows) / 2 - 0.01

@@ -4,7 +4,16 @@ import { createStore } from '../../../shared/store.ts';
 import type { TreeStore } from '../../../shared/stores/tree-store.ts';
 import type { Size } from '../../../shared/ui/use-size.ts';
 import { type Branch, type BranchSource, canOpen, treeOf } from './branches.ts';
-import { heightOf, keepPlaces, LABEL_MIN, LINK, layOut, linkFor, type Placed, ROW_MIN } from './layout.ts';
+import {
+  heightOf,
+  keepPlaces,
+  LABEL_MIN,
+  LINK,
+  layOut,
+  linkFor,
+  type PositionedBranch,
+  ROW_MIN,
+} from './layout.ts';
 
 /** Limits on what is read without being asked for: lists of children, and the children in them. */
 const LISTS_MAX = 60;
@@ -21,7 +30,7 @@ export interface Plan {
 }
 
 export interface Drawing {
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PositionedBranch[];
   readonly rows: number;
   /** Number of rows that fill the pane. It stays when the user opens a branch, so that the scale does too. */
   readonly fittedRows: number;

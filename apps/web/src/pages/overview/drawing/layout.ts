@@ -17,9 +17,9 @@ const GLYPH = 24;
 export const CHARS_MAX = 30;
 
 /** A branch with its place. `x` and `width` are in px, `row` is the position of its centre in rows. */
-export interface Placed {
+export interface PositionedBranch {
   readonly branch: Branch;
-  readonly parent: Placed | null;
+  readonly parent: PositionedBranch | null;
   readonly depth: number;
   readonly x: number;
   readonly width: number;
@@ -50,10 +50,14 @@ function widthOf({ label, rows, kind }: Branch): number {
  * Lays a tree out from left to right, parents first. Siblings share no row, so labels cannot overlap. A parent is
  * centred beside its children, unless it has a place in `kept`.
  */
-export function layOut(tree: Branch, link = LINK, kept: readonly Placed[] = []): Placed[] {
+export function layOut(
+  tree: Branch,
+  link = LINK,
+  kept: readonly PositionedBranch[] = [],
+): PositionedBranch[] {
   const offsets = new Map(kept.map(({ branch, offset }) => [branch.id, offset]));
-  const placed: Placed[] = [];
-  const place = (branch: Branch, parent: Placed | null, top: number): number => {
+  const placed: PositionedBranch[] = [];
+  const place = (branch: Branch, parent: PositionedBranch | null, top: number): number => {
     const below = heightBelow(branch);
     const height = Math.max(branch.rows, below);
     if (branch.kind === 'gap') return height;

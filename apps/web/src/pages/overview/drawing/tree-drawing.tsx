@@ -13,7 +13,7 @@ import type { Card } from './cards.ts';
 import css from './drawing.module.css';
 import { DrawingKey } from './drawing-key.tsx';
 import type { Drawing, DrawnTree } from './drawn-tree.ts';
-import { LABEL_MIN, type Placed, ROW_MIN } from './layout.ts';
+import { LABEL_MIN, type PositionedBranch, ROW_MIN } from './layout.ts';
 import { wasDrawn } from './live-drawing.ts';
 import { useDrawnTree } from './use-drawn-tree.ts';
 
@@ -103,7 +103,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
       void tree.toggle(branch);
     } else inTree(branch);
   };
-  const targetOf = ({ target }: SyntheticEvent): Placed | undefined => {
+  const targetOf = ({ target }: SyntheticEvent): PositionedBranch | undefined => {
     const id = (target as Element).closest('[role=treeitem]')?.getAttribute('data-id');
     return placed.find(({ branch }) => branch.id === id);
   };
@@ -177,11 +177,11 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
 /** Returns what a key does on the branch at an index. A number is the index of the branch that gets the focus. */
 function actionOfKey(
   event: KeyboardEvent,
-  placed: readonly Placed[],
+  placed: readonly PositionedBranch[],
   at: number,
 ): 'press' | 'visit' | number | null {
   if (event.altKey || event.ctrlKey || event.metaKey) return null;
-  const { branch, parent } = placed[at] as Placed;
+  const { branch, parent } = placed[at] as PositionedBranch;
   const isExpanded = canOpen(branch) ? branch.isOpen : null;
   const actions: Record<string, 'press' | 'visit' | number> = {
     ArrowDown: at + 1,
