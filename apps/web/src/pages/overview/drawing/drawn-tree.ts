@@ -21,7 +21,7 @@ const CHILDREN_MAX = 1_000;
 /** A znode with more children stays closed, unless it is a card. */
 const WIDE = 60;
 
-export interface Plan {
+export interface DrawingPlan {
   readonly size: Size;
   /** Height in rows of the znodes that are drawn as cards, by path. */
   readonly cards: ReadonlyMap<string, number>;
@@ -53,9 +53,9 @@ export class DrawnTree {
   /** Whether a branch is open, by id: as the user chose, and as the room allowed. */
   readonly #chosen = new Map<string, boolean>();
   readonly #fitted = new Map<string, boolean>();
-  #plan: Plan | null = null;
+  #plan: DrawingPlan | null = null;
   /** A plan that waits until the pointer has left. */
-  #postponed: Plan | null = null;
+  #postponed: DrawingPlan | null = null;
   #revealed = '/';
   #shown: Branch | null = null;
   /** Length of the links, px; null until the branches that fit are open. */
@@ -78,7 +78,7 @@ export class DrawnTree {
   }
 
   /** Opens as many branches as fit. Those that are open stay so, unless the pane has another width. */
-  async fit(plan: Plan, isPointedAt = false): Promise<void> {
+  async fit(plan: DrawingPlan, isPointedAt = false): Promise<void> {
     this.#postponed = isPointedAt && this.#shown !== null && plan.size === this.#plan?.size ? plan : null;
     if (this.#postponed !== null) return;
     return this.#draw(() => {
@@ -181,7 +181,7 @@ export class DrawnTree {
   }
 
   /** Decides once for each znode whether it fits when open: cards first, then preferred paths, then by level. */
-  async #unfold(from: Branch, { size, preferred }: Plan): Promise<Branch> {
+  async #unfold(from: Branch, { size, preferred }: DrawingPlan): Promise<Branch> {
     const link = this.#link ?? LINK;
     for (let tree = from; ; tree = this.#tree()) {
       const undecided = layOut(tree, link)
