@@ -2,12 +2,12 @@ import { isMaskedAcl, isSameAcl } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { isWider } from '../acl/acl-rules.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 
 /** Plans setting the same ACL on every node of a subtree, because ACLs are not inherited. */
-export async function planAcls({ job, tools, draft }: Planning<'aclPlan' | 'acl'>): Promise<void> {
+export async function planAcls({ job, tools, draft }: PlannerContext<'aclPlan' | 'acl'>): Promise<void> {
   const { path: top, acl: after, aversion, setsEqual } = job.spec.body;
   const { report } = draft;
   report.names('change', 'same', 'failed');

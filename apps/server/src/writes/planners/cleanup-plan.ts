@@ -3,14 +3,14 @@ import { COUNTER_STEPS_MAX, type PlanCount } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { releasedCleanupSteps } from '../plans/cleanup-file.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { type CleanupCandidate, chooseCleanup } from './cleanup-choice.ts';
 import { planDeletes } from './delete-steps.ts';
 
 /** Plans a clean-up. A znode stays if it is used in any way before its turn, even by a child that comes and goes. */
-export async function planCleanup(planning: Planning<'cleanupPlan' | 'cleanup'>): Promise<void> {
+export async function planCleanup(planning: PlannerContext<'cleanupPlan' | 'cleanup'>): Promise<void> {
   const { job, tools, draft } = planning;
   if (job.spec.kind === 'cleanup') {
     const { plan } = job.spec.body;

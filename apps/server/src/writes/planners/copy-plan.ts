@@ -8,7 +8,7 @@ import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { liveReaderOf } from '../plans/live-node.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import type { WantedNode } from '../plans/wanted-node.ts';
@@ -25,7 +25,7 @@ import { TargetPlanner } from './target-planner.ts';
  * Ephemeral nodes belong to their sessions and are skipped. A move then deletes the source, if all of it can be copied.
  * The source of a copy may be in another ensemble.
  */
-export async function planCopy(planning: Planning<'copyPlan' | 'copy' | 'move'>): Promise<void> {
+export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'move'>): Promise<void> {
   const { job, tools, draft } = planning;
   const body = job.spec.body;
   const { path: from, target, kind = 'copy' } = body;
@@ -101,7 +101,7 @@ function copyOf(node: Walked, path: string, aliasOf: Tools['aliasOf'] | null): W
 }
 
 /** Finds what a copy to any target would not keep: unknown kinds, and sequence counters that are too high. */
-async function examineSource({ job, tools, draft }: Planning): Promise<void> {
+async function examineSource({ job, tools, draft }: PlannerContext): Promise<void> {
   const counters = new SequenceCounters();
   for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
     for (const node of chunk.filter(({ fault }) => fault === null)) {

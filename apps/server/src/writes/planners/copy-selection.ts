@@ -3,7 +3,7 @@ import { isWithin, isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { missingParent } from '../plans/wanted-node.ts';
 import type { TargetPlanner } from './target-planner.ts';
 
@@ -16,7 +16,7 @@ const IN_FLIGHT = 32;
  * @throws TARGET_INSIDE
  */
 export async function placeSelection(
-  { job, tools, draft }: Planning,
+  { job, tools, draft }: PlannerContext,
   planner: TargetPlanner,
   selected: readonly string[],
   target: string,

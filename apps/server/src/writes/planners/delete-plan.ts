@@ -5,7 +5,7 @@ import { refuse } from '../../base/faults.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import { readSubtree, STATS_ONLY, sizeOf, sourceNodeOf, type Walked } from '../jobs/read-subtree.ts';
 import { isTooFar, SequenceCounters } from '../jobs/sequence-counters.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { contentOf } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { planDeletes } from './delete-steps.ts';
@@ -13,7 +13,7 @@ import type { NodeToDelete } from './delete-warnings.ts';
 import { LikelyContainers } from './likely-containers.ts';
 
 /** Plans deleting a subtree, children first. Nothing is deleted if any of its znodes has changed since. */
-export async function planDelete(planning: Planning<'deletePlan' | 'delete'>): Promise<void> {
+export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete'>): Promise<void> {
   const { job, tools, draft } = planning;
   const { report } = draft;
   report.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');

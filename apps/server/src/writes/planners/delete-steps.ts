@@ -1,6 +1,6 @@
 import { Perms, parentOf, type Stat } from '@vivarium/jute';
 import { isOpenAcl } from '../acl/acl-rules.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { ExpectedStat } from '../plans/step.ts';
 import { type StepChecks, warned } from '../plans/step-checks.ts';
 import { judgeDeletes, type NodeToDelete } from './delete-warnings.ts';
@@ -12,7 +12,7 @@ const CHUNK = 1_024;
  * is still as `expectedOf` describes.
  */
 export async function planDeletes(
-  { job, tools, draft }: Planning,
+  { job, tools, draft }: PlannerContext,
   checks: StepChecks,
   groups: readonly (readonly NodeToDelete[])[],
   expectedOf: (stat: Stat) => ExpectedStat,

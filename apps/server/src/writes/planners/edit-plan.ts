@@ -5,7 +5,7 @@ import { refuse } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import { type CurrentNodeResult, liveReaderOf } from '../plans/live-node.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatch } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
@@ -14,7 +14,7 @@ import { breaksJson } from './replace-plan.ts';
 const CHUNK = 32;
 
 /** Plans new values that are written in one transaction. @throws TOO_LARGE if they or their undo exceed one request */
-export async function planEdit({ job, tools, draft }: Planning<'editPlan' | 'edit'>): Promise<void> {
+export async function planEdit({ job, tools, draft }: PlannerContext<'editPlan' | 'edit'>): Promise<void> {
   // Only the preview knows the values.
   if (!job.is('editPlan')) throw refuse('PLAN_NOT_READY');
   const { edits } = job.spec.body;

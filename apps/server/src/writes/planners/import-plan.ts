@@ -4,7 +4,7 @@ import { refuse } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { liveReaderOf } from '../plans/live-node.ts';
-import type { PlanDraft, Planning } from '../plans/plan-draft.ts';
+import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import type { WantedNode } from '../plans/wanted-node.ts';
 import { TargetPlanner } from './target-planner.ts';
@@ -12,7 +12,11 @@ import { TargetPlanner } from './target-planner.ts';
 const CHUNK = 128;
 
 /** Plans creating the znodes of an upload that are missing, and overwriting those that differ. */
-export async function planImport({ job, tools, draft }: Planning<'importPlan' | 'import'>): Promise<void> {
+export async function planImport({
+  job,
+  tools,
+  draft,
+}: PlannerContext<'importPlan' | 'import'>): Promise<void> {
   // An import plans for itself only if an earlier release made its preview, which stored no steps.
   const preview = job.spec.kind === 'import' ? tools.jobs.view(job.spec.body.plan) : null;
   const body = preview === null ? job.spec.body : tools.jobs.body(preview.id, 'importPlan');

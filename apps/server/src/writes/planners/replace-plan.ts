@@ -7,7 +7,7 @@ import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import { type CurrentNodeResult, isSameData, liveReaderOf } from '../plans/live-node.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import { base64, contentOf } from '../plans/step.ts';
 import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
@@ -18,7 +18,7 @@ const CHUNK = 32;
 const AROUND = 30;
 
 /** Plans replacing a text in the current values of the znodes that a search has found. */
-export async function planReplace(planning: Planning<'replacePlan' | 'replace'>): Promise<void> {
+export async function planReplace(planning: PlannerContext<'replacePlan' | 'replace'>): Promise<void> {
   const { job, tools, draft } = planning;
   // Only the preview knows the texts, so a job whose preview has lost its steps cannot plan for itself.
   if (!job.is('replacePlan')) throw refuse('PLAN_NOT_READY');
@@ -55,7 +55,7 @@ export async function planReplace(planning: Planning<'replacePlan' | 'replace'>)
 
 /** Adds the step for one value, or returns why the value cannot be changed. */
 async function planValue(
-  { job, tools, draft }: Planning<'replacePlan'>,
+  { job, tools, draft }: PlannerContext<'replacePlan'>,
   checks: StepChecks,
   path: string,
   node: CurrentNodeResult,

@@ -8,7 +8,7 @@ import { catchUp, upToDate } from '../jobs/read-subtree.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { type CurrentNodeResult, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
-import { PlanDraft, type Planning, PlanTally } from '../plans/plan-draft.ts';
+import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
 import { isCheck, type LeftOut, type Step } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
@@ -37,7 +37,11 @@ export function presentOf(
 }
 
 /** Plans resetting znodes to an earlier state. Ephemeral nodes are skipped, and znodes created since then stay. */
-export async function planRestore({ job, tools, draft }: Planning<'restorePlan' | 'restore'>): Promise<void> {
+export async function planRestore({
+  job,
+  tools,
+  draft,
+}: PlannerContext<'restorePlan' | 'restore'>): Promise<void> {
   const { path, at, below } = job.spec.body;
   const past = await tools.pastAt(at);
   const replica = await upToDate(job, tools, '/');

@@ -8,7 +8,7 @@ import { orRefusal } from '../../tree/tree-reader.ts';
 import type { ZnodeReader } from '../../tree/znode-reader.ts';
 import { counterPlan, type LookUp, SequenceCounters } from '../jobs/sequence-counters.ts';
 import { lookUpIn } from '../plans/live-node.ts';
-import type { Planning } from '../plans/plan-draft.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { type Replaced, UndoSize } from '../plans/undo-size.ts';
 import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
@@ -22,7 +22,7 @@ const IN_FLIGHT = 32;
 const PATHS_LISTED = 10;
 
 /** Plans an undo from its record. A step applies only if the znode is still as the undone write left it. */
-export async function planUndo({ job, tools, draft }: Planning<'undo'>): Promise<void> {
+export async function planUndo({ job, tools, draft }: PlannerContext<'undo'>): Promise<void> {
   const { id } = job.spec.body;
   const { steps, lost } = await tools.undo.record(id);
   // Jobs never set quotas, so this filter only narrows the type.

@@ -9,14 +9,14 @@ import { type Replaced, UndoSize } from './undo-size.ts';
 const LARGE_FROM = 2_000;
 
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
-export interface Planning<Kind extends JobKind = JobKind> {
+export interface PlannerContext<Kind extends JobKind = JobKind> {
   readonly job: Job<Kind>;
   readonly tools: Tools;
   readonly draft: PlanDraft;
 }
 
 /** Adds the steps of one kind of job to a draft. It writes nothing to the ensemble. */
-export type Planner<Kind extends JobKind = JobKind> = (planning: Planning<Kind>) => Promise<void>;
+export type Planner<Kind extends JobKind = JobKind> = (planning: PlannerContext<Kind>) => Promise<void>;
 
 /** The receiver of a draft's counts and items: a preview job, or a `PlanTally` that nobody sees. */
 export type Report = Pick<Job<'importPlan'>, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
