@@ -12,7 +12,7 @@ const TIMEOUTS_MAX = 2;
 const CALM_POLLS = 100;
 
 /** An answer to `srvr`, with the times of the monotonic clock between which it was given. */
-export interface Polled {
+export interface PollResult {
   readonly answer: Answer;
   readonly askedAtMs: number;
   readonly answeredAtMs: number;
@@ -21,7 +21,7 @@ export interface Polled {
 /** The state of the monitoring session at an address: `held` if it has answered without a break since the last poll. */
 export type SessionSign = 'held' | 'broken' | 'none';
 
-interface Served extends Polled {
+interface Served extends PollResult {
   readonly status: MemberStatus;
 }
 
@@ -59,7 +59,7 @@ export class AddressSurvey {
   }
 
   /** Returns the answer that stands for the address. At a shared address, it is a failure only if no server serves. */
-  async poll(ask: () => Promise<Polled>, session: () => SessionSign): Promise<Polled> {
+  async poll(ask: () => Promise<PollResult>, session: () => SessionSign): Promise<PollResult> {
     const isInterrupted = this.#isFailing || session() === 'broken';
     if (isInterrupted) this.#previous = null;
     const polled = this.#isShared
@@ -71,7 +71,7 @@ export class AddressSurvey {
     return polled;
   }
 
-  async #pollOne(ask: () => Promise<Polled>, session: () => SessionSign): Promise<Polled> {
+  async #pollOne(ask: () => Promise<PollResult>, session: () => SessionSign): Promise<PollResult> {
     const before = this.#previous;
     const first = await ask();
     const now = servedOf(first)?.status ?? null;
@@ -93,9 +93,9 @@ export class AddressSurvey {
    * Asks until a server shows the zxid that was last seen. After an interruption, asks on to find the newest zxid,
    * because only the leader shows a new epoch before the first write.
    */
-  async #pollSeveral(ask: () => Promise<Polled>, isInterrupted: boolean): Promise<Polled> {
+  async #pollSeveral(ask: () => Promise<PollResult>, isInterrupted: boolean): Promise<PollResult> {
     this.#calmPolls += 1;
-    const isEnough = (answers: readonly Polled[]): boolean => {
+    const isEnough = (answers: readonly PollResult[]): boolean => {
       const best = bestOf(answers);
       const zxid = servedOf(best)?.status.zxid;
       if (zxid === undefined) return this.#isFailing && best.answer.outcome === 'not-serving';
@@ -109,11 +109,11 @@ export class AddressSurvey {
 
   /** Adds to `answers` until they are enough, and counts the contradictions among them. */
   async #survey(
-    ask: () => Promise<Polled>,
-    answers: Polled[],
-    isEnough: (answers: readonly Polled[]) => boolean,
+    ask: () => Promise<PollResult>,
+    answers: PollResult[],
+    isEnough: (answers: readonly PollResult[]) => boolean,
     contradictions = 0,
-  ): Promise<Polled[]> {
+  ): Promise<PollResult[]> {
     let found = contradictions;
     do {
       const polled = await ask();
@@ -136,7 +136,7 @@ export class AddressSurvey {
   }
 }
 
-function servedOf(polled: Polled): Served | null {
+function servedOf(polled: PollResult): Served | null {
   const parsed = polled.answer.outcome === 'text' ? parseSrvr(polled.answer.text) : null;
   return parsed?.ok === true ? { ...polled, status: parsed.value } : null;
 }
@@ -148,22 +148,22 @@ function contradicts(before: MemberStatus, now: MemberStatus): boolean {
 }
 
 /** Whether a load balancer may answer like this for one bad server: it passes the answer on, or hangs up. */
-function mayBeOneOfSeveral({ answer }: Polled): boolean {
+function mayBeOneOfSeveral({ answer }: PollResult): boolean {
   return answer.outcome === 'not-serving' || answer.outcome === 'unreachable';
 }
 
-function isFutile(answers: readonly Polled[]): boolean {
+function isFutile(answers: readonly PollResult[]): boolean {
   const timeouts = answers.filter(({ answer }) => answer.outcome === 'timeout').length;
   const isServed = answers.some(({ answer }) => answer.outcome === 'text');
   return answers.length >= ASKS_MAX || timeouts >= (isServed ? 1 : TIMEOUTS_MAX);
 }
 
 /** Returns the newest status, dated to the first one; without any, "not serving" before other failures. */
-function bestOf(answers: readonly Polled[]): Polled {
+function bestOf(answers: readonly PollResult[]): PollResult {
   const served = answers.flatMap((each) => servedOf(each) ?? []);
   const [first] = served;
   if (first === undefined)
-    return answers.find(({ answer }) => answer.outcome === 'not-serving') ?? (answers[0] as Polled);
+    return answers.find(({ answer }) => answer.outcome === 'not-serving') ?? (answers[0] as PollResult);
   const rankOf = ({ status }: Served): number => (status.mode === 'read-only' ? -1 : status.zxid);
   const { answer } = served.reduce((best, each) => (rankOf(each) > rankOf(best) ? each : best));
   return { answer, askedAtMs: first.askedAtMs, answeredAtMs: first.answeredAtMs };

@@ -1,5 +1,5 @@
 import { because, type DataSourceState, type TimelineEvent } from '@vivarium/timeline';
-import type { AddressSurvey, Polled, SessionSign } from './address-survey.ts';
+import type { AddressSurvey, PollResult, SessionSign } from './address-survey.ts';
 import type { Clock } from './clock.ts';
 import type { Answer, Ask } from './four-letter-word.ts';
 import { PollPace } from './poll-pace.ts';
@@ -203,7 +203,7 @@ export class StatusPoller {
       if (each.mntrDueAtMs !== null && each.mntrDueAtMs <= this.options.clock.nowMs())
         await this.monitor(each);
       const survey = this.options.surveyOf?.(each.member);
-      const ask = (): Promise<Polled> =>
+      const ask = (): Promise<PollResult> =>
         isSpared && isStoppedStandalone(each) ? this.askStarting(each) : this.askStatus(each);
       const { answer, askedAtMs, answeredAtMs } = await (survey?.poll(ask, () => this.sessionSign(each)) ??
         ask());
@@ -236,7 +236,7 @@ export class StatusPoller {
         : null;
   }
 
-  private async askStatus({ member }: Watched): Promise<Polled> {
+  private async askStatus({ member }: Watched): Promise<PollResult> {
     const { ask, clock } = this.options;
     const askedAtMs = clock.nowMs();
     const given = await ask(member, 'srvr');
@@ -248,7 +248,7 @@ export class StatusPoller {
   }
 
   /** Repeats a request that hangs. Apache's standalone server can leave one from its start open while it answers others. */
-  private askStarting(each: Watched): Promise<Polled> {
+  private askStarting(each: Watched): Promise<PollResult> {
     return new Promise((resolve) => {
       const timers = ASK_AGAIN_MS.map((ms) =>
         this.options.clock.after(ms, () => {
@@ -256,7 +256,7 @@ export class StatusPoller {
             void this.askStatus(each).then((next) => isMissed(next.answer) || end(next));
         }),
       );
-      const end = (polled: Polled): void => {
+      const end = (polled: PollResult): void => {
         for (const cancel of timers) cancel();
         resolve(polled);
       };
