@@ -20,7 +20,7 @@ const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = [
   'isolated',
 ];
 
-export type Position = Pick<FailoverSearch, 't' | 'mark'>;
+export type ReplayPosition = Pick<FailoverSearch, 't' | 'mark'>;
 
 export interface Replay {
   /** The position; null while nothing is replayed. */
@@ -38,15 +38,15 @@ interface State {
   /** The place on the axis while the replay runs. */
   readonly place?: number | undefined;
   /** A position that the URL does not have yet. Without it, a quick second key would repeat a step. */
-  readonly asked?: Position | undefined;
+  readonly asked?: ReplayPosition | undefined;
 }
 
 /** Replays an election at an even pace along its axis. The position of a paused replay is kept in the URL. */
 export function useReplay(
   view: FailoverView | undefined,
   axis: TimeAxis,
-  inUrl: Position,
-  onGo: (next: Position) => void,
+  inUrl: ReplayPosition,
+  onGo: (next: ReplayPosition) => void,
 ): Replay {
   const { isMoving } = useMotion();
   const election = view?.summary.startedAtMs;
@@ -82,7 +82,7 @@ export function useReplay(
     if (isWanted && pausedTMs === null) setState({ election, place: 0 });
   }
 
-  const go = (position: Position, from?: number): void => {
+  const go = (position: ReplayPosition, from?: number): void => {
     const next = { t: undefined, mark: undefined, ...position };
     setState({ election, asked: next, place: from });
     onGo(next);
