@@ -37,7 +37,7 @@ import { prepareWrite } from './prepare.ts';
 import { readProposal } from './read-proposal.ts';
 import { endReply, REPLY_ERR_AT, startReply } from './reply.ts';
 import type { ServerState } from './server-state.ts';
-import type { Prepared, WriteContext } from './write-checks.ts';
+import type { PreparedWrite, WriteContext } from './write-checks.ts';
 import { WriteContexts } from './write-contexts.ts';
 import { readWrite } from './write-request.ts';
 import { writeResult } from './write-results.ts';
@@ -267,7 +267,7 @@ export class Pipeline {
     at: Instant,
     outbox: Outbox,
   ): void {
-    let prepared: Prepared;
+    let prepared: PreparedWrite;
     try {
       prepared = prepareWrite(this.state, context, readWrite(op, reader, this.state.pending), this.ensemble);
     } catch (error) {

@@ -1,12 +1,15 @@
 import { OpCode, parentOf } from '@vivarium/jute';
 import type { ServerState } from './server-state.ts';
-import type { Prepared, WriteContext } from './write-checks.ts';
+import type { PreparedWrite, WriteContext } from './write-checks.ts';
 
 /**
  * Closes a session and deletes its ephemerals in one transaction, including those whose creation is still
  * pending.
  */
-export function prepareCloseSession({ pending, sessions }: ServerState, context: WriteContext): Prepared {
+export function prepareCloseSession(
+  { pending, sessions }: ServerState,
+  context: WriteContext,
+): PreparedWrite {
   const { session } = context;
   if (session === null) throw new Error('closeSession without a session');
   const ephemerals = pending.ephemeralsOf(session.id);

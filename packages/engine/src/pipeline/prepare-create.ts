@@ -5,14 +5,18 @@ import { checkPath, hasParentAndNoNul, sequentialSuffix } from '../tree/path.ts'
 import type { TxnBody } from '../tree/txn.ts';
 import type { PathState } from './path-state.ts';
 import type { ServerState } from './server-state.ts';
-import { mayChange, type Prepared, refusedByQuota, type WriteContext } from './write-checks.ts';
+import { mayChange, type PreparedWrite, refusedByQuota, type WriteContext } from './write-checks.ts';
 import type { CreateWrite } from './write-request.ts';
 
 /**
  * Prepares the create operations. The order of the checks determines which error a client gets
  * (SPEC.md, PI3).
  */
-export function prepareCreate(state: ServerState, context: WriteContext, request: CreateWrite): Prepared {
+export function prepareCreate(
+  state: ServerState,
+  context: WriteContext,
+  request: CreateWrite,
+): PreparedWrite {
   const refused = checkMode(state, request);
   if (refused !== null) return refused;
   const { pending } = state;

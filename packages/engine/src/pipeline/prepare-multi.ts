@@ -3,7 +3,7 @@ import type { SubBody } from '../tree/txn.ts';
 import { prepareOne } from './prepare-znode.ts';
 import { lacksTtl } from './read-multi.ts';
 import type { ServerState } from './server-state.ts';
-import type { Prepared, WriteContext } from './write-checks.ts';
+import type { PreparedWrite, WriteContext } from './write-checks.ts';
 import type { OneWrite } from './write-request.ts';
 
 /**
@@ -14,7 +14,11 @@ import type { OneWrite } from './write-request.ts';
  * Throws JuteError if a create has a TTL mode but no TTL, because Apache cannot build a transaction for it. The caller
  * must then undo the changes.
  */
-export function prepareMulti(state: ServerState, context: WriteContext, ops: readonly OneWrite[]): Prepared {
+export function prepareMulti(
+  state: ServerState,
+  context: WriteContext,
+  ops: readonly OneWrite[],
+): PreparedWrite {
   const done: SubBody[] = [];
   for (let i = 0; i < ops.length; i++) {
     const op = ops[i] as OneWrite;

@@ -3,7 +3,7 @@ import { membershipText } from '../quorum/membership.ts';
 import type { ReconfigRequest } from '../quorum/plan-reconfiguration.ts';
 import type { Ensemble } from './ensemble.ts';
 import type { ServerState } from './server-state.ts';
-import { mayChange, type Prepared, type WriteContext } from './write-checks.ts';
+import { mayChange, type PreparedWrite, type WriteContext } from './write-checks.ts';
 
 const CONFIG_PATH = '/zookeeper/config';
 /** Stat version of `/zookeeper/config`. It stays -1 even when the data changes. */
@@ -33,7 +33,7 @@ function prepareHandOver(
   context: WriteContext,
   successor: number | null,
   ensemble: Ensemble | null,
-): Prepared {
+): PreparedWrite {
   if (ensemble === null) return ErrorCode.unimplemented;
   const found = state.pending.find(CONFIG_PATH);
   if (found === undefined) return ErrorCode.noNode;
@@ -50,7 +50,7 @@ export function prepareReconfig(
   context: WriteContext,
   request: ReconfigRequest,
   ensemble: Ensemble | null,
-): Prepared {
+): PreparedWrite {
   const successor = successorIn(request);
   if (successor !== undefined) return prepareHandOver(state, context, successor, ensemble);
   if (!state.config.reconfigEnabled) return ErrorCode.reconfigDisabled;
@@ -70,7 +70,7 @@ function rewritten(
   context: WriteContext,
   data: Uint8Array,
   type: typeof OpCode.setData | typeof OpCode.reconfig,
-): Prepared {
+): PreparedWrite {
   const target = state.pending.get(CONFIG_PATH);
   state.pending.edit(target, context.zxid);
   target.version = NO_VERSION;

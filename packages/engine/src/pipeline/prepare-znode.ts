@@ -5,14 +5,14 @@ import { checkPath, hasParentAndNoNul } from '../tree/path.ts';
 import { DATA_AS_IN_TREE, type PathState } from './path-state.ts';
 import { prepareCreate } from './prepare-create.ts';
 import type { ServerState } from './server-state.ts';
-import { mayChange, type Prepared, refusedByQuota, type WriteContext } from './write-checks.ts';
+import { mayChange, type PreparedWrite, refusedByQuota, type WriteContext } from './write-checks.ts';
 import type { OneWrite, WriteRequest } from './write-request.ts';
 
 /** Paths that cannot be deleted. Source: Apache's DataTree.isSpecialPath. */
 const SPECIAL_PATHS: readonly string[] = ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/config'];
 
 /** Prepares a write that may also be part of a multi. */
-export function prepareOne(state: ServerState, context: WriteContext, request: OneWrite): Prepared {
+export function prepareOne(state: ServerState, context: WriteContext, request: OneWrite): PreparedWrite {
   switch (request.type) {
     case OpCode.setData:
       return prepareSetData(state, context, request.target, request.data, request.version);
@@ -43,7 +43,7 @@ function prepareSetData(
   target: PathState,
   data: Uint8Array | null,
   expected: number,
-): Prepared {
+): PreparedWrite {
   const { path, node } = target;
   if (!target.exists) return missing(path);
   if (!mayChange(state, target, Perms.write, context)) return ErrorCode.noAuth;
@@ -64,7 +64,7 @@ export function prepareSetAcl(
   state: ServerState,
   context: WriteContext,
   request: Extract<WriteRequest, { type: typeof OpCode.setACL }>,
-): Prepared {
+): PreparedWrite {
   const { path } = request;
   if (checkPath(path) !== null) return ErrorCode.badArguments;
   const acl = fixAcl(request.acl, context.ids, context.schemes);
@@ -85,7 +85,7 @@ function prepareCheck(
   context: WriteContext,
   target: PathState,
   expected: number,
-): Prepared {
+): PreparedWrite {
   const { path } = target;
   if (!target.exists) return missing(path);
   if (!mayChange(state, target, Perms.read, context)) return ErrorCode.noAuth;
@@ -99,7 +99,7 @@ function prepareDelete(
   context: WriteContext,
   target: PathState,
   expected: number,
-): Prepared {
+): PreparedWrite {
   const { path } = target;
   if (!hasParentAndNoNul(path) || SPECIAL_PATHS.includes(path)) return ErrorCode.badArguments;
   const parent = state.pending.findParent(path);
@@ -116,7 +116,11 @@ function prepareDelete(
  * Prepares the deletion of a container or TTL node. Checks the node again, because it may have got a child, been
  * written or been recreated since `ContainerSweep` selected it.
  */
-export function prepareDeleteContainer(state: ServerState, context: WriteContext, path: string): Prepared {
+export function prepareDeleteContainer(
+  state: ServerState,
+  context: WriteContext,
+  path: string,
+): PreparedWrite {
   const parent = state.pending.findParent(path);
   const target = state.pending.find(path);
   if (parent === undefined || target === undefined) return ErrorCode.noNode;

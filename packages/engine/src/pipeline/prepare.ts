@@ -5,7 +5,7 @@ import { prepareMulti } from './prepare-multi.ts';
 import { prepareReconfig } from './prepare-reconfig.ts';
 import { prepareDeleteContainer, prepareOne, prepareSetAcl } from './prepare-znode.ts';
 import type { ServerState } from './server-state.ts';
-import type { Prepared, WriteContext } from './write-checks.ts';
+import type { PreparedWrite, WriteContext } from './write-checks.ts';
 import type { WriteRequest } from './write-request.ts';
 
 /**
@@ -17,7 +17,7 @@ export function prepareWrite(
   context: WriteContext,
   request: WriteRequest,
   ensemble: Ensemble | null = null,
-): Prepared {
+): PreparedWrite {
   switch (request.type) {
     case OpCode.setACL:
       return prepareSetAcl(state, context, request);

@@ -19,7 +19,7 @@ export interface WriteContext {
 }
 
 /** Result of validating a write: the transaction to log, or an error code. */
-export type Prepared = TxnBody | ErrorCode;
+export type PreparedWrite = TxnBody | ErrorCode;
 
 export function mayChange(
   state: ServerState,
