@@ -2,7 +2,7 @@ import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { MemberLogEntry } from './member-log.ts';
 
-interface Primary {
+interface EpochLeader {
   readonly sid: number;
   /** The proposals of this primary (established leader), in order. */
   readonly proposed: MemberLogEntry[];
@@ -11,7 +11,7 @@ interface Primary {
 /** Records the proposals of primaries (established leaders) when they are made, not when others receive them. */
 export class Broadcasts {
   private readonly judge: InvariantChecker;
-  private readonly primaries = new Map<number, Primary>();
+  private readonly primaries = new Map<number, EpochLeader>();
   private readonly places = new Map<Zxid, number>();
   /** The newest epoch with a proposal. */
   newestEpoch = 0;
