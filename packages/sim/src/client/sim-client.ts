@@ -17,7 +17,7 @@ import { isRead, NONE, type SimCall } from '../history/call.ts';
 import type { Operation, RunHistory, SessionRecord } from '../history/history.ts';
 import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { opCodeOf, readResult, writeCall } from './call-codec.ts';
 import { SimFrameBuffer } from './frame-buffer.ts';
 import { passwordOf } from './identity.ts';
@@ -44,7 +44,7 @@ export class SimClient {
   private readonly schedule: Schedule;
   private readonly network: Network;
   private readonly history: RunHistory;
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private readonly writer = new ByteWriter();
   private readonly frames = new SimFrameBuffer();
   private readonly watches = new WatchSet();
@@ -62,7 +62,13 @@ export class SimClient {
   private sentUs = 0;
   private isClosing = false;
 
-  constructor(options: ClientOptions, schedule: Schedule, network: Network, history: RunHistory, prng: Prng) {
+  constructor(
+    options: ClientOptions,
+    schedule: Schedule,
+    network: Network,
+    history: RunHistory,
+    prng: SimPrng,
+  ) {
     this.id = options.client;
     this.options = options;
     this.schedule = schedule;

@@ -1,4 +1,4 @@
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 
 export interface DiskOptions {
   /** Unit that the disk writes completely or not at all: 512 or 4096. */
@@ -17,8 +17,8 @@ export class DiskFaults {
   readonly sectorBytes: number;
   readonly preAllocBytes: number;
   /** Determines which unsynced writes survive a power loss. */
-  readonly crashPrng: Prng;
-  private readonly prng: Prng;
+  readonly crashPrng: SimPrng;
+  private readonly prng: SimPrng;
   private readonly syncUs: number;
   /** No sync finishes before this time. */
   stalledUntilUs = 0;
@@ -28,7 +28,7 @@ export class DiskFaults {
   isFull = false;
   private powerLoss: { syncsLeft: number; readonly lose: () => void } | null = null;
 
-  constructor(prng: Prng, options: DiskOptions) {
+  constructor(prng: SimPrng, options: DiskOptions) {
     this.prng = prng;
     this.crashPrng = prng.fork();
     this.sectorBytes = options.sectorBytes;

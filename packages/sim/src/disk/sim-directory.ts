@@ -1,4 +1,4 @@
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { SimFile } from './sim-file.ts';
 
 /** A simulated directory. File creations, renames and deletions become durable, in order, when `sync` is called. */
@@ -65,7 +65,7 @@ export class SimDirectory {
     return sum;
   }
 
-  losePower(prng: Prng, sectorBytes: number): void {
+  losePower(prng: SimPrng, sectorBytes: number): void {
     const kept = this.changes.slice(0, prng.between(0, this.changes.length));
     this.files.clear();
     for (const [name, file] of this.durable) this.files.set(name, file);

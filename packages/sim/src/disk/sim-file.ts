@@ -1,4 +1,4 @@
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 
 interface Write {
   readonly at: number;
@@ -71,7 +71,7 @@ export class SimFile {
    * others. A file that was growing either ends after the last kept sector, or has its new length with zeros in the
    * lost sectors.
    */
-  losePower(prng: Prng, sectorBytes: number): void {
+  losePower(prng: SimPrng, sectorBytes: number): void {
     if (this.unsynced.length === 0) return;
     const kind = prng.below(4);
     let end = this.durableLength;

@@ -1,5 +1,5 @@
 import type { Schedule } from '../clock/schedule.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { type Medium, type Tap, Wire, type WireEndpoint } from './wire.ts';
 
 /** Accepts a connection, or returns null if nobody listens. */
@@ -21,7 +21,7 @@ interface Node {
 /** The machines and the connections between them. */
 export class Network implements Medium {
   readonly schedule: Schedule;
-  readonly prng: Prng;
+  readonly prng: SimPrng;
   /** Creates a `Tap`, which watches the traffic, for each new connection to a quorum port. */
   tapFor: ((from: string, to: string) => Tap) | null = null;
   /** Selects the connections that are refused although their target listens. */
@@ -36,7 +36,7 @@ export class Network implements Medium {
   /** Steady latency of a node that is far away, in each direction, microseconds. */
   private readonly farUs = new Map<string, number>();
 
-  constructor(schedule: Schedule, prng: Prng, baseUs: number) {
+  constructor(schedule: Schedule, prng: SimPrng, baseUs: number) {
     this.schedule = schedule;
     this.prng = prng;
     this.baseUs = baseUs;

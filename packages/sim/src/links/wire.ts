@@ -1,5 +1,5 @@
 import type { Schedule } from '../clock/schedule.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 
 /** Callbacks for one end of a wire. */
 export interface WireEndpoint {
@@ -29,7 +29,7 @@ interface Direction {
 /** The part of the simulated network that a connection (`Wire`) depends on. */
 export interface Medium {
   readonly schedule: Schedule;
-  readonly prng: Prng;
+  readonly prng: SimPrng;
   latencyUs(from: string, to: string): number;
   isBlocked(from: string, to: string): boolean;
   forget(wire: Wire): void;

@@ -4,7 +4,7 @@ import { checkDamaged } from '../checkers/recovery.ts';
 import { type Recovered, recover } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { MemberHost } from '../host/member-host.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 
 const FLIPS = 4;
 
@@ -12,7 +12,7 @@ const FLIPS = 4;
  * Flips one bit at a time in a stopped member's files, runs recovery, and restores the bit. Recovery must either fail
  * or produce the same state as without the flip. As an exception, it may lose transactions that were not durable yet.
  */
-export function flipAndLook(host: MemberHost, prng: Prng, report: (message: string) => void): void {
+export function flipAndLook(host: MemberHost, prng: SimPrng, report: (message: string) => void): void {
   const { directory } = host;
   const before = attempt(directory);
   if (before === null) return;

@@ -1,5 +1,5 @@
 import type { MemberHost } from '../host/member-host.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { World } from '../run/world.ts';
 import type { Blockades } from './blockades.ts';
 
@@ -8,7 +8,7 @@ import type { Blockades } from './blockades.ts';
  */
 export interface Stage {
   readonly world: World;
-  readonly prng: Prng;
+  readonly prng: SimPrng;
   readonly blockades: Blockades;
   later(ms: number, run: () => void): void;
 }
@@ -58,7 +58,7 @@ export function staleAck({ world, prng, blockades, later }: Stage, leader: Membe
  */
 const SYNCS_OF_AN_EPOCH = 7;
 
-function losePowerAtAStep(prng: Prng, host: MemberHost): void {
+function losePowerAtAStep(prng: SimPrng, host: MemberHost): void {
   host.parts.faults.losePowerAt(prng.between(1, SYNCS_OF_AN_EPOCH), () => host.crash('power'));
 }
 

@@ -1,7 +1,7 @@
 import { LogError, logFiles } from '@vivarium/engine';
 import { recover } from '../disk/recover.ts';
 import type { MemberHost } from '../host/member-host.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { World } from '../run/world.ts';
 import { VOTERS_MIN } from './operator.ts';
 
@@ -40,7 +40,7 @@ export function wipe(host: MemberHost): void {
  * Stops the member and overwrites one sector of its newest log with another sector. If recovery detects the damage, the
  * disk is replaced. If the damage looks like an interrupted write, the member continues with less data.
  */
-export function misdirect(host: MemberHost, prng: Prng): boolean {
+export function misdirect(host: MemberHost, prng: SimPrng): boolean {
   const { directory } = host;
   const { sectorBytes } = host.parts.faults;
   host.crash('signal');

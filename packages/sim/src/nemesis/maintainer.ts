@@ -1,4 +1,4 @@
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { World } from '../run/world.ts';
 
 const EVERY_MS_MAX = 6000;
@@ -6,10 +6,10 @@ const EVERY_MS_MAX = 6000;
 /** Simulates an administrator who repeatedly asks the leader to hand over leadership while other faults occur. */
 export class Maintainer {
   private readonly world: World;
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private isOver = false;
 
-  constructor(world: World, prng: Prng) {
+  constructor(world: World, prng: SimPrng) {
     this.world = world;
     this.prng = prng;
   }

@@ -1,6 +1,6 @@
 import { purge } from '../disk/purge.ts';
 import type { MemberHost } from '../host/member-host.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { FaultKind } from '../run/settings.ts';
 import type { World } from '../run/world.ts';
 import { flipAndLook } from './bit-flip.ts';
@@ -18,14 +18,14 @@ export class Nemesis {
   /** Until this time a fault may still have effects; microseconds since the start of the run. */
   troubleUntilUs = 0;
   private readonly world: World;
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private readonly blockades: Blockades;
   private readonly stage: Stage;
   private readonly traps: Traps;
   private isOver = false;
   private keptDown: MemberHost | null = null;
 
-  constructor(world: World, prng: Prng) {
+  constructor(world: World, prng: SimPrng) {
     this.world = world;
     this.prng = prng;
     this.blockades = new Blockades(world.network);

@@ -15,7 +15,7 @@ import {
 import { SimFrameBuffer } from '../client/frame-buffer.ts';
 import type { MemberHost } from '../host/member-host.ts';
 import type { Wire } from '../links/wire.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { SUPER_PASSWORD } from '../run/settings.ts';
 import type { World } from '../run/world.ts';
 
@@ -34,12 +34,12 @@ const CLOSE_XID = 2;
 /** An administrator who adds and removes members, and changes their roles, while other faults occur. */
 export class Operator {
   private readonly world: World;
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   /** Role of each member according to the last reconfig reply. It may be outdated if a later reply was lost. */
   private readonly roles = new Map<number, Role>();
   private isOver = false;
 
-  constructor(world: World, prng: Prng) {
+  constructor(world: World, prng: SimPrng) {
     this.world = world;
     this.prng = prng;
     for (const { sid } of world.hosts)

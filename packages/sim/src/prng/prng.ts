@@ -1,7 +1,7 @@
 import { Prng as Uniform } from '@vivarium/engine';
 
 /** The engine's random number generator, with more methods for simulations. Probabilities are ratios of integers. */
-export class Prng extends Uniform {
+export class SimPrng extends Uniform {
   /** Returns an integer from 0 to `limit` - 1; `limit` may be up to 2^32. */
   override below(limit: number): number {
     // Scale instead of using modulo, which would favour small numbers. The probability of each result is off by less
@@ -48,7 +48,7 @@ export class Prng extends Uniform {
    * Returns a separate generator, so that drawing more numbers in one part of a run does not affect the
    * others.
    */
-  fork(): Prng {
-    return new Prng(this.next());
+  fork(): SimPrng {
+    return new SimPrng(this.next());
   }
 }

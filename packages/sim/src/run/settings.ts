@@ -1,6 +1,6 @@
 import type { MemberConfig, PeerConfig } from '@vivarium/engine';
 import type { DiskOptions } from '../disk/disk-faults.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { Mix, WorkloadOptions } from '../workload/workload.ts';
 
 export const FAULT_KINDS = [
@@ -78,7 +78,7 @@ export interface SettingsOptions {
  * Chooses the parameters of a simulation run. Each seed disables some kinds of faults and client calls entirely, and
  * gives the other kinds very different weights (swarm testing).
  */
-export function settingsOf(options: SettingsOptions, prng: Prng): Settings {
+export function settingsOf(options: SettingsOptions, prng: SimPrng): Settings {
   const burstMax = prng.pick([4, 20, 60]);
   const members = options.members + options.observers;
   return {
@@ -106,7 +106,7 @@ export function settingsOf(options: SettingsOptions, prng: Prng): Settings {
   };
 }
 
-function swarm<K extends string>(kinds: readonly K[], prng: Prng): Record<K, number> {
+function swarm<K extends string>(kinds: readonly K[], prng: SimPrng): Record<K, number> {
   const weights = {} as Record<K, number>;
   for (const kind of kinds) weights[kind] = prng.chance(1, 3) ? 0 : prng.pick([1, 2, 5, 20]);
   // Make sure that at least one kind has a weight above 0.
@@ -114,7 +114,7 @@ function swarm<K extends string>(kinds: readonly K[], prng: Prng): Record<K, num
   return weights;
 }
 
-function mixOf(prng: Prng): Mix {
+function mixOf(prng: SimPrng): Mix {
   const kinds = [
     'get',
     'exists',

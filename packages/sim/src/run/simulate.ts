@@ -7,7 +7,7 @@ import type { MemberFactory } from '../host/member-host.ts';
 import { Maintainer } from '../nemesis/maintainer.ts';
 import { Nemesis } from '../nemesis/nemesis.ts';
 import { Operator } from '../nemesis/operator.ts';
-import { Prng } from '../prng/prng.ts';
+import { SimPrng } from '../prng/prng.ts';
 import { demandLiveness } from './liveness.ts';
 import { OnlineChecks } from './online-checks.ts';
 import { checkSessionEnds } from './session-ends.ts';
@@ -67,7 +67,7 @@ export const production: MemberFactory = ({ config, recovered, seed, ensemble })
 /** Runs one simulation, which is fully determined by its seed. */
 export function simulate(options: RunOptions): RunResult {
   const { factory = production, announce, hand, until = [], ...wanted } = options;
-  const prng = new Prng(options.seed);
+  const prng = new SimPrng(options.seed);
   const settings = settingsOf(wanted, prng.fork());
   announce?.(settings);
   const checks = new OnlineChecks(settings.members, settings.reconfig === true);

@@ -1,7 +1,7 @@
 import type { MemberHost } from '../host/member-host.ts';
 import type { Route } from '../links/network.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import type { World } from './world.ts';
 
 /** Time within which a quorum must serve. It allows for one leader that waits for the longest initLimit in vain. */
@@ -27,7 +27,7 @@ export interface Strays {
   readonly fault: keyof typeof FAULTS;
 }
 
-export function chooseStrays(voters: ReadonlySet<number>, prng: Prng): Strays {
+export function chooseStrays(voters: ReadonlySet<number>, prng: SimPrng): Strays {
   const sids = prng.shuffled([...voters]);
   const quorum = sids.splice(0, Math.floor(voters.size / 2) + 1);
   return { sids, quorum, fault: prng.pick(Object.keys(FAULTS) as Strays['fault'][]) };
@@ -41,7 +41,7 @@ export function demandElections(
   world: World,
   nemesis: Nemesis,
   { sids, quorum, fault }: Strays,
-  prng: Prng,
+  prng: SimPrng,
 ): void {
   const { network, schedule } = world;
   const voters = [...quorum, ...sids].map((sid) => world.host(sid));

@@ -5,7 +5,7 @@ import { DiskFaults } from '../disk/disk-faults.ts';
 import { RunHistory } from '../history/history.ts';
 import { type HostObserver, type MemberFactory, MemberHost } from '../host/member-host.ts';
 import { Network } from '../links/network.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { Keys } from '../workload/keys.ts';
 import { ClientBehavior } from '../workload/workload.ts';
 import { Reached } from './reached.ts';
@@ -25,7 +25,7 @@ export class World {
   readonly hosts: readonly MemberHost[];
   readonly actors: readonly ClientBehavior[];
 
-  constructor(settings: Settings, factory: MemberFactory, observer: HostObserver, prng: Prng) {
+  constructor(settings: Settings, factory: MemberFactory, observer: HostObserver, prng: SimPrng) {
     this.settings = settings;
     const { schedule, trace } = this;
     this.network = new Network(schedule, prng.fork(), settings.networkUs);

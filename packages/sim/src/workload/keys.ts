@@ -1,4 +1,4 @@
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 
 /**
  * Number of operations after which a register (a test znode) is replaced by a new one. The limit keeps the
@@ -9,10 +9,10 @@ const REGISTER_OPERATIONS_MAX = 120;
 /** Paths that the clients use. There are few of them, so that clients collide. */
 export class Keys {
   private readonly registers: { path: string; uses: number }[] = [];
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private made = 0;
 
-  constructor(prng: Prng, count: number) {
+  constructor(prng: SimPrng, count: number) {
     this.prng = prng;
     for (let i = 0; i < count; i++) this.registers.push({ path: this.newPath(), uses: 0 });
   }

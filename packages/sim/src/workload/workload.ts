@@ -3,7 +3,7 @@ import type { SimClient } from '../client/sim-client.ts';
 import type { Schedule } from '../clock/schedule.ts';
 import type { CreateCall, DeleteCall, OneCall, SetAclCall, SimCall } from '../history/call.ts';
 import type { Operation } from '../history/history.ts';
-import type { Prng } from '../prng/prng.ts';
+import type { SimPrng } from '../prng/prng.ts';
 import { type Keys, PARENTS } from './keys.ts';
 
 export type CallKind =
@@ -42,7 +42,7 @@ export class ClientBehavior {
   private readonly options: WorkloadOptions;
   private readonly schedule: Schedule;
   private readonly keys: Keys;
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private readonly watched: boolean;
   /** Versions that the client has seen, for conditional writes. */
   private readonly versions = new Map<string, number>();
@@ -53,7 +53,7 @@ export class ClientBehavior {
   private left = 0;
   private isOver = false;
 
-  constructor(client: SimClient, options: WorkloadOptions, schedule: Schedule, keys: Keys, prng: Prng) {
+  constructor(client: SimClient, options: WorkloadOptions, schedule: Schedule, keys: Keys, prng: SimPrng) {
     this.client = client;
     this.options = options;
     this.schedule = schedule;

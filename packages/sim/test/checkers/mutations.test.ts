@@ -9,7 +9,7 @@ import { witness } from '../../src/checkers/witness/witness.ts';
 import { isRead, isWrite, type Reply } from '../../src/history/call.ts';
 import type { Operation } from '../../src/history/history.ts';
 import { type RegisterOperation, search } from '../../src/index.ts';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { isLinearizable } from './every-order.ts';
 import { beginning, record, registers } from './recorded.ts';
 
@@ -23,7 +23,7 @@ type Part = RegisterOperation['parts'][number];
  * Makes one random change to the history of operations on a register. The result may still be linearizable; the test
  * finds out by trying every order of the operations.
  */
-function mutated(history: readonly RegisterOperation[], prng: Prng): RegisterOperation[] {
+function mutated(history: readonly RegisterOperation[], prng: SimPrng): RegisterOperation[] {
   const found = [...history];
   const at = prng.below(found.length);
   const other = prng.below(found.length);
@@ -73,7 +73,10 @@ interface Witnessed {
 }
 
 /** Applies one random mutation to a history. `isWrong` is true if the mutation makes the history invalid. */
-function tampered({ operations, entries }: Witnessed, prng: Prng): Witnessed & { readonly isWrong: boolean } {
+function tampered(
+  { operations, entries }: Witnessed,
+  prng: SimPrng,
+): Witnessed & { readonly isWrong: boolean } {
   const writes = operations.filter(({ call, reply }) => isWrite(call) && reply !== null);
   const reads = operations.filter(({ call, reply }) => isRead(call) && reply !== null);
   const write = prng.pick(writes);
@@ -136,7 +139,7 @@ describe('ten thousand random changes of valid histories', () => {
     () => {
       const histories = SEEDS.flatMap((seed) => registers(record(seed).history.operations, 8));
       for (const each of histories) expect(search(each, STEPS_MAX)).toBe('linearizable');
-      const prng = new Prng(1);
+      const prng = new SimPrng(1);
       const seen = { linearizable: 0, violation: 0 };
       for (let i = 0; i < MUTATIONS; i++) {
         const history = mutated(prng.pick(histories), prng);
@@ -156,7 +159,7 @@ describe('ten thousand random changes of valid histories', () => {
     () => {
       const witnessed = SEEDS.map((seed) => beginning(record(seed), 60));
       for (const each of witnessed) expect(testify(each)).toEqual([]);
-      const prng = new Prng(2);
+      const prng = new SimPrng(2);
       const seen = { sound: 0, wrong: 0 };
       for (let i = 0; i < MUTATIONS; i++) {
         const { isWrong, ...history } = tampered(prng.pick(witnessed), prng);

@@ -18,7 +18,7 @@ import { type Recovered, recover } from '../../src/disk/recover.ts';
 import { settle } from '../../src/disk/settle.ts';
 import { SimDirectory } from '../../src/disk/sim-directory.ts';
 import { SimDisk } from '../../src/disk/sim-disk.ts';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 
 const HELD = makeZxid(3, 6);
 const TREE = makeZxid(2, 1);
@@ -39,12 +39,12 @@ function entry(zxid: Zxid): Uint8Array {
 class Machine {
   readonly directory = new SimDirectory();
   readonly schedule = new Schedule();
-  private readonly prng: Prng;
+  private readonly prng: SimPrng;
   private readonly disk: SimDisk;
 
   constructor(seed: number) {
     const { directory, schedule } = this;
-    this.prng = new Prng(seed);
+    this.prng = new SimPrng(seed);
     settle(directory, recover(directory));
     const faults = new DiskFaults(this.prng, { sectorBytes: 512, preAllocBytes: 0, syncUs: 1000 });
     const report = (done: DiskReport): void => {

@@ -6,7 +6,7 @@ import {
   type ThreadState,
 } from '@vivarium/timeline';
 import type { MemberHost } from '../../src/host/member-host.ts';
-import type { Prng } from '../../src/prng/prng.ts';
+import type { SimPrng } from '../../src/prng/prng.ts';
 import type { Stage } from './faults.ts';
 import type { Act } from './incidents.ts';
 
@@ -25,9 +25,9 @@ const STATES: Partial<Record<Act, readonly ThreadState[]>> = {
 export class EmbeddedFeed {
   view: EnsembleView = EMPTY_VIEW;
   readonly #stage: Stage;
-  readonly #prng: Prng;
+  readonly #prng: SimPrng;
 
-  constructor(stage: Stage, prng: Prng) {
+  constructor(stage: Stage, prng: SimPrng) {
     this.#stage = stage;
     this.#prng = prng;
     const { world, setUp, truth, machine } = stage;

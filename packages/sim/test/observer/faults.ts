@@ -1,5 +1,5 @@
 import type { MemberHost } from '../../src/host/member-host.ts';
-import type { Prng } from '../../src/prng/prng.ts';
+import type { SimPrng } from '../../src/prng/prng.ts';
 import type { World } from '../../src/run/world.ts';
 import { DASHBOARD, type DashboardMachine } from './dashboard-machine.ts';
 import { CLOSED, type DashboardNetwork, NOWHERE, SINK } from './dashboard-network.ts';
@@ -104,10 +104,10 @@ export class Faults {
   /** The faults of sight so far. */
   readonly #ofSight: SightFault[] = [];
   readonly #stage: Stage;
-  readonly #prng: Prng;
+  readonly #prng: SimPrng;
   readonly #untilUs: number;
 
-  constructor(stage: Stage, prng: Prng, untilUs: number) {
+  constructor(stage: Stage, prng: SimPrng, untilUs: number) {
     this.#stage = stage;
     this.#prng = prng;
     this.#untilUs = untilUs;

@@ -1,5 +1,5 @@
 import type { MemberHost } from '../../src/host/member-host.ts';
-import type { Prng } from '../../src/prng/prng.ts';
+import type { SimPrng } from '../../src/prng/prng.ts';
 import { NOWHERE } from './dashboard-network.ts';
 import type { Stage } from './faults.ts';
 
@@ -19,7 +19,7 @@ interface Cast {
 const each = (seconds: number, act: Act, victims: readonly MemberHost[]): Step[] =>
   victims.map((victim) => [seconds, act, victim]);
 
-function pausing(victims: readonly MemberHost[], prng: Prng): Step[] {
+function pausing(victims: readonly MemberHost[], prng: SimPrng): Step[] {
   return [...each(0, 'pause', victims), ...each(prng.between(4, 9), 'resume', victims)];
 }
 
@@ -63,14 +63,14 @@ export const INCIDENTS = {
       [],
       0,
     ),
-} satisfies Record<string, (cast: Cast, prng: Prng) => Step[]>;
+} satisfies Record<string, (cast: Cast, prng: SimPrng) => Step[]>;
 export type Incident = keyof typeof INCIDENTS;
 
 /** Schedules an incident from now on. `onAct` is called after each of its steps. */
 export function stageIncident(
   incident: Incident,
   stage: Stage,
-  prng: Prng,
+  prng: SimPrng,
   onAct: (act: Act, victim: MemberHost) => void,
 ): void {
   const { world, truth, setUp } = stage;

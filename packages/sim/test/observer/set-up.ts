@@ -1,6 +1,6 @@
 import type { PolledMember } from '@vivarium/observe';
 import type { ConfiguredMember, EventBody } from '@vivarium/timeline';
-import type { Prng } from '../../src/prng/prng.ts';
+import type { SimPrng } from '../../src/prng/prng.ts';
 
 /** How the ensemble is deployed, and how the dashboard reaches it. */
 export interface SetUp {
@@ -24,7 +24,7 @@ export interface SetUp {
   readonly faults: 'ensemble' | 'sight' | 'both';
 }
 
-export function chooseSetUp(prng: Prng): SetUp {
+export function chooseSetUp(prng: SimPrng): SetUp {
   const isOld = prng.chance(1, 6);
   const voters = prng.pick([3, 3, 3, 5]);
   const observers = isOld ? 0 : prng.pick([0, 0, 0, 1]);

@@ -1,6 +1,6 @@
 import { EnsembleObserver } from '@vivarium/observe';
 import { type EnsembleView, seenCause } from '@vivarium/timeline';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { checkDrawing } from './check-drawing.ts';
 import { checkSentences } from './check-sentences.ts';
 import { CLOSED, NOWHERE } from './dashboard-network.ts';
@@ -35,7 +35,7 @@ export async function simulateIncident(
   { log }: Pick<ObserverRunOptions, 'log'> = {},
   [incident, place]: IncidentCase = CASES[seed % CASES.length] as IncidentCase,
 ): Promise<ObserverRun> {
-  const prng = new Prng(seed);
+  const prng = new SimPrng(seed);
 
   log?.(`incident ${incident}, ${place}`);
   const stage = startEnsemble(seed, prng, inFullSight(chooseSetUp(prng), incident), log);
@@ -80,7 +80,7 @@ interface Watch {
   readonly slackMs: number;
 }
 
-async function watchEmbedded(incident: Incident, stage: Stage, prng: Prng): Promise<Watch> {
+async function watchEmbedded(incident: Incident, stage: Stage, prng: SimPrng): Promise<Watch> {
   const feed = new EmbeddedFeed(stage, prng.fork());
   await stage.machine.runUntil(INCIDENT_FROM * SECOND_US);
   stageIncident(incident, stage, prng, (act, victim) => feed.acted(act, victim));
@@ -91,7 +91,7 @@ async function watchEmbedded(incident: Incident, stage: Stage, prng: Prng): Prom
 async function watchExternal(
   incident: Incident,
   stage: Stage,
-  prng: Prng,
+  prng: SimPrng,
   violations: Map<ObserverInvariant, string>,
 ): Promise<Watch> {
   const { world, machine } = stage;
@@ -112,7 +112,7 @@ async function watchExternal(
 }
 
 /** Creates observers that also poll an address which matches no server line. The checks see only the real members. */
-function withStray(prng: Prng): CreateObserver {
+function withStray(prng: SimPrng): CreateObserver {
   const stray = { id: STRAY_ID, name: 'typo', host: prng.pick([CLOSED, NOWHERE]), port: 2181 };
   class WithStray extends EnsembleObserver {
     override accept(event: Parameters<EnsembleObserver['accept']>[0]): void {

@@ -1,5 +1,5 @@
 import type { FailoverRecord } from '@vivarium/timeline';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { settingsOf } from '../../src/run/settings.ts';
 import { production } from '../../src/run/simulate.ts';
 import { World } from '../../src/run/world.ts';
@@ -33,7 +33,7 @@ export interface ObserverRun {
 
 /** Lets the observer watch a simulated ensemble for three minutes. The seed determines the whole run. */
 export async function simulateObserver(seed: number, options: ObserverRunOptions = {}): Promise<ObserverRun> {
-  const prng = new Prng(seed);
+  const prng = new SimPrng(seed);
   const stage = startEnsemble(seed, prng, chooseSetUp(prng), options.log);
   const { world, machine } = stage;
   await machine.runUntil(OBSERVER_FROM * SECOND_US);
@@ -52,7 +52,7 @@ export async function simulateObserver(seed: number, options: ObserverRunOptions
 
 export function startEnsemble(
   seed: number,
-  prng: Prng,
+  prng: SimPrng,
   setUp: SetUp,
   print: ObserverRunOptions['log'],
 ): Stage {

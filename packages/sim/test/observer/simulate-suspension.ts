@@ -1,5 +1,5 @@
 import { EnsembleObserver } from '@vivarium/observe';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { checkTimes } from './check-times.ts';
 import { Examiner } from './examiner.ts';
 import { Faults, type Stage } from './faults.ts';
@@ -27,7 +27,7 @@ export async function simulateSuspension(
   seed: number,
   { log }: Pick<ObserverRunOptions, 'log'> = {},
 ): Promise<ObserverRun> {
-  const prng = new Prng(seed);
+  const prng = new SimPrng(seed);
   log?.('suspension');
   const stage = startEnsemble(seed, prng, inFullSight(chooseSetUp(prng)), log);
   const { world, machine, truth } = stage;

@@ -1,6 +1,6 @@
 import { ErrorCode } from '@vivarium/jute';
 import { expect, it } from 'vitest';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { demandLiveness } from '../../src/run/liveness.ts';
 import { OnlineChecks } from '../../src/run/online-checks.ts';
 import { settingsOf } from '../../src/run/settings.ts';
@@ -13,7 +13,7 @@ const STEP_US = 100;
 const LOST = 2 * PARENTS.length;
 
 it('a client whose first calls are lost creates the missing parent nodes again and is served', () => {
-  const prng = new Prng(7);
+  const prng = new SimPrng(7);
   const settings = settingsOf({ seed: 7, members: 1, observers: 0, minutes: 1 }, prng.fork());
   const world = new World(settings, production, new OnlineChecks(1), prng.fork());
   const { schedule, network, history, actors } = world;

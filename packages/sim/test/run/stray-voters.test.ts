@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runs } from '../../../../e2e/harness/runs.ts';
 import { Nemesis } from '../../src/nemesis/nemesis.ts';
-import { Prng } from '../../src/prng/prng.ts';
+import { SimPrng } from '../../src/prng/prng.ts';
 import { OnlineChecks } from '../../src/run/online-checks.ts';
 import { settingsOf } from '../../src/run/settings.ts';
 import { production } from '../../src/run/simulate.ts';
@@ -17,7 +17,7 @@ it.each<Strays>([
   { sids: [4, 5], quorum: [1, 2, 3], fault: 'a firewall before the quorum ports' },
 ])('a quorum elects a leader beside the voters $sids with $fault', (strays) => {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const prng = new Prng(seed);
+    const prng = new SimPrng(seed);
     const settings = settingsOf({ seed, members: 5, observers: 0, minutes: 1 }, prng.fork());
     const world = new World(settings, production, new OnlineChecks(5), prng.fork());
     for (const host of world.hosts) host.start();
