@@ -49,7 +49,7 @@ export interface ElectionProbeOptions {
 
 type ReceivedVote = Pick<Notification, 'state' | 'leader' | 'zxid' | 'round' | 'peerEpoch'>;
 
-interface Probed {
+interface ProbeState {
   readonly member: ProbedMember;
   socket: Dialled | null;
   dialogue: ProbeDialogue | null;
@@ -73,7 +73,7 @@ interface Probed {
 export class ElectionProbe {
   private readonly options: ElectionProbeOptions;
   private readonly clock: Clock;
-  private readonly probed: readonly Probed[];
+  private readonly probed: readonly ProbeState[];
   /** Cancels the timer of the next poll round; null while the probe is stopped. */
   private cancel: (() => void) | null = null;
   private sourceState: DataSourceState = { name: 'off' };
@@ -140,7 +140,7 @@ export class ElectionProbe {
     for (const each of this.probed) if (this.cancel !== null) this.ask(each);
   }
 
-  private ask(each: Probed): void {
+  private ask(each: ProbeState): void {
     const nowMs = this.clock.nowMs();
     if (each.socket === null) {
       if (nowMs - each.dialledAtMs >= REDIAL_MS && each.backOff.isDue(nowMs)) this.dial(each);
@@ -158,7 +158,7 @@ export class ElectionProbe {
     each.socket.write(each.dialogue.question);
   }
 
-  private dial(each: Probed): void {
+  private dial(each: ProbeState): void {
     const { host, electionPort: port } = each.member;
     const socket = (this.options.dial ?? dial)({ host, port }, this.options.route);
     each.socket = socket;
@@ -199,7 +199,7 @@ export class ElectionProbe {
     });
   }
 
-  private take(each: Probed, socket: Dialled, chunk: Uint8Array): void {
+  private take(each: ProbeState, socket: Dialled, chunk: Uint8Array): void {
     try {
       for (const notification of each.dialogue?.received(chunk) ?? []) {
         each.isAnswered = true;
@@ -216,7 +216,7 @@ export class ElectionProbe {
     }
   }
 
-  private compare(each: Probed, now: ReceivedVote): void {
+  private compare(each: ProbeState, now: ReceivedVote): void {
     const { id } = each.member;
     const before = each.heard;
     const since = between(each.heardAtMs ?? each.askedAtMs, this.clock.nowMs());
@@ -237,14 +237,14 @@ export class ElectionProbe {
     this.emit(id, { type: 'voteSeen', state, round, vote }, since);
   }
 
-  private fail(each: Probed, reason: Reason): void {
+  private fail(each: ProbeState, reason: Reason): void {
     // Do not overwrite an earlier failure reason with "connection closed", which is only its consequence.
     const isConsequence = reason.code === 'electionPortClosed' || reason.code === 'electionPortClosedFirst';
     if (each.sourceState.name === 'failed' && (each.socket === null || isConsequence)) return;
     this.tellMember(each, { name: 'failed', ...because(reason) });
   }
 
-  private tellMember(each: Probed, state: DataSourceState): void {
+  private tellMember(each: ProbeState, state: DataSourceState): void {
     const before = each.sourceState;
     if (isSameState(before, state)) return;
     each.sourceState = state;
@@ -278,6 +278,6 @@ function voteOf({ leader, zxid, peerEpoch }: ReceivedVote): VoteFacts {
   return { leader, zxid, peerEpoch };
 }
 
-function whereOf({ member }: Probed): string {
+function whereOf({ member }: ProbeState): string {
   return addressOf({ host: member.host, port: member.electionPort });
 }
