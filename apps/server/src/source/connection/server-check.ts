@@ -26,7 +26,7 @@ const ANSWER_MS = 3_000;
 /** First byte of a TLS alert. Some TLS servers send an alert when they receive plain text. */
 const TLS_ALERT = 0x15;
 
-export type Problem = NonNullable<ReachStep['problem']>;
+export type ReachProblem = NonNullable<ReachStep['problem']>;
 
 const KINDS: Readonly<Record<ConnectionFaultCode, ProblemKind>> = {
   'no-address': 'noAddress',
@@ -66,7 +66,7 @@ export class CheckSteps {
     this.done.push({ step, ok: false, tookMs: this.#tookMs(), text: null, problem });
   }
 
-  routeFailed(problem: Problem): void {
+  routeFailed(problem: ReachProblem): void {
     this.done.push({ step: 'port', ok: false, tookMs: this.#tookMs(), text: null, problem });
   }
 

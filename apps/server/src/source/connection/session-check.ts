@@ -7,7 +7,7 @@ import {
 } from '@vivarium/client';
 import type { ProblemKind } from '@vivarium/contract';
 import type { EnsembleClients } from './ensemble-clients.ts';
-import type { CheckSteps, Problem } from './server-check.ts';
+import type { CheckSteps, ReachProblem } from './server-check.ts';
 
 /** A login takes several round trips, for TCP, TLS and SASL, and a write to the disks of a quorum. */
 const LOGIN_MS = 5_000;
@@ -69,7 +69,7 @@ export async function checkSession(
  * Tries to read the root znode. Returns a problem if the chroot is missing or unreadable, and null on success.
  * @throws ZooKeeperError for any other failure
  */
-export async function readRoot(client: ZooKeeper, chroot: string): Promise<Problem | null> {
+export async function readRoot(client: ZooKeeper, chroot: string): Promise<ReachProblem | null> {
   try {
     await client.getChildren('/');
     return null;

@@ -5,7 +5,7 @@ import { type FindingCode, type Findings, plainNode } from './found-node.ts';
 /** Half of a character, which an escape such as `\ud800` can write but UTF-8 cannot hold. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-export interface Problem {
+export interface ParseProblem {
   readonly code: FindingCode;
   readonly line: number;
 }
@@ -16,14 +16,14 @@ export type Value =
   /** A number or a boolean of JSON. `text` is the value as it is written in the file. */
   | { readonly kind: 'bare'; readonly text: string; readonly line: number }
   | { readonly kind: 'base64'; readonly text: string; readonly line: number }
-  | ({ readonly kind: 'unreadable' } & Problem)
+  | ({ readonly kind: 'unreadable' } & ParseProblem)
   | { readonly kind: 'null'; readonly line: number }
   | { readonly kind: 'list'; readonly items: readonly Value[]; readonly line: number }
   /** `problems` has one item for each key that could not be read. */
   | {
       readonly kind: 'map';
       readonly entries: readonly MappingEntry[];
-      readonly problems?: readonly Problem[];
+      readonly problems?: readonly ParseProblem[];
       readonly line: number;
     };
 
@@ -53,7 +53,7 @@ export function plantTree(path: string, value: Value, into: Findings): void {
 }
 
 /** Returns the first part of a value that cannot be stored as it is written; null if there is none. */
-function problemIn(value: Value): Problem | null {
+function problemIn(value: Value): ParseProblem | null {
   if (value.kind === 'unreadable') return value;
   if (value.kind === 'text' && LONE_SURROGATE.test(value.text)) return { code: 'SYNTAX', line: value.line };
   if (value.kind === 'map' && value.problems?.[0] !== undefined) return value.problems[0];

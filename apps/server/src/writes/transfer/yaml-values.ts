@@ -11,7 +11,7 @@ import {
 } from 'yaml';
 import { refuse, tooLarge } from '../../base/faults.ts';
 import { bytesOf } from './node-line.ts';
-import type { MappingEntry, Problem, Value } from './plain-tree.ts';
+import type { MappingEntry, ParseProblem, Value } from './plain-tree.ts';
 import { SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 const KNOWN_TAG =
@@ -99,7 +99,7 @@ export class YamlValues {
 
   #map({ items }: YAMLMap.Parsed, depth: number, line: number): Value {
     const entries: MappingEntry[] = [];
-    const problems: Problem[] = [];
+    const problems: ParseProblem[] = [];
     const merged: Value[] = [];
     for (const { key, value: node } of items) {
       const name = this.#name(key, depth + 1);
@@ -128,7 +128,7 @@ export class YamlValues {
   }
 
   /** Returns a key as it is written, or why it is no name. */
-  #name(key: ParsedNode, depth: number): string | Problem {
+  #name(key: ParsedNode, depth: number): string | ParseProblem {
     const value = this.#read(key, depth);
     // A key does not count as a value.
     if (isScalar(key)) this.#values -= 1;
@@ -167,7 +167,7 @@ function scalarValue({ value, type, anchor }: Scalar, tag: string | null, line: 
 }
 
 /** Adds the entries of the maps after `<<`. The map's own keys take precedence, then those of the earlier maps. */
-function merge(maps: readonly Value[], entries: MappingEntry[], problems: Problem[]): void {
+function merge(maps: readonly Value[], entries: MappingEntry[], problems: ParseProblem[]): void {
   const taken = new Set(entries.map(({ key }) => key));
   for (const map of maps) {
     if (map.kind !== 'map') {
