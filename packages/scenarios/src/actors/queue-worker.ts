@@ -7,7 +7,7 @@ import {
   unlessAborted,
 } from './actor-context.ts';
 
-export interface Producing {
+export interface ProducerOptions {
   readonly path: string;
   readonly everyMs: number;
   readonly items: number;
@@ -17,11 +17,11 @@ export interface Producing {
 }
 
 /** Adds items to a queue. If a reply was lost, it adds the item again: a duplicate is better than a lost item. */
-export function producer(work: Producing): Actor {
+export function producer(work: ProducerOptions): Actor {
   return (part) => unlessAborted(part.signal, produce(part, work));
 }
 
-async function produce(part: ActorContext, work: Producing): Promise<void> {
+async function produce(part: ActorContext, work: ProducerOptions): Promise<void> {
   const { path, everyMs, items, waitingMax = Number.POSITIVE_INFINITY, text } = work;
   const { client, stage, signal } = part;
   const queue = new WorkQueue(client, path);
