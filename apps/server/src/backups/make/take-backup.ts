@@ -41,7 +41,7 @@ const PATHS_LISTED = 100;
 /** File suffixes by first byte. A member sends its snapshot as it stores it (`snapshot.compression.method`). */
 const SUFFIXES: Readonly<Record<number, string>> = { 31: '.gz', 130: '.snappy' };
 
-export type Progress = Omit<NonNullable<BackupsView['running']>, 'startedAtMs'>;
+export type BackupProgress = Omit<NonNullable<BackupsView['running']>, 'startedAtMs'>;
 
 export interface BackupDeps {
   readonly place: BackupStorage;
@@ -59,7 +59,7 @@ export interface BackupRun {
   readonly sources: readonly TreeSource[];
   readonly trigger: BackupTrigger;
   readonly signal: AbortSignal;
-  readonly onProgress: (progress: Progress) => void;
+  readonly onProgress: (progress: BackupProgress) => void;
   /** Receives why a source was passed over. */
   readonly onSkipped: (source: BackupSource, reason: LocalText) => void;
 }
@@ -110,7 +110,7 @@ async function fromBest(deps: BackupDeps, run: BackupRun, client: ZooKeeper, dra
   const reasons = new Map<BackupSource, LocalText>();
   for (const { name: source, read } of run.sources) {
     let bytes = 0;
-    const report = (step: Progress['step'], read = bytes): void => {
+    const report = (step: BackupProgress['step'], read = bytes): void => {
       bytes = Math.max(bytes, read);
       run.onProgress({ source, step, bytes });
     };
@@ -133,7 +133,7 @@ async function writeAndVerify(
   draft: BackupDraft,
   capture: Capture,
   signal: AbortSignal,
-  report: (step: Progress['step'], bytes?: number) => void,
+  report: (step: BackupProgress['step'], bytes?: number) => void,
 ): Promise<CaptureSummary> {
   const folder = join(draft.dir, 'version-2');
   await rm(folder, { recursive: true, force: true });
