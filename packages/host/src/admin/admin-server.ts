@@ -59,7 +59,7 @@ export async function openAdminServer(
 }
 
 /** Handlers of the commands that need a login. */
-interface Protected {
+interface ProtectedCommands {
   readonly snapshots: SnapshotCommand;
   readonly restores: RestoreCommand;
 }
@@ -98,7 +98,7 @@ function sort(socket: Socket, secure: WebServer, plain: WebServer, idleMs: numbe
 
 function answer(
   { commandUrl }: AdminConfig,
-  limited: Protected,
+  limited: ProtectedCommands,
   context: AdminContext | null,
   request: IncomingMessage,
   response: ServerResponse,
@@ -119,7 +119,7 @@ function answer(
 async function answerProtected(
   name: string,
   parameters: URLSearchParams,
-  { snapshots, restores }: Protected,
+  { snapshots, restores }: ProtectedCommands,
   context: AdminContext | null,
   request: IncomingMessage,
   response: ServerResponse,
