@@ -43,12 +43,12 @@ export interface Cycle {
   readonly failures: BackupError[];
 }
 
-type Pruned = Omit<Cycle, 'made'>;
+type PruneResult = Omit<Cycle, 'made'>;
 
 /** Makes a backup and applies the retention. On a full disk, it tries again if the retention has freed space. */
 export async function backUpAndPrune(deps: CycleDeps): Promise<Cycle> {
   const { store, keep, signal } = deps;
-  const pruned: Pruned = { deleted: [], damaged: [], failures: [] };
+  const pruned: PruneResult = { deleted: [], damaged: [], failures: [] };
   const attempt = async (): Promise<Cycle['made']> => {
     const made = await deps.make().catch((error: unknown) => asBackupError(error, store.place.label));
     // While backups fail, old ones are all there is. Only a full disk gets better by deleting them.
@@ -86,7 +86,7 @@ async function prune(
   deps: CycleDeps,
   keep: BackupRetention,
   madeId: string | null,
-  pruned: Pruned,
+  pruned: PruneResult,
 ): Promise<void> {
   const { store, wallMs, signal, remove = (id) => store.remove(id) } = deps;
   const checked = new Set<string>();
@@ -148,7 +148,7 @@ async function pruneTransactions(
   staying: readonly StoredBackup[],
   isSpared: (backup: StoredBackup) => boolean,
   sinceMs: number,
-  { failures }: Pruned,
+  { failures }: PruneResult,
 ): Promise<void> {
   const bases = staying.filter((each) => startOf(each) !== null);
   const recorded = bases.filter(({ records = [] }) => records.length > 0).map(({ manifest }) => manifest);
