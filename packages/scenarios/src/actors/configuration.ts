@@ -8,7 +8,7 @@ import {
   untilAborted,
 } from './actor-context.ts';
 
-export interface Publishing {
+export interface PublisherOptions {
   readonly path: string;
   readonly everyMs: number;
   readonly versions: number;
@@ -17,11 +17,14 @@ export interface Publishing {
 }
 
 /** Creates an actor that publishes successive versions of a configuration. It repeats a write whose reply is lost. */
-export function publisher(work: Publishing): Actor {
+export function publisher(work: PublisherOptions): Actor {
   return (part) => unlessAborted(part.signal, publishAll(part, work));
 }
 
-async function publishAll(part: ActorContext, { path, everyMs, versions, text }: Publishing): Promise<void> {
+async function publishAll(
+  part: ActorContext,
+  { path, everyMs, versions, text }: PublisherOptions,
+): Promise<void> {
   const { client, stage, signal } = part;
   const configuration = new Configuration(client, path);
   for (let count = 1; count <= versions && !signal.aborted; ) {
