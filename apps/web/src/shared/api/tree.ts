@@ -7,7 +7,7 @@ import {
   type SetBody,
 } from '@vivarium/contract';
 import { parentOf } from '../path.ts';
-import type { Query } from '../wire/address.ts';
+import type { QueryParams } from '../wire/address.ts';
 import { get, post, postMutation } from '../wire/call.ts';
 import { faultOf } from '../wire/fault.ts';
 
@@ -39,7 +39,7 @@ async function nearestAncestor(path: string): Promise<string> {
   return ancestor;
 }
 
-export const fetchChildren = (query: Query<'/api/tree/children'>) => get('/api/tree/children', query);
+export const fetchChildren = (query: QueryParams<'/api/tree/children'>) => get('/api/tree/children', query);
 
 /** Fetches several lists of children in one request. Any of them may be missing; `fetchChildren` then says why. */
 export const fetchChildLists = (paths: readonly string[], depth = 0): Promise<readonly ChildrenPage[]> =>

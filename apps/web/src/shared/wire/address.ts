@@ -39,7 +39,7 @@ export function pageAddress(path: string): string {
 }
 
 /** The query of a GET route as a caller writes it: an optional parameter may also be null or undefined. */
-export type Query<Path extends string, Declared = RouteQuery<`GET ${Path}`>> = {
+export type QueryParams<Path extends string, Declared = RouteQuery<`GET ${Path}`>> = {
   readonly [Name in keyof Declared]: undefined extends Declared[Name]
     ? Declared[Name] | null | undefined
     : Declared[Name];
@@ -47,9 +47,9 @@ export type Query<Path extends string, Declared = RouteQuery<`GET ${Path}`>> = {
 
 /** The arguments after a route's path. The query may be omitted if the route requires no parameter. */
 export type QueryArguments<Path extends string, Rest extends unknown[] = []> =
-  Record<string, never> extends Query<Path>
-    ? [query?: Query<Path>, ...Partial<Rest>]
-    : [query: Query<Path>, ...Partial<Rest>];
+  Record<string, never> extends QueryParams<Path>
+    ? [query?: QueryParams<Path>, ...Partial<Rest>]
+    : [query: QueryParams<Path>, ...Partial<Rest>];
 
 /**
  * Returns the URL of a GET route, such as a download. On an ensemble's page, `/api` becomes `/api/c/NAME`.
