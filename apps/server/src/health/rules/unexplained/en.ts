@@ -5,7 +5,7 @@ import { quoted, type Where } from '../logs/en.ts';
 
 /** The cause, and what to look at. */
 export type Meanings = Readonly<Record<LogLineKind, readonly [string, string]>>;
-type Quoted = Where & {
+type QuotedLine = Where & {
   readonly meaning: LogLineKind | null;
   readonly isSeveral: boolean;
 };
@@ -197,14 +197,14 @@ export const en = {
     fix: meaning === null ? UNKNOWN : MEANINGS[meaning][1],
   }),
   writerOf: (path: string) => `The server that wrote ${path}`,
-  fatal: (v: Quoted & { exitCode: number | null; isRestarted: boolean }): Wording => ({
+  fatal: (v: QuotedLine & { exitCode: number | null; isRestarted: boolean }): Wording => ({
     text: `${v.name} ${v.isSeveral ? 'have' : 'has'} stopped${v.meaning === null ? ' with an error' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `${v.line}${v.exitCode === null ? '' : ` (exit code ${v.exitCode})`}${v.isRestarted ? ' A later start has not got further yet.' : ''}`,
     source: v.path,
     consequence: OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
-  warning: (v: Quoted & { times: number; isSilent: boolean }): Wording => ({
+  warning: (v: QuotedLine & { times: number; isSilent: boolean }): Wording => ({
     text: `${v.name} ${v.isSeveral ? 'do' : 'does'} not ${v.isSilent ? 'answer' : 'serve'}${v.meaning === null ? ', and keeps logging the same warning' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `Logged ${many(v.times, 'time')}: ${v.line}`,
     source: v.path,
