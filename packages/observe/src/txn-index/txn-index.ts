@@ -160,7 +160,7 @@ export class TxnIndex {
    * segment may also contain rows outside the range. `base` is the position of its first row.
    */
   async scan(
-    { fromMs, toMs, from = 0, to = Number.POSITIVE_INFINITY }: Range,
+    { fromMs, toMs, from = 0, to = Number.POSITIVE_INFINITY }: IndexRange,
     visit: (rows: TxnSegment, base: number) => boolean,
   ): Promise<void> {
     const parts = [...this.#parts, { base: this.#base, head: this.#current, rows: this.#current }];
@@ -248,7 +248,7 @@ export class TxnIndex {
 }
 
 /** Time range in ms and optional range of row positions. All bounds are inclusive. */
-export interface Range {
+export interface IndexRange {
   readonly fromMs: number;
   readonly toMs: number;
   readonly from?: number;

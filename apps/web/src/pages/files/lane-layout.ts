@@ -1,7 +1,7 @@
 import type { CopyView, DataFileView, FilesVerdict, ZxidPoint } from '@vivarium/contract';
 
 /** The drawn part of the axis, in positions. */
-export interface Range {
+export interface AxisRange {
   readonly from: number;
   readonly to: number;
 }
@@ -20,7 +20,7 @@ const TICK_PX = 112;
 /** A log takes the room of its last transaction too, so that consecutive logs touch and none has no width. */
 const endOf = ({ kind, to }: DataFileView): number => to.position + (kind === 'log' ? 1 : 0);
 
-function rangeOf(files: readonly DataFileView[]): Range {
+function rangeOf(files: readonly DataFileView[]): AxisRange {
   return {
     from: files.reduce((least, { from }) => Math.min(least, from.position), Number.POSITIVE_INFINITY),
     to: files.reduce((most, file) => Math.max(most, endOf(file)), Number.NEGATIVE_INFINITY),
@@ -28,13 +28,13 @@ function rangeOf(files: readonly DataFileView[]): Range {
 }
 
 /** Returns the range of all files; null if there are none. */
-export function wholeRange(copies: readonly CopyView[]): Range | null {
+export function wholeRange(copies: readonly CopyView[]): AxisRange | null {
   const files = copies.flatMap((copy) => copy.files);
   return files.length === 0 ? null : rangeOf(files);
 }
 
 /** Returns the damaged files with their surroundings; null if there is no damage, or if that is nearly everything. */
-export function damageRange(copies: readonly CopyView[]): Range | null {
+export function damageRange(copies: readonly CopyView[]): AxisRange | null {
   const whole = wholeRange(copies);
   const damaged = copies.flatMap(({ files }) => files.filter(({ damage }) => damage !== null));
   if (whole === null || damaged.length === 0) return null;
@@ -45,7 +45,7 @@ export function damageRange(copies: readonly CopyView[]): Range | null {
   return range.to - range.from < 0.8 * length ? range : null;
 }
 
-export function scaleOf({ from, to }: Range, width: number): Scale {
+export function scaleOf({ from, to }: AxisRange, width: number): Scale {
   if (to <= from) return () => width / 2;
   return (position) => MARGIN_PX + ((position - from) / (to - from)) * (width - 2 * MARGIN_PX);
 }
