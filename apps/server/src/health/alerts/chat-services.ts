@@ -1,7 +1,7 @@
 import { createHmac } from 'node:crypto';
 import type { TextLanguage } from '@vivarium/base';
 import type { AlertDestinationKind } from '@vivarium/contract';
-import type { Rate } from './send-rate.ts';
+import type { SendLimit } from './send-rate.ts';
 
 /** A message for a group chat, as plain text. */
 export interface ChatText {
@@ -23,7 +23,7 @@ export interface ChatService {
   body(text: ChatText): object;
   fits(text: ChatText): boolean;
   sign?(request: OutgoingRequest, secret: string, nowMs: number): OutgoingRequest;
-  readonly rates: readonly Rate[];
+  readonly rates: readonly SendLimit[];
   /** Codes for a wrong token, signature or message. After any other code, the message is repeated. */
   readonly final: readonly number[];
   /** The time to wait after a code that is known to mean throttling, ms. */

@@ -1,17 +1,17 @@
 /** A limit of `most` requests within any `perMs`. */
-export interface Rate {
+export interface SendLimit {
   readonly most: number;
   readonly perMs: number;
 }
 
 /** Keeps the requests to one destination within its limits. Times are those of one monotonic clock, ms. */
 export class SendRate {
-  readonly #rates: readonly Rate[];
+  readonly #rates: readonly SendLimit[];
   readonly #kept: number;
   /** Newest first. */
   #sentMs: readonly number[] = [];
 
-  constructor(rates: readonly Rate[]) {
+  constructor(rates: readonly SendLimit[]) {
     this.#rates = rates;
     this.#kept = Math.max(0, ...rates.map(({ most }) => most));
   }

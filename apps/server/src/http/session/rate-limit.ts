@@ -3,7 +3,7 @@ interface Bucket {
   atMs: number;
 }
 
-export interface Rate {
+export interface BucketRate {
   /** Number of requests allowed at once. */
   readonly burst: number;
   /** Sustained rate, in requests per second. */
@@ -15,11 +15,11 @@ const CALLERS_MAX = 1_000;
 
 /** Limits each caller with a token bucket. */
 export class RateLimit {
-  readonly #rate: Rate;
+  readonly #rate: BucketRate;
   readonly #nowMs: () => number;
   readonly #buckets = new Map<string, Bucket>();
 
-  constructor(rate: Rate, nowMs: () => number) {
+  constructor(rate: BucketRate, nowMs: () => number) {
     this.#rate = rate;
     this.#nowMs = nowMs;
   }

@@ -7,7 +7,7 @@ export interface Occasion<Time = number> {
   readonly count: number;
 }
 
-export interface Rate {
+export interface RecurrenceRate {
   readonly count: number;
   readonly spanMs: number;
   /** The usual time without an entry. */
@@ -57,7 +57,7 @@ export function rateOf(
   occasions: readonly Occasion[],
   nowMs: number,
   { least, calmMs }: Recurrence = OF_WARNINGS,
-): Rate | null {
+): RecurrenceRate | null {
   const recent = occasions.filter(({ at }) => Math.abs(nowMs - at) < WINDOW_MS);
   if (recent.length < Math.max(1, least)) return null;
   const rate = measured(recent);
@@ -65,7 +65,7 @@ export function rateOf(
 }
 
 /** Like `rateOf`, for a job that fails in each run, however rare. The purge runs at most once an hour. */
-export function scheduledRateOf(occasions: readonly Occasion[], nowMs: number): Rate | null {
+export function scheduledRateOf(occasions: readonly Occasion[], nowMs: number): RecurrenceRate | null {
   if (occasions.length < OF_WARNINGS.least) return null;
   const runs = occasions.slice(-OF_WARNINGS.least);
   const rate = measured(runs);
@@ -73,7 +73,7 @@ export function scheduledRateOf(occasions: readonly Occasion[], nowMs: number): 
   return isEven && silenceOf(runs, nowMs) <= (1 + JITTER) * rate.pauseMs ? rate : null;
 }
 
-function measured(occasions: readonly Occasion[]): Rate {
+function measured(occasions: readonly Occasion[]): RecurrenceRate {
   const pauses = pausesOf(occasions).sort((a, b) => b - a);
   return {
     count: occasions.reduce((sum, { count }) => sum + count, 0),

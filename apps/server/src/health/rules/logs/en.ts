@@ -1,6 +1,6 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
-import type { Rate } from '../../../source/server-logs/recurrence.ts';
+import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
 
 /** The member's name or else its log, the log, and the entry. */
@@ -85,7 +85,10 @@ const WARNINGS = {
 } as const;
 export type Warning = keyof typeof WARNINGS;
 
-export const quoted = ({ line, path }: Where, rate?: Rate): Pick<Wording, 'evidence' | 'source'> => ({
+export const quoted = (
+  { line, path }: Where,
+  rate?: RecurrenceRate,
+): Pick<Wording, 'evidence' | 'source'> => ({
   evidence: rate ? `Logged ${many(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
   source: path,
 });
@@ -94,7 +97,7 @@ export const en = {
   noLog: (names: string): string => `Needs the log of ${names}.`,
   restarts: {
     title: 'Members keep running',
-    found: (name: string, path: string, { count, spanMs }: Rate): Wording => ({
+    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): Wording => ({
       text: `${name} restarts again and again`,
       evidence: `It started ${many(count, 'time')} in ${span(spanMs, 'en')}.`,
       source: path,
@@ -104,7 +107,7 @@ export const en = {
   },
   repeatedElections: {
     title: 'Elections in the logs',
-    found: (name: string, path: string, { count, spanMs }: Rate): Wording => ({
+    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): Wording => ({
       text: 'Leader elections happen again and again',
       evidence: `${name} went through ${many(count, 'election')} in ${span(spanMs, 'en')}, without a restart.`,
       source: path,
@@ -192,12 +195,12 @@ export const en = {
   },
   logWarnings: {
     title: "No known warnings in the members' logs",
-    found: (kind: Warning, v: Where & { ms: number }, rate?: Rate): Wording => {
+    found: (kind: Warning, v: Where & { ms: number }, rate?: RecurrenceRate): Wording => {
       const [what, consequence, fix] = WARNINGS[kind];
       const length = v.ms === 0 ? '' : `, which took ${count(v.ms)} ms`;
       return { text: `${v.name} logged ${what}${length}`, ...quoted(v, rate), consequence, fix };
     },
-    tlsOnPlainPort: (v: Where & { hosts: readonly string[] }, rate?: Rate): Wording => ({
+    tlsOnPlainPort: (v: Where & { hosts: readonly string[] }, rate?: RecurrenceRate): Wording => ({
       text: `${v.name} logged repeated TLS on the plain port${v.hosts.length === 0 ? '' : ` from ${listing(v.hosts, 'en')}`}`,
       ...quoted(v, rate),
       consequence: 'That client never connects. The length in the entry is not the size of a request.',

@@ -1,5 +1,5 @@
 import { STALL_MS } from '../../../source/server-logs/log-event.ts';
-import type { Rate } from '../../../source/server-logs/recurrence.ts';
+import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { LAST_ERRORS, lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -84,7 +84,7 @@ export const logWarnings = defineRule({
 function tlsOnPlainPort(
   facts: LogFacts,
   all: readonly LogFindingInput<Warning>[],
-  rate?: Rate,
+  rate?: RecurrenceRate,
 ): FindingDraft[] {
   const { about, name } = aboutWriters(facts, all);
   const hosts = distinct(all.flatMap(({ event }) => ('client' in event ? (event.client ?? []) : [])));

@@ -1,7 +1,12 @@
 import type { MemberView } from '@vivarium/contract';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { LoggedProblem } from '../../../source/server-logs/member-log.ts';
-import { occasionsOf, type Rate, rateOf, scheduledRateOf } from '../../../source/server-logs/recurrence.ts';
+import {
+  occasionsOf,
+  type RecurrenceRate,
+  rateOf,
+  scheduledRateOf,
+} from '../../../source/server-logs/recurrence.ts';
 import type { Repeat } from '../../../source/server-logs/trouble.ts';
 import type { FindingDraft, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
@@ -68,7 +73,7 @@ export function logged<K extends Kind>(
   );
 }
 
-type Recurring = Repeat & Pick<LogFindingInput<Kind>, 'member' | 'where'> & { readonly rate: Rate };
+type Recurring = Repeat & Pick<LogFindingInput<Kind>, 'member' | 'where'> & { readonly rate: RecurrenceRate };
 
 /** A refused client tries the members in turn, so these warnings are counted over all logs. */
 const OF_REFUSALS: readonly (string | null)[] = [

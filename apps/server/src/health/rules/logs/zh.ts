@@ -1,5 +1,5 @@
 import { bytes, count, span, type Wording } from '@vivarium/base';
-import type { Rate } from '../../../source/server-logs/recurrence.ts';
+import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
 import type { en, Warning, Where } from './en.ts';
 
@@ -75,7 +75,10 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
   ],
 };
 
-export const quoted = ({ line, path }: Where, rate?: Rate): Pick<Wording, 'evidence' | 'source'> => ({
+export const quoted = (
+  { line, path }: Where,
+  rate?: RecurrenceRate,
+): Pick<Wording, 'evidence' | 'source'> => ({
   evidence: rate ? `${span(rate.spanMs, 'zh')}内记录了 ${count(rate.count)} 次：${line}` : line,
   source: path,
 });
