@@ -1,5 +1,5 @@
 /** Allows a command once per interval. */
-export class RateLimit {
+export class CommandRateLimit {
   private readonly intervalMs: number;
   private lastMs = Number.NEGATIVE_INFINITY;
 

@@ -13,7 +13,7 @@ import type { AdminConfig } from '../config/admin-settings.ts';
 import { storageFolders } from '../storage/data-directory.ts';
 import { adoptRestored, discardRestored, storeRestored } from '../storage/restored-tree.ts';
 import type { AdminContext } from './admin-commands.ts';
-import { RateLimit } from './rate-limit.ts';
+import { CommandRateLimit } from './rate-limit.ts';
 import { type Refusal, withoutIdleLimit } from './snapshot-command.ts';
 
 const SEED_LIMIT = 2 ** 31;
@@ -23,12 +23,12 @@ const ONLY_STANDALONE =
 /** Handles the AdminServer's rate-limited `restore` command, which replaces the tree with an uploaded snapshot. */
 export class RestoreCommand {
   private readonly config: AdminConfig;
-  private readonly limit: RateLimit;
+  private readonly limit: CommandRateLimit;
   private isRunning = false;
 
   constructor(config: AdminConfig) {
     this.config = config;
-    this.limit = new RateLimit(config.limitIntervalMs);
+    this.limit = new CommandRateLimit(config.limitIntervalMs);
   }
 
   /** Restores the uploaded snapshot. Resolves with its last zxid once the server serves the restored tree. */

@@ -9,7 +9,7 @@ import type { AdminConfig } from '../config/admin-settings.ts';
 import { plainAddress } from '../net/address.ts';
 import { storageFolders } from '../storage/data-directory.ts';
 import type { AdminContext } from './admin-commands.ts';
-import { RateLimit } from './rate-limit.ts';
+import { CommandRateLimit } from './rate-limit.ts';
 import { sentSize, snapshotBytes } from './snapshot-file.ts';
 
 /** An error response to a command. As in Apache, the HTTP status says what failed; `error` may add an explanation. */
@@ -36,11 +36,11 @@ export function refuseLogin(request: IncomingMessage, { member }: AdminContext):
 /** Handles the AdminServer's rate-limited `snapshot` command. */
 export class SnapshotCommand {
   private readonly config: AdminConfig;
-  private readonly limit: RateLimit;
+  private readonly limit: CommandRateLimit;
 
   constructor(config: AdminConfig) {
     this.config = config;
-    this.limit = new RateLimit(config.limitIntervalMs);
+    this.limit = new CommandRateLimit(config.limitIntervalMs);
   }
 
   /**
