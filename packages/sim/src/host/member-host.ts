@@ -24,7 +24,7 @@ import { SimDirectory } from '../disk/sim-directory.ts';
 import { SimDisk } from '../disk/sim-disk.ts';
 import type { Network } from '../links/network.ts';
 import type { Wire } from '../links/wire.ts';
-import type { Reached } from '../run/reached.ts';
+import type { CoverageCounter } from '../run/coverage-counter.ts';
 import type { TraceHash } from '../run/trace-hash.ts';
 import { SimMemberLinks } from './member-links.ts';
 
@@ -84,7 +84,7 @@ export interface HostParts {
   readonly factory: MemberFactory;
   readonly observer: HostObserver;
   readonly trace: TraceHash;
-  readonly reached: Reached;
+  readonly reached: CoverageCounter;
   readonly seed: number;
 }
 

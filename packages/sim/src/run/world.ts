@@ -8,7 +8,7 @@ import { Network } from '../links/network.ts';
 import type { SimPrng } from '../prng/prng.ts';
 import { Keys } from '../workload/keys.ts';
 import { ClientBehavior } from '../workload/workload.ts';
-import { Reached } from './reached.ts';
+import { CoverageCounter } from './coverage-counter.ts';
 import { memberConfig, peerConfig, type Settings } from './settings.ts';
 import { TraceHash } from './trace-hash.ts';
 import { Violations } from './violation.ts';
@@ -20,7 +20,7 @@ export class World {
   readonly trace = new TraceHash();
   readonly violations = new Violations();
   readonly history = new RunHistory();
-  readonly reached = new Reached();
+  readonly reached = new CoverageCounter();
   readonly network: Network;
   readonly hosts: readonly MemberHost[];
   readonly actors: readonly ClientBehavior[];

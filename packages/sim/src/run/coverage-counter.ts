@@ -18,7 +18,7 @@ type Name = (typeof NAMES)[number];
  * Counts how often members reached the situations that a simulated run is meant to test. The counts show whether the
  * injected faults had any effect.
  */
-export class Reached {
+export class CoverageCounter {
   readonly counts = new Map<Name, number>();
 
   /** Callback for every event that a member emits. */
