@@ -22,7 +22,7 @@ export interface Shape extends Family {
   readonly isEphemeral: boolean;
 }
 
-export interface Recognised {
+export interface RecipeMatch {
   readonly kind: RecipeKind;
   readonly confidence: RecipeConfidence;
   readonly evidence: RecipeEvidence[];
@@ -66,13 +66,13 @@ const CLAIMS = new Set(['qn-', 'queue-']);
 const SHARD_CANDIDATES = /\/collections\/[^/]+\/leader_elect\/[^/]+\/election$/;
 
 /** Returns the recipe that fits the node and its children; null if none does. */
-export function recognise(shape: Shape): Recognised | null {
+export function recognise(shape: Shape): RecipeMatch | null {
   if (shape.isEphemeral || SHARD_CANDIDATES.test(shape.path)) return null;
   return shape.names.length === 0 ? configurationAt(shape) : recogniseFamily(shape);
 }
 
 /** Returns the recipe that these children form; null if they form none. */
-export function recogniseFamily(shape: Family): Recognised | null {
+export function recogniseFamily(shape: Family): RecipeMatch | null {
   const ending = shape.names.map(lineName).filter((name) => name !== null);
   const numbered = shape.counted === undefined ? ending : givenBelow(shape.counted, ending);
   const known = [...shape.ephemeral];
@@ -90,7 +90,7 @@ export function recogniseFamily(shape: Family): Recognised | null {
  * Classifies a znode with ephemeral sequential children: a lock or an election if the names suggest it, otherwise a
  * group. Returns null if the children are claims on queue items.
  */
-function lineAt(path: string, numbered: readonly LineName[]): Recognised | null {
+function lineAt(path: string, numbered: readonly LineName[]): RecipeMatch | null {
   const { prefix } = numbered[0] as LineName;
   if (CLAIMS.has(prefix)) return null;
   const evidence: RecipeEvidence[] = ['sequentialEphemerals'];
@@ -118,7 +118,7 @@ function lineAt(path: string, numbered: readonly LineName[]): Recognised | null 
  * @param areGiven whether the children's numbers could have come from the parent's sequence counter. It is ignored if
  * the prefix is typical, because the items may have been copied from another parent.
  */
-function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): Recognised | null {
+function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): RecipeMatch | null {
   const { prefix } = ending[0] as LineName;
   const evidence: RecipeEvidence[] = ['sequentialPersistents'];
   const byName = usualKind(path, ['queue']);
@@ -130,13 +130,13 @@ function queueAt(path: string, ending: readonly LineName[], areGiven: boolean): 
   return byName === null || !areGiven ? null : { kind: 'queue', confidence: 'likely', evidence };
 }
 
-function groupAt(path: string): Recognised {
+function groupAt(path: string): RecipeMatch {
   const byName = usualKind(path, ['group']);
   if (byName === null) return { kind: 'group', confidence: 'possible', evidence: ['namedEphemerals'] };
   return { kind: 'group', confidence: 'likely', evidence: ['namedEphemerals', 'usualName'] };
 }
 
-function configurationAt({ path, dataLength, version }: Shape): Recognised | null {
+function configurationAt({ path, dataLength, version }: Shape): RecipeMatch | null {
   if (dataLength === 0) return null;
   const isChanged = version > 0;
   if (usualKind(path, ['configuration']) !== null) {

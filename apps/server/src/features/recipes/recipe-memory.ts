@@ -1,4 +1,4 @@
-import type { Recognised } from '@vivarium/applications';
+import type { RecipeMatch } from '@vivarium/applications';
 import { Samples } from '@vivarium/base';
 import {
   type ConfigurationVersion,
@@ -29,7 +29,7 @@ export class RecipeMemory {
    * The kind of recipe that was last detected here. It is remembered because an empty lock, election or queue cannot be
    * detected.
    */
-  recognised: Recognised | null = null;
+  recognised: RecipeMatch | null = null;
   private reads = 0;
   private held = new Map<string, HoldRecord>();
   private readonly reigns: RecipeReign[] = [];

@@ -1,4 +1,4 @@
-import { type Recognised, recognise } from '@vivarium/applications';
+import { type RecipeMatch, recognise } from '@vivarium/applications';
 import { inParallel, lineName } from '@vivarium/base';
 import { RECIPE_ROWS_MAX, type RecipeKind, type RecipeView } from '@vivarium/contract';
 import { joinPath, nameOf, type Stat } from '@vivarium/jute';
@@ -22,7 +22,7 @@ interface NodeWithChildren {
   /** Sorted names of the children. */
   readonly names: readonly string[];
   readonly stat: Stat;
-  readonly recognised: Recognised | null;
+  readonly recognised: RecipeMatch | null;
 }
 
 export interface RecipeReaderDeps {
@@ -161,7 +161,7 @@ async function recogniseAt(
   path: string,
   stat: Stat,
   names: readonly string[],
-): Promise<Recognised | null> {
+): Promise<RecipeMatch | null> {
   const sampled = names.length === 0 ? [] : [...(await statsOf(tree, path, sampleOf(names)))];
   const ephemeral = new Map(sampled.map(([name, child]) => [name, isSession(child.ephemeralOwner)]));
   const { dataLength, version } = stat;

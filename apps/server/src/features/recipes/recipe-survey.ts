@@ -1,4 +1,4 @@
-import type { Recognised } from '@vivarium/applications';
+import type { RecipeMatch } from '@vivarium/applications';
 import { type FoundRecipes, RECIPE_SEARCH_NODES_MAX, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import { IndexFullError } from '../../tree/index/entry-store.ts';
@@ -44,7 +44,7 @@ export interface RecipeSurveyDeps {
   readonly replica: ReplicaSource;
   /** Size from which data or a list of children counts as large. */
   readonly largeBytes: number;
-  readonly recognisedAt: (path: string) => Recognised | null;
+  readonly recognisedAt: (path: string) => RecipeMatch | null;
   /** Is called after each search, except for the small one that only Health needs. */
   readonly onFound: (found: Searched['found']) => void;
   readonly wallMs: () => number;

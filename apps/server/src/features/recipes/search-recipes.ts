@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Recognised } from '@vivarium/applications';
+import type { RecipeMatch } from '@vivarium/applications';
 import type { FoundRecipe, FoundRecipes } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
@@ -25,7 +25,7 @@ interface SearchOptions {
   /** Limits the search, also in depth and width. Default: the whole tree. */
   readonly nodesMax?: number;
   /** Returns the recipe found at `path` earlier. A lock, election or queue cannot be recognised while it is empty. */
-  readonly recognisedAt?: (path: string) => Recognised | null;
+  readonly recognisedAt?: (path: string) => RecipeMatch | null;
   /** Size from which data or a list of children is noted in `large`. */
   readonly largeBytes?: number;
 }

@@ -49,7 +49,7 @@ export interface Sighting {
   readonly savedAs?: string | undefined;
 }
 
-export interface Recognised {
+export interface EnsembleMatch {
   readonly state: EnsembleStorage;
   /** All known ensembles that match, because one can be stored several times. With a name, a server must answer. */
   readonly twins: readonly string[];
@@ -91,7 +91,7 @@ export class KnownEnsembles {
    * address with the connection matches, unless its tree is clearly a different one. If no address is shared, both the
    * tree and the configured members must match, so that a copy of a production tree counts as another ensemble.
    */
-  async recognise({ hosts, root, tree, name: given, savedAs }: Sighting): Promise<Recognised> {
+  async recognise({ hosts, root, tree, name: given, savedAs }: Sighting): Promise<EnsembleMatch> {
     const addresses = hosts.map(addressKey);
     const others = [...this.#known.values()].filter((known) => known.name !== EMBEDDED_NAME);
     const candidates = others.map((known) => {

@@ -31,7 +31,7 @@ const READERS = {
   zkui: zkuiLines,
 } as const;
 
-export interface Recognised {
+export interface DetectedFormat {
   readonly format: keyof typeof READERS;
   /** Another format that fits the file too. */
   readonly otherFormat?: NonNullable<UploadChoice['format']>;
@@ -39,7 +39,7 @@ export interface Recognised {
   readonly jsonLine?: number;
 }
 
-export function readerFor({ format, jsonLine }: Recognised, into: Findings): FormatReader {
+export function readerFor({ format, jsonLine }: DetectedFormat, into: Findings): FormatReader {
   into.format = format;
   return jsonLine === undefined ? READERS[format](into) : yamlMeantAsJson(into, jsonLine);
 }
@@ -71,7 +71,7 @@ function yamlMeantAsJson(into: Findings, line: number): FormatReader {
  * @throws BAD_UPLOAD if the file is in a Markdown fence, is JSON after a comment, is a script for zkCli, or has
  *   a format that cannot be imported
  */
-export function recognise(start: string, { format, name = '' }: UploadChoice): Recognised {
+export function recognise(start: string, { format, name = '' }: UploadChoice): DetectedFormat {
   if (format !== undefined) return { format };
   const all = start.split('\n');
   const lines = all.filter((line) => line.trim() !== '');
