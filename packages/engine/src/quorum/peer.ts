@@ -20,7 +20,7 @@ import { candidateOf, identityOf, type PeerConfig, type PeerOwner } from './peer
 import { portsOf } from './peer-ports.ts';
 import { QuorumDisk } from './quorum-disk.ts';
 import { type QuorumView, quorumViewOf } from './quorum-view.ts';
-import { MEMBERS_CHANGED, Reconfiguration } from './reconfiguration.ts';
+import { MEMBERS_CHANGED, Reconfigurator } from './reconfiguration.ts';
 import { Succession } from './succession.ts';
 import { CommittedLog } from './zab/committed-log.ts';
 import { Leader } from './zab/leader.ts';
@@ -35,7 +35,7 @@ const ELECTION_DIAL_TIMEOUT_MS = 1500;
 export class Peer {
   readonly identity: QuorumIdentity;
   private readonly configuration: QuorumConfiguration;
-  readonly reconfiguration: Reconfiguration;
+  readonly reconfiguration: Reconfigurator;
   private readonly succession: Succession;
   private readonly config: PeerConfig;
   private readonly replica: Replica;
@@ -72,7 +72,7 @@ export class Peer {
     const { configuration } = this;
     this.identity = identityOf(config, configuration);
     this.succession = new Succession(owner, config.times);
-    this.reconfiguration = new Reconfiguration(config, configuration, {
+    this.reconfiguration = new Reconfigurator(config, configuration, {
       role: () => ({ state: this.state, serving: this.serving, leader: this.leading }),
       changed: () => this.faults.reconfigured(configuration.current),
       isInSync: (next) => this.leader?.isInSync(next) ?? false,

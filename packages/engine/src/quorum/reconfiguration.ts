@@ -30,7 +30,7 @@ interface Callbacks {
 }
 
 /** Applies configuration changes to this member, and stops it leading or following if its role or leader changes. */
-export class Reconfiguration implements ReconfigurationPorts {
+export class Reconfigurator implements ReconfigurationPorts {
   private readonly config: PeerConfig;
   private readonly configuration: QuorumConfiguration;
   private readonly callbacks: Callbacks;

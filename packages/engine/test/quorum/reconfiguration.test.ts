@@ -6,7 +6,7 @@ import { QuorumConfiguration } from '../../src/quorum/configuration.ts';
 import type { PeerState } from '../../src/quorum/election/notification.ts';
 import { membershipText } from '../../src/quorum/membership.ts';
 import type { ReconfigRequest } from '../../src/quorum/plan-reconfiguration.ts';
-import { Reconfiguration } from '../../src/quorum/reconfiguration.ts';
+import { Reconfigurator } from '../../src/quorum/reconfiguration.ts';
 import { LearnerHandler } from '../../src/quorum/zab/learner-handler.ts';
 import type { RolePorts } from '../../src/quorum/zab/role-ports.ts';
 import { isInSync, noteLeaving, successorIn } from '../../src/quorum/zab/successor.ts';
@@ -26,7 +26,7 @@ function member(sid: number, state: PeerState = 'leading', isInSync = true) {
   const configuration = new QuorumConfiguration(sid, current, null, () => undefined);
   const times = { tickTimeMs: 1000, initLimitTicks: 10, syncLimitTicks: 5 };
   const config = { sid, membership: current, times, packetBytesMax: 1, reconfigEnabled: true };
-  const reconfiguration = new Reconfiguration(config, configuration, {
+  const reconfiguration = new Reconfigurator(config, configuration, {
     role: () => ({ state, serving: true, leader: 3 }),
     changed: () => undefined,
     isInSync: () => isInSync,
