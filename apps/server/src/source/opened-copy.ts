@@ -11,7 +11,7 @@ import type { OpenedCopyView } from '@vivarium/contract';
 import { hex64, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { type FileHistory, type PastTree, pastTreeOf } from '@vivarium/observe';
 import { refuse } from '../base/faults.ts';
-import type { Recorded } from './source.ts';
+import type { RecordedHistory } from './source.ts';
 
 const BARS = 180;
 const MANIFEST_BYTES_MAX = 16 * 1024 * 1024;
@@ -22,7 +22,7 @@ type LastTree = NonNullable<OpenedCopyView['tree']['last']>;
 type Bars = OpenedCopyView['timeline']['bars'];
 
 /** One member's files as a source: the last tree that they hold, and its history. Nothing is read until it is needed. */
-export class OpenedCopy implements Recorded {
+export class OpenedCopy implements RecordedHistory {
   readonly files: MemberFiles;
   readonly history: FileHistory;
   /** Holds null if no tree can be built. */
@@ -40,11 +40,11 @@ export class OpenedCopy implements Recorded {
     });
   }
 
-  get tree(): Recorded['tree'] {
+  get tree(): RecordedHistory['tree'] {
     return this.last.value?.tree.tree ?? null;
   }
 
-  get reader(): Recorded['reader'] {
+  get reader(): RecordedHistory['reader'] {
     return this.last.value?.tree.reader ?? null;
   }
 

@@ -86,7 +86,7 @@ export type Transactions = Pick<
 >;
 
 /** The last known tree and the history that leads to it. A source of files has them without any live transactions. */
-export interface Recorded extends Pick<Transactions, 'tree' | 'reader'> {
+export interface RecordedHistory extends Pick<Transactions, 'tree' | 'reader'> {
   readonly history: HistoryReader | null;
 }
 

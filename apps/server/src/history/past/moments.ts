@@ -3,7 +3,7 @@ import { backupOfMoment, type MomentView, type TxnTimeView } from '@vivarium/con
 import { hex64 } from '@vivarium/jute';
 import type { PastTree, PastTrees } from '@vivarium/observe';
 import { type FaultError, refuse } from '../../base/faults.ts';
-import type { Recorded, Transactions, Writer } from '../../source/source.ts';
+import type { RecordedHistory, Transactions, Writer } from '../../source/source.ts';
 import { backupTree } from './backup-tree.ts';
 import type { LaterTree } from './compare.ts';
 import { LiveCopies } from './live-copies.ts';
@@ -15,7 +15,7 @@ const OPEN_MS = 5_000;
 
 export interface MomentsDeps {
   readonly trees: PastTrees;
-  readonly transactions: Recorded & Partial<Pick<Transactions, 'replica'>>;
+  readonly transactions: RecordedHistory & Partial<Pick<Transactions, 'replica'>>;
   /** Only a running ensemble has these two. */
   readonly backups?: Pick<BackupStore, 'fetch'>;
   readonly writer?: Writer;

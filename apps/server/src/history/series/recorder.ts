@@ -13,7 +13,7 @@ const ENDING = '.ring';
 const UNUSED_MS = 90 * DAY_MS;
 
 /** A member whose metrics are stored. */
-export interface Recorded {
+export interface RecordedMember {
   readonly id: number;
   readonly name: string;
   /** The name under which they are stored. Default: `name`. */
@@ -57,7 +57,7 @@ export class Recorder {
     }
   }
 
-  async page(members: readonly Recorded[], { from, to, points = 360 }: Wanted): Promise<SeriesPage> {
+  async page(members: readonly RecordedMember[], { from, to, points = 360 }: Wanted): Promise<SeriesPage> {
     const resolution = pickRing(from, to, this.#options.wallMs(), points);
     const found = await Promise.all(members.map((member) => this.#read(member, resolution)));
     const known = found.filter((each) => each !== null);
@@ -73,7 +73,7 @@ export class Recorder {
   }
 
   async #read(
-    member: Recorded,
+    member: RecordedMember,
     resolution: Resolution,
   ): Promise<{ readonly file: RingFile; readonly series: MemberSeries } | null> {
     const file = await this.#fileOf(member.storedAs ?? member.name);

@@ -24,7 +24,7 @@ const VERSION_AT = MAGIC.length;
 const SINCE_AT = VERSION_AT + 4;
 
 /** A recorded row. A row without metrics means that the member did not answer. */
-export interface Recorded {
+export interface RecordedRow {
   readonly atMs: number;
   readonly row: Buffer;
 }
@@ -114,10 +114,10 @@ export class RingFile {
   }
 
   /** Returns the rows of the ring buffer `tier` from `fromMs` up to but excluding `toMs`, oldest first. */
-  async read(tier: Tier, fromMs: number, toMs: number): Promise<Recorded[]> {
+  async read(tier: Tier, fromMs: number, toMs: number): Promise<RecordedRow[]> {
     await this.#written();
     const end = Math.ceil(toMs / tier.stepMs);
-    const found: Recorded[] = [];
+    const found: RecordedRow[] = [];
     for (let slot = Math.max(Math.floor(fromMs / tier.stepMs), end - tier.slots); slot < end; ) {
       // The range may wrap around, so read at most to the end of the ring buffer in one pass.
       const count = Math.min(end - slot, tier.slots - (slot % tier.slots));

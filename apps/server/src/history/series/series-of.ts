@@ -1,12 +1,12 @@
 import { type MemberSeries, SERIES } from '@vivarium/contract';
 import type { Resolution } from './resolution.ts';
-import type { Recorded } from './ring-file.ts';
+import type { RecordedRow } from './ring-file.ts';
 import { averageIn, highestIn } from './ring-layout.ts';
 
 /** Converts a member's recorded rows to one series per metric, aggregated to the time steps of a chart. */
 export function seriesOf(
   { id, name }: { readonly id: number; readonly name: string },
-  rows: readonly Recorded[],
+  rows: readonly RecordedRow[],
   { fromMs, stepMs, count }: Pick<Resolution, 'fromMs' | 'stepMs' | 'count'>,
 ): MemberSeries {
   const sums = new Float64Array(SERIES.length * count);

@@ -5,14 +5,14 @@ import { findTxns, type NodeChange, nodeChanges } from '@vivarium/observe';
 import type { SessionAliases } from '../../../storage/session-aliases.ts';
 import type { Hub } from '../../../stream/hub.ts';
 import type { MaskPredicate } from '../../../tree/masked-tree.ts';
-import type { Recorded, Transactions } from '../../source.ts';
+import type { RecordedHistory, Transactions } from '../../source.ts';
 import { TxnFeed, TxnViews } from './txn-feed.ts';
 
 const NOTHING_KEPT = { more: false, keptFrom: null };
 
 export interface ObservationOptions {
   readonly hub: Hub;
-  readonly transactions: Recorded & Partial<Pick<Transactions, 'listen'>>;
+  readonly transactions: RecordedHistory & Partial<Pick<Transactions, 'listen'>>;
   readonly aliases: SessionAliases;
   readonly hides: MaskPredicate;
   /** Waits a moment for the writes that a page may know of. Not needed for a history that never grows. */
