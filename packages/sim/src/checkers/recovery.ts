@@ -1,5 +1,5 @@
 import { hex64, type Zxid } from '@vivarium/jute';
-import { type Recovered, recover } from '../disk/recover.ts';
+import { type RecoveredDisk, recover } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { InvariantChecker } from './invariant-checker.ts';
 import { hashOf } from './reference/engine-hash.ts';
@@ -10,7 +10,7 @@ import { hashOf } from './reference/engine-hash.ts';
  */
 export function checkRecovery(
   sid: number,
-  recovered: Recovered,
+  recovered: RecoveredDisk,
   durable: number,
   directory: SimDirectory,
   judge: InvariantChecker,
@@ -31,8 +31,8 @@ export function checkRecovery(
  * `before`. As an exception, it may lose transactions after the zxid `durable`, as it would after an interrupted write.
  */
 export function checkDamaged(
-  before: Recovered,
-  after: Recovered | null,
+  before: RecoveredDisk,
+  after: RecoveredDisk | null,
   durable: number,
   damage: string,
   judge: InvariantChecker,
@@ -46,7 +46,7 @@ export function checkDamaged(
   );
 }
 
-function isSameState(a: Recovered, b: Recovered): boolean {
+function isSameState(a: RecoveredDisk, b: RecoveredDisk): boolean {
   if (a.lastZxid !== b.lastZxid || a.sessions.size !== b.sessions.size) return false;
   for (const [id, timeoutMs] of a.sessions) if (b.sessions.get(id) !== timeoutMs) return false;
   return hashOf(a.tree) === hashOf(b.tree);

@@ -1,6 +1,6 @@
 import { snapshotName } from '@vivarium/engine';
 import { hex64, type Zxid } from '@vivarium/jute';
-import type { Recovered } from '../disk/recover.ts';
+import type { RecoveredDisk } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { SimFile } from '../disk/sim-file.ts';
 import type { InvariantChecker } from './invariant-checker.ts';
@@ -35,7 +35,7 @@ export class SentTrees {
   }
 
   /** Returns true if the member recovered the received snapshot instead of its own, longer history. */
-  recovered(sid: number, { lastZxid, snapshot }: Recovered, directory: SimDirectory): boolean {
+  recovered(sid: number, { lastZxid, snapshot }: RecoveredDisk, directory: SimDirectory): boolean {
     const tree = this.trees.get(sid);
     this.trees.delete(sid);
     if (tree === undefined || snapshot?.zxid !== tree.zxid) return false;

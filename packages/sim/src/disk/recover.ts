@@ -21,7 +21,7 @@ import type { SimDirectory } from './sim-directory.ts';
 const CHUNK_BYTES = 64 * 1024;
 
 /** State that the engine recovered from a data directory. */
-export interface Recovered extends RecoveredState {
+export interface RecoveredDisk extends RecoveredState {
   readonly sessions: Map<SessionId, number>;
   /** Zxid of the first transaction that was not replayed because recovery stopped before it; null if none. */
   readonly beyond: Zxid | null;
@@ -38,7 +38,7 @@ export interface Recovered extends RecoveredState {
  * Recovers the state up to the zxid `wanted` without changing the directory. Throws LogError for files from which a
  * server must not start.
  */
-export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGER as Zxid): Recovered {
+export function recover(directory: SimDirectory, wanted = Number.MAX_SAFE_INTEGER as Zxid): RecoveredDisk {
   const names = directory.names();
   const note = directory.find(REPLACEMENT_NAME)?.contents();
   const cutAt = unfinishedCut(names, note === undefined ? null : new TextDecoder().decode(note));

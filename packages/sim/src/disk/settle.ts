@@ -6,7 +6,7 @@ import {
   snapshotName,
 } from '@vivarium/engine';
 import { cutLogsAfter, removeSnapshotsAfter } from './log-history.ts';
-import type { Recovered } from './recover.ts';
+import type { RecoveredDisk } from './recover.ts';
 import type { SimDirectory } from './sim-directory.ts';
 
 const CHUNK_BYTES = 64 * 1024;
@@ -15,7 +15,7 @@ const CHUNK_BYTES = 64 * 1024;
  * Prepares a recovered directory for writing. Deletes temporary snapshots, cleans up the end of the log (see
  * `planSettlement`) and finishes an interrupted truncation. Writes a snapshot if recovery loaded none.
  */
-export function settle(directory: SimDirectory, recovered: Recovered): void {
+export function settle(directory: SimDirectory, recovered: RecoveredDisk): void {
   if (recovered.cutAt === null) forgetReplacement(directory);
   for (const name of directory.names()) {
     const isLeftOver = name.startsWith(SNAPSHOT_TEMPORARY_PREFIX) && name !== REPLACEMENT_NAME;
@@ -39,7 +39,7 @@ function forgetReplacement(directory: SimDirectory): void {
   directory.sync();
 }
 
-function storeSnapshot(directory: SimDirectory, { tree, sessions, lastZxid }: Recovered): void {
+function storeSnapshot(directory: SimDirectory, { tree, sessions, lastZxid }: RecoveredDisk): void {
   const list = [...sessions].map(([sessionId, timeoutMs]) => ({ sessionId, timeoutMs }));
   const writer = new SnapshotWriter(tree, list, lastZxid);
   const file = directory.create(snapshotName(lastZxid));

@@ -13,7 +13,7 @@ import { writeConfiguration } from './configuration-files.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import { renameTemporary, writeTemporary } from './epoch-files.ts';
 import { cutLogsAfter, mayCutAfter, readHistory, removeSnapshotsAfter } from './log-history.ts';
-import { type Recovered, recover } from './recover.ts';
+import { type RecoveredDisk, recover } from './recover.ts';
 import { settle } from './settle.ts';
 import type { SimDirectory } from './sim-directory.ts';
 import type { SimFile } from './sim-file.ts';
@@ -185,7 +185,7 @@ export class SimDisk {
   }
 
   /** Recovers the state after a truncation. Returns null and stops the disk if the files are unreadable. */
-  private reread(): Recovered | null {
+  private reread(): RecoveredDisk | null {
     try {
       return recover(this.directory);
     } catch (error) {

@@ -18,7 +18,7 @@ import type { Schedule } from '../clock/schedule.ts';
 import { withStoredConfiguration } from '../disk/configuration-files.ts';
 import type { DiskFaults } from '../disk/disk-faults.ts';
 import { settleEpochs } from '../disk/epoch-files.ts';
-import { type Recovered, recover } from '../disk/recover.ts';
+import { type RecoveredDisk, recover } from '../disk/recover.ts';
 import { settle } from '../disk/settle.ts';
 import { SimDirectory } from '../disk/sim-directory.ts';
 import { SimDisk } from '../disk/sim-disk.ts';
@@ -61,12 +61,12 @@ export type MemberFactory = (boot: Boot) => SimMember;
 /** Callbacks for the checks during a run. */
 export interface HostObserver {
   /** Called when the member has recovered its state from disk. `epochs` is null for a standalone member. */
-  recovered(host: MemberHost, recovered: Recovered, epochs: Epochs | null): void;
+  recovered(host: MemberHost, recovered: RecoveredDisk, epochs: Epochs | null): void;
   /** Called when the member refuses to start from its files. */
   refused(host: MemberHost, error: LogError): void;
   /** Called after each step of the member, before the disk and network commands of that step are executed. */
   stepped(host: MemberHost): void;
-  truncated(host: MemberHost, recovered: Recovered): void;
+  truncated(host: MemberHost, recovered: RecoveredDisk): void;
   appended(host: MemberHost, records: Uint8Array): void;
   heard(wire: Wire, bytes: Uint8Array): void;
   failed(host: MemberHost, error: unknown): void;
@@ -104,7 +104,7 @@ export class MemberHost {
   readonly parts: HostParts;
   readonly outbox = new Outbox();
   member: SimMember | null = null;
-  recovered: Recovered | null = null;
+  recovered: RecoveredDisk | null = null;
   /** Last zxid that was reported to the member as durable. */
   flushedZxid = 0;
   /** Incremented at each start, so that I/O results meant for an earlier process are ignored. */
@@ -149,7 +149,7 @@ export class MemberHost {
     if (this.member !== null) return true;
     const { schedule, network, faults, observer, config, factory } = this.parts;
     network.machineStarts(this.node);
-    let recovered: Recovered;
+    let recovered: RecoveredDisk;
     let epochs: Epochs | null = null;
     const { peer } = this.parts;
     try {
@@ -283,7 +283,7 @@ export class MemberHost {
     if (input.type === 'flushed') this.flushedZxid = input.zxid;
     else if (input.type === 'logTruncated') {
       this.flushedZxid = input.recovered.lastZxid;
-      observer.truncated(this, input.recovered as Recovered);
+      observer.truncated(this, input.recovered as RecoveredDisk);
     } else if (input.type === 'linkBytes') trace.addBytes(input.bytes);
     try {
       const at = clock.at(schedule.nowUs);

@@ -1,7 +1,7 @@
 import { LogError } from '@vivarium/engine';
 import { InvariantChecker } from '../checkers/invariant-checker.ts';
 import { checkDamaged } from '../checkers/recovery.ts';
-import { type Recovered, recover } from '../disk/recover.ts';
+import { type RecoveredDisk, recover } from '../disk/recover.ts';
 import type { SimDirectory } from '../disk/sim-directory.ts';
 import type { MemberHost } from '../host/member-host.ts';
 import type { SimPrng } from '../prng/prng.ts';
@@ -30,7 +30,7 @@ export function flipAndLook(host: MemberHost, prng: SimPrng, report: (message: s
   }
 }
 
-function attempt(directory: SimDirectory): Recovered | null {
+function attempt(directory: SimDirectory): RecoveredDisk | null {
   try {
     return recover(directory);
   } catch (error) {

@@ -8,7 +8,7 @@ import { checkRecovery } from '../checkers/recovery.ts';
 import { hashOf } from '../checkers/reference/engine-hash.ts';
 import { SentTrees } from '../checkers/sent-trees.ts';
 import type { Sighting } from '../checkers/witness/witness.ts';
-import type { Recovered } from '../disk/recover.ts';
+import type { RecoveredDisk } from '../disk/recover.ts';
 import type { SessionRecord } from '../history/history.ts';
 import type { HostObserver, MemberHost } from '../host/member-host.ts';
 import type { Tap, Wire } from '../links/wire.ts';
@@ -70,7 +70,7 @@ export class OnlineChecks implements HostObserver {
     };
   };
 
-  recovered(host: MemberHost, recovered: Recovered, epochs: Epochs | null): void {
+  recovered(host: MemberHost, recovered: RecoveredDisk, epochs: Epochs | null): void {
     const { lastZxid, tree, snapshot } = recovered;
     const hash = hashOf(tree);
     this.sightings.push({
@@ -174,7 +174,7 @@ export class OnlineChecks implements HostObserver {
     checkLimits(sid, held, limits, this.judge);
   }
 
-  truncated(host: MemberHost, recovered: Recovered): void {
+  truncated(host: MemberHost, recovered: RecoveredDisk): void {
     this.stood.delete(host.sid);
     this.sentTrees.cut(host.sid);
     this.ensemble.truncated(host.sid, recovered.lastZxid);

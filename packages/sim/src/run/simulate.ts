@@ -2,7 +2,7 @@ import { EnsembleMember, LogError, Member } from '@vivarium/engine';
 import { checkClientHistory, type RunEvidence, type Searches } from '../checkers/client-history.ts';
 import { logEntries } from '../checkers/log-entries.ts';
 import { hashOf } from '../checkers/reference/engine-hash.ts';
-import { type Recovered, recover } from '../disk/recover.ts';
+import { type RecoveredDisk, recover } from '../disk/recover.ts';
 import type { MemberFactory } from '../host/member-host.ts';
 import { Maintainer } from '../nemesis/maintainer.ts';
 import { Nemesis } from '../nemesis/nemesis.ts';
@@ -126,7 +126,7 @@ function sightTheLast(world: World, checks: OnlineChecks): void {
   for (const host of world.hosts) {
     if (host.recovered === null) continue;
     const { sid } = host;
-    const see = ({ tree, lastZxid }: Pick<Recovered, 'tree' | 'lastZxid'>, where: string): void =>
+    const see = ({ tree, lastZxid }: Pick<RecoveredDisk, 'tree' | 'lastZxid'>, where: string): void =>
       void checks.sightings.push({ zxid: lastZxid, hash: hashOf(tree), sid, where });
     if (host.parts.peer === null) {
       const { tree } = host.recovered;

@@ -14,7 +14,7 @@ import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { SentTrees } from '../../src/checkers/sent-trees.ts';
 import { Schedule } from '../../src/clock/schedule.ts';
 import { DiskFaults } from '../../src/disk/disk-faults.ts';
-import { type Recovered, recover } from '../../src/disk/recover.ts';
+import { type RecoveredDisk, recover } from '../../src/disk/recover.ts';
 import { settle } from '../../src/disk/settle.ts';
 import { SimDirectory } from '../../src/disk/sim-directory.ts';
 import { SimDisk } from '../../src/disk/sim-disk.ts';
@@ -65,7 +65,7 @@ class Machine {
   }
 
   /** Stores a leader's snapshot and cuts the power `lostAfterUs` later. Returns the state recovered from disk. */
-  take(isNoted: boolean, lostAfterUs: number): Recovered {
+  take(isNoted: boolean, lostAfterUs: number): RecoveredDisk {
     const tree = new DataTree();
     tree.create('/sent', null, [], 0n, 1, TREE, 0);
     const { bytes } = new SnapshotWriter(tree, [], TREE).next(1 << 20);
