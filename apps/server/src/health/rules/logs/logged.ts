@@ -73,7 +73,8 @@ export function logged<K extends Kind>(
   );
 }
 
-type Recurring = Repeat & Pick<LogFindingInput<Kind>, 'member' | 'where'> & { readonly rate: RecurrenceRate };
+type RecurringProblem = Repeat &
+  Pick<LogFindingInput<Kind>, 'member' | 'where'> & { readonly rate: RecurrenceRate };
 
 /** A refused client tries the members in turn, so these warnings are counted over all logs. */
 const OF_REFUSALS: readonly (string | null)[] = [
@@ -84,7 +85,7 @@ const OF_REFUSALS: readonly (string | null)[] = [
 ];
 
 /** Returns the warnings that serving members keep logging. */
-export function recurring({ status, serverLogs }: LogFacts, nowMs: number): Recurring[] {
+export function recurring({ status, serverLogs }: LogFacts, nowMs: number): RecurringProblem[] {
   const all = (serverLogs ?? [])
     .filter(({ member }) => (member === null ? status.members : [member]).some(isServing))
     .flatMap(({ path, member, trouble, lagMs = 0 }) =>
@@ -107,7 +108,7 @@ export function recurring({ status, serverLogs }: LogFacts, nowMs: number): Recu
 }
 
 /** Returns for how long an entry counts: for `leastMs`, or until the next one is overdue if its kind keeps coming. */
-export function lifetimeOf(repeats: readonly Recurring[], kind: Kind, leastMs: number): number {
+export function lifetimeOf(repeats: readonly RecurringProblem[], kind: Kind, leastMs: number): number {
   return Math.max(leastMs, ...repeats.flatMap((each) => (each.kind === kind ? 2 * each.rate.pauseMs : [])));
 }
 
