@@ -1,5 +1,5 @@
 import { latin1, utf8 } from './charsets.ts';
-import { type Bytes, exactLayer, type Layer, OTHER, type Refusal } from './layer.ts';
+import { type Bytes, type DecodeFailure, exactLayer, type Layer, OTHER } from './layer.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 const STANDARD = `${LETTERS}+/`;
@@ -11,7 +11,7 @@ for (const alphabet of [STANDARD, URL_SAFE]) {
 }
 
 /** Decodes base64. The way back keeps the alphabet, the padding, the line breaks and the blanks around the text. */
-export function openBase64(input: Bytes): Layer | Refusal {
+export function openBase64(input: Bytes): Layer | DecodeFailure {
   const text = utf8.decode(input) ?? '';
   const body = text.trim();
   const whole = body.replace(/\r?\n/g, '');

@@ -1,6 +1,6 @@
 import { detectStep } from './detect.ts';
 import { guessCharset } from './guess-charset.ts';
-import { type Bytes, isSame, type Layer, type Refusal } from './layer.ts';
+import { type Bytes, type DecodeFailure, isSame, type Layer } from './layer.ts';
 import { OPENERS, type Step } from './steps.ts';
 
 /** Most bytes that all gzip and zlib steps of one value may produce together. A small value can expand hugely. */
@@ -13,7 +13,7 @@ export interface Decoded {
   readonly steps: readonly Step[];
   /** The output of the last step; its input if it failed. */
   readonly content: Bytes;
-  readonly refusal: Refusal | null;
+  readonly refusal: DecodeFailure | null;
   /** The position in `steps` of a character set that was detected, but could as well be another; otherwise null. */
   readonly unsure: number | null;
   /** Returns the first step whose reversal would change bytes that were not edited. */
@@ -28,7 +28,7 @@ export function decode(stored: Bytes, chosen: readonly Step[] = [], detects = tr
   const layers: { readonly step: Step; readonly layer: Layer }[] = [];
   let content = stored;
   let left = UNPACKED_MAX;
-  let refusal: Refusal | null = null;
+  let refusal: DecodeFailure | null = null;
   let unsure: number | null = null;
   while (steps.length < STEPS_MAX && refusal === null) {
     const step = chosen[steps.length] ?? (detects ? detectStep(content) : null);

@@ -1,5 +1,5 @@
 import { deflate, gzip, Inflate, Z_BUF_ERROR, type ZStream } from 'pako';
-import { type Bytes, isSame, joined, type Layer, OTHER, type Refusal } from './layer.ts';
+import { type Bytes, type DecodeFailure, isSame, joined, type Layer, OTHER } from './layer.ts';
 
 /** A compression level for each value of FLEVEL in the zlib header. */
 const LEVELS = [1, 5, 6, 9] as const;
@@ -16,7 +16,7 @@ export function isZlib(bytes: Uint8Array): boolean {
   return (cmf & 0x0f) === 8 && cmf >> 4 <= 7 && (flags & 0x20) === 0 && (cmf * 256 + flags) % 31 === 0;
 }
 
-export function openGzip(input: Bytes, bytesMax: number): Layer | Refusal {
+export function openGzip(input: Bytes, bytesMax: number): Layer | DecodeFailure {
   const found = isGzip(input) ? inflated(input, bytesMax) : OTHER;
   if ('cause' in found) return found;
   return {
@@ -27,7 +27,7 @@ export function openGzip(input: Bytes, bytesMax: number): Layer | Refusal {
 }
 
 /** Keeps the header, because Solr unpacks only values that begin with 78 01, and updates Solr's trailer. */
-export function openZlib(input: Bytes, bytesMax: number): Layer | Refusal {
+export function openZlib(input: Bytes, bytesMax: number): Layer | DecodeFailure {
   const found = isZlib(input) ? inflated(input, bytesMax) : OTHER;
   if ('cause' in found) return found;
   const { output, rest } = found;
@@ -52,7 +52,7 @@ function solrTrailer({ length }: Uint8Array): Bytes {
 function inflated(
   input: Bytes,
   bytesMax: number,
-): { readonly output: Bytes; readonly rest: Bytes } | Refusal {
+): { readonly output: Bytes; readonly rest: Bytes } | DecodeFailure {
   const inflate = new Inflate({ chunkSize: CHUNK_BYTES });
   const pieces: Uint8Array[] = [];
   let length = 0;

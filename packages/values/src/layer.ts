@@ -10,7 +10,7 @@ export interface Layer {
 }
 
 /** Why a step has no result. */
-export interface Refusal {
+export interface DecodeFailure {
   /** `other`: the input is not in this encoding. `cut`: it ends early. `large`: the output exceeds the limit. */
   readonly cause: 'other' | 'damaged' | 'cut' | 'large';
   /** The message of zlib. */
@@ -19,7 +19,7 @@ export interface Refusal {
   readonly start?: Bytes;
 }
 
-export const OTHER: Refusal = { cause: 'other' };
+export const OTHER: DecodeFailure = { cause: 'other' };
 
 export function isSame(a: Uint8Array, b: Uint8Array | null): boolean {
   if (b === null || a.length !== b.length) return false;

@@ -1,7 +1,7 @@
 import { openBase64 } from './base64.ts';
 import { type Charset, gbk, latin1, utf8, utf16be, utf16le } from './charsets.ts';
 import { openGzip, openZlib } from './deflate.ts';
-import { type Bytes, exactLayer, isSame, joined, type Layer, OTHER, type Refusal } from './layer.ts';
+import { type Bytes, type DecodeFailure, exactLayer, isSame, joined, type Layer, OTHER } from './layer.ts';
 import type { Problem } from './text/problem.ts';
 
 /** Each step turns bytes into bytes. A charset turns them into UTF-8. */
@@ -32,7 +32,7 @@ const url: Charset = {
   encode: (text) => utf8.encode(encodeURIComponent(text)),
 };
 
-function openerOf(charset: Charset): (input: Bytes) => Layer | Refusal {
+function openerOf(charset: Charset): (input: Bytes) => Layer | DecodeFailure {
   return (input) => {
     const text = charset.decode(input);
     const output = text === null ? null : utf8.encode(text);
@@ -55,13 +55,13 @@ export function hbaseHeaderBytes(bytes: Uint8Array): number {
   return bytes[end] === PBUF[0] && isSame(bytes.subarray(end, end + 4), PBUF) ? end + 4 : end;
 }
 
-function openHbase(input: Bytes): Layer | Refusal {
+function openHbase(input: Bytes): Layer | DecodeFailure {
   const end = hbaseHeaderBytes(input);
   if (end === 0) return OTHER;
   return exactLayer(input, input.subarray(end), (content) => joined([input.subarray(0, end), content]));
 }
 
-export const OPENERS: Readonly<Record<Step, (input: Bytes, bytesMax: number) => Layer | Refusal>> = {
+export const OPENERS: Readonly<Record<Step, (input: Bytes, bytesMax: number) => Layer | DecodeFailure>> = {
   gzip: openGzip,
   zlib: openZlib,
   base64: openBase64,

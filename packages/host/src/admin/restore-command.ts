@@ -14,7 +14,7 @@ import { storageFolders } from '../storage/data-directory.ts';
 import { adoptRestored, discardRestored, storeRestored } from '../storage/restored-tree.ts';
 import type { AdminContext } from './admin-commands.ts';
 import { CommandRateLimit } from './rate-limit.ts';
-import { type Refusal, withoutIdleLimit } from './snapshot-command.ts';
+import { type AdminError, withoutIdleLimit } from './snapshot-command.ts';
 
 const SEED_LIMIT = 2 ** 31;
 const ONLY_STANDALONE =
@@ -36,7 +36,7 @@ export class RestoreCommand {
     request: IncomingMessage,
     response: ServerResponse,
     context: AdminContext,
-  ): Promise<Zxid | Refusal> {
+  ): Promise<Zxid | AdminError> {
     if (!this.config.restoreEnabled) return { status: 503, error: null };
     if (context.config.ensemble !== null) return { status: 503, error: ONLY_STANDALONE };
     if (this.isRunning || !this.limit.allows()) return { status: 429, error: null };

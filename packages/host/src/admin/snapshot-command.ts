@@ -13,7 +13,7 @@ import { CommandRateLimit } from './rate-limit.ts';
 import { sentSize, snapshotBytes } from './snapshot-file.ts';
 
 /** An error response to a command. As in Apache, the HTTP status says what failed; `error` may add an explanation. */
-export interface Refusal {
+export interface AdminError {
   readonly status: number;
   readonly error: string | null;
 }
@@ -22,7 +22,7 @@ export interface Refusal {
  * Authorizes a `snapshot` or `restore` request. Returns null if the caller has every permission on the root node;
  * otherwise returns the error response.
  */
-export function refuseLogin(request: IncomingMessage, { member }: AdminContext): Refusal | null {
+export function refuseLogin(request: IncomingMessage, { member }: AdminContext): AdminError | null {
   const header = request.headers.authorization;
   if (header === undefined) return { status: 401, error: 'Auth info is missing for the command' };
   const [scheme = '', data, ...more] = header.split(' ');
@@ -52,7 +52,7 @@ export class SnapshotCommand {
     parameters: URLSearchParams,
     response: ServerResponse,
     context: AdminContext,
-  ): Promise<Refusal | null> {
+  ): Promise<AdminError | null> {
     if (!this.config.snapshotEnabled) return { status: 503, error: null };
     if (!this.limit.allows()) return { status: 429, error: null };
     const isWanted = (parameters.get('streaming') ?? 'true').toLowerCase() === 'true';

@@ -7,17 +7,17 @@ export const WINDOW_MS = 60_000;
 /** This many refused connections within `WINDOW_MS` are a finding. */
 export const REFUSED_MIN = 3;
 
-export type Refusal = LogFindingInput<'too-many-connections'>;
+export type ConnectionRefusal = LogFindingInput<'too-many-connections'>;
 
 /** Returns the refusals that the members keep logging. These name the host even if only `srvr` is allowed. */
-export function loggedRefusals(facts: LogFacts, nowMs: number): Refusal[] {
+export function loggedRefusals(facts: LogFacts, nowMs: number): ConnectionRefusal[] {
   return logged(facts, 'too-many-connections').filter(
     (each) => !each.isOver && isRecent(each, nowMs, WINDOW_MS, REFUSED_MIN),
   );
 }
 
 /** Whether a refusal explains why its member does not answer Vivarium. */
-export function locksUsOut({ member }: Refusal): boolean {
+export function locksUsOut({ member }: ConnectionRefusal): boolean {
   return member !== null && isSilent(member) && isDropped(member);
 }
 
