@@ -3,7 +3,7 @@ import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { childrenOf, jsonIn, namesBelow, objectOf, textIn, textOf } from '../../model/reading.ts';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import type { Instance } from '../discovery/instances.ts';
-import type { Registered } from './interfaces.ts';
+import type { RegisteredInterface } from './interfaces.ts';
 import type { Interface, Offer } from './units.ts';
 import { isDisabledBy, listed, type ServiceKey } from './urls.ts';
 
@@ -72,7 +72,7 @@ interface Sources {
 }
 
 function joined(
-  service: Registered,
+  service: RegisteredInterface,
   mapped: readonly string[] | null,
   definitions: readonly Definition[] | null,
   { instances, instanceOnly, isUnread, hasMappings }: Sources,
@@ -110,10 +110,10 @@ function joined(
 export async function withInstances(
   tree: ModelTree,
   root: string,
-  services: readonly Registered[],
+  services: readonly RegisteredInterface[],
   sources: Sources,
 ): Promise<Interface[]> {
-  const below = (folder: string, name: (service: Registered) => string) =>
+  const below = (folder: string, name: (service: RegisteredInterface) => string) =>
     services.map((service) => joinPath(joinPath(root, folder), name(service)));
   // Only the name of a mapping is not encoded.
   const mappings = await tree.parts(

@@ -19,7 +19,7 @@ export interface Registration {
 }
 
 /** An interface as far as interface-level registration shows it. */
-export interface Registered extends Interface {
+export interface RegisteredInterface extends Interface {
   readonly registrations: readonly Registration[];
   /** The applications that consumers name with `provided-by`, which replaces the mapping. */
   readonly providedBy: readonly string[];
@@ -64,7 +64,7 @@ function offerOf(url: DubboUrl, rules: readonly DubboUrl[]): Offer {
 }
 
 /** Reads a child of the root: an interface, or an application if the registry has a `group` (CuratorFrameworkUtils.java). */
-export const ENTRY: PartReader<Registered | Service> = {
+export const ENTRY: PartReader<RegisteredInterface | Service> = {
   async read(path, tree) {
     const [offered, asked, ruled] = [`${path}/providers`, `${path}/consumers`, `${path}/configurators`];
     const lists = await Promise.all([tree.names(offered, MANY_NAMES), tree.names(asked, MANY_NAMES)]);

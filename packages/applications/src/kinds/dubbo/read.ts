@@ -5,7 +5,7 @@ import type { ModelTree } from '../../model/model-tree.ts';
 import { decoded, namesBelow, processAt } from '../../model/reading.ts';
 import { type Instance, SERVICE, type Service } from '../discovery/instances.ts';
 import { withInstances } from './application-level.ts';
-import { ENTRY, type Registered, type Registration } from './interfaces.ts';
+import { ENTRY, type RegisteredInterface, type Registration } from './interfaces.ts';
 import { disabledAddresses } from './rules.ts';
 import { say } from './say.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
@@ -30,7 +30,10 @@ async function applicationsBeside(tree: ModelTree, root: string): Promise<(Servi
 }
 
 /** Returns one registration of each process for each kind of registration, because each kind has its own session. */
-function registrationsOf(services: readonly Registered[], instances: readonly Instance[]): Registration[] {
+function registrationsOf(
+  services: readonly RegisteredInterface[],
+  instances: readonly Instance[],
+): Registration[] {
   const first = new Map<string, Registration>();
   for (const { registrations } of services)
     for (const each of registrations) if (!first.has(each.id)) first.set(each.id, each);
@@ -76,7 +79,7 @@ function disabling(rules: ReadonlyMap<string, readonly string[]>, registrations:
   };
 }
 
-function unregistered(name: string, path: string): Registered {
+function unregistered(name: string, path: string): RegisteredInterface {
   return { name, path, offers: [], wishes: [], registrations: [], providedBy: [], units: [] };
 }
 
@@ -125,7 +128,7 @@ export async function readDubbo(root: string, tree: ModelTree): Promise<Model> {
   );
   const others = new Set(own.filter(({ address }) => !addresses.has(address)).map(({ service }) => service));
   const hasOthers = others.size > 0;
-  const needsMapping = ({ units }: Registered) =>
+  const needsMapping = ({ units }: RegisteredInterface) =>
     (own.length > 0 || isUnread) && (hasOthers || units.length === 0 || units.some(isUnserved));
   const instances = grouped(own, ({ service }) => service);
   const instanceOnly = [...others].slice(0, 3).join(', ') + (others.size > 3 ? ', …' : '');
