@@ -8,7 +8,7 @@ import { type Interface, type Offer, unitsOf } from './units.ts';
 import { type DubboUrl, isAddressed, isDisabledBy, listed, urlIn } from './urls.ts';
 
 /** A znode by which a process registers for one interface. */
-export interface Registration {
+export interface DubboRegistration {
   readonly role: 'provider' | 'consumer';
   /** Tells processes apart. Consumers have no port, so two on one host differ only in their process id. */
   readonly id: string;
@@ -20,7 +20,7 @@ export interface Registration {
 
 /** An interface as far as interface-level registration shows it. */
 export interface RegisteredInterface extends Interface {
-  readonly registrations: readonly Registration[];
+  readonly registrations: readonly DubboRegistration[];
   /** The applications that consumers name with `provided-by`, which replaces the mapping. */
   readonly providedBy: readonly string[];
   readonly units: readonly Unit[];
@@ -35,7 +35,10 @@ function urlsOf(parent: string, names: readonly string[] | string | null): Url[]
   });
 }
 
-function registrationOf(role: Registration['role'], { address, parameter, path }: Url): Registration {
+function registrationOf(
+  role: DubboRegistration['role'],
+  { address, parameter, path }: Url,
+): DubboRegistration {
   const application = parameter('application');
   const name = role === 'provider' || application === '' ? address : `${application}@${address}`;
   const id = role === 'provider' ? name : `${name} ${parameter('pid')}`;

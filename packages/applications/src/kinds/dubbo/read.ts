@@ -5,7 +5,7 @@ import type { ModelTree } from '../../model/model-tree.ts';
 import { decoded, namesBelow, processAt } from '../../model/reading.ts';
 import { type Instance, SERVICE, type Service } from '../discovery/instances.ts';
 import { withInstances } from './application-level.ts';
-import { ENTRY, type RegisteredInterface, type Registration } from './interfaces.ts';
+import { type DubboRegistration, ENTRY, type RegisteredInterface } from './interfaces.ts';
 import { disabledAddresses } from './rules.ts';
 import { say } from './say.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
@@ -33,17 +33,17 @@ async function applicationsBeside(tree: ModelTree, root: string): Promise<(Servi
 function registrationsOf(
   services: readonly RegisteredInterface[],
   instances: readonly Instance[],
-): Registration[] {
-  const first = new Map<string, Registration>();
+): DubboRegistration[] {
+  const first = new Map<string, DubboRegistration>();
   for (const { registrations } of services)
     for (const each of registrations) if (!first.has(each.id)) first.set(each.id, each);
-  const ofInstances = instances.map(({ address: name, service: application, path }): Registration => {
+  const ofInstances = instances.map(({ address: name, service: application, path }): DubboRegistration => {
     return { role: 'provider', id: name, name, application, release: '', path };
   });
   return [...first.values(), ...ofInstances];
 }
 
-async function processesOf(tree: ModelTree, registrations: readonly Registration[]): Promise<Process[]> {
+async function processesOf(tree: ModelTree, registrations: readonly DubboRegistration[]): Promise<Process[]> {
   const read = await inParallel(registrations, READS_IN_FLIGHT, async (each) => {
     const node = await tree.node(each.path);
     const { role, name, path, application, release } = each;
@@ -64,7 +64,10 @@ async function processesOf(tree: ModelTree, registrations: readonly Registration
 }
 
 /** Returns a function that disables the offers which a rule names. It returns other interfaces as they are. */
-function disabling(rules: ReadonlyMap<string, readonly string[]>, registrations: readonly Registration[]) {
+function disabling(
+  rules: ReadonlyMap<string, readonly string[]>,
+  registrations: readonly DubboRegistration[],
+) {
   const applications = new Map(registrations.map(({ name, application }) => [name, application]));
   return (service: Interface): Interface => {
     const isNamed = ({ address, version, group }: Offer) =>
