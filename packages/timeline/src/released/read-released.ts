@@ -118,8 +118,8 @@ export function readFault(text: string): StandingFault | null {
 }
 
 /** An event in the format of Vivarium's first release: with the English `cause`, but no structured `reason`. */
-export type ReleasedEvent = Released<TimelineEvent>;
-type Released<E> = E extends { readonly reason: unknown }
+export type ReleasedEvent = ReleasedShape<TimelineEvent>;
+type ReleasedShape<E> = E extends { readonly reason: unknown }
   ? Omit<E, 'reason'>
   : E extends { readonly type: 'meansChanged' }
     ? Omit<E, 'state'> & {
