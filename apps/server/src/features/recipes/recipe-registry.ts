@@ -45,7 +45,7 @@ const CATCH_UP_MS = 5_000;
 const REMEMBERED_MAX = 500;
 
 /** A tracked recipe, which is reread whenever its znodes change. */
-interface Remembered {
+interface RegistryEntry {
   readonly recipe: FollowedRecipe;
   readonly memory: RecipeMemory;
   /** Its value is null if the znode does not exist. */
@@ -85,7 +85,7 @@ const keyOf = ({ path, as }: FollowedRecipe): string => `${as ?? ''} ${path}`;
 export class RecipeRegistry {
   readonly reader: RecipeReader;
   readonly #deps: RecipeRegistryDeps;
-  readonly #remembered = new Map<string, Remembered>();
+  readonly #remembered = new Map<string, RegistryEntry>();
   readonly #survey: RecipeSurvey;
   readonly #unfollow: () => void;
   readonly #refreshing = setInterval(() => this.refresh(), REFRESH_MS);
@@ -198,7 +198,7 @@ export class RecipeRegistry {
     return this.#deps.isFreeToAsk || this.#deps.replica() !== null;
   }
 
-  #mayRead({ isRequested }: Remembered): boolean {
+  #mayRead({ isRequested }: RegistryEntry): boolean {
     return isRequested || this.#areReadsCheap;
   }
 
@@ -211,7 +211,7 @@ export class RecipeRegistry {
   }
 
   /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */
-  #request(recipe: FollowedRecipe): Remembered['state'] {
+  #request(recipe: FollowedRecipe): RegistryEntry['state'] {
     const known = this.#remember(recipe);
     known.isRequested = true;
     known.sent = undefined;
@@ -219,7 +219,7 @@ export class RecipeRegistry {
     return known.state;
   }
 
-  #remember(recipe: FollowedRecipe): Remembered {
+  #remember(recipe: FollowedRecipe): RegistryEntry {
     const known = this.#remembered.get(keyOf(recipe));
     if (known !== undefined) return known;
     const [oldest = ''] = this.#remembered.keys();
@@ -264,7 +264,7 @@ export class RecipeRegistry {
     }
   }
 
-  async #send(known: Remembered): Promise<void> {
+  async #send(known: RegistryEntry): Promise<void> {
     const { hub } = this.#deps;
     const answer = await known.state.read({ priority: 'user', pollMs: REFRESH_MS / 2 });
     if (!('value' in answer) || 'error' in answer || answer.value === known.sent) return;
