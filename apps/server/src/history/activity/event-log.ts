@@ -14,7 +14,7 @@ import { StoredFileError } from '../../base/faults.ts';
 import type { KnownClient } from '../../features/applications/tracker/known-clients.ts';
 import type { EnsembleAt } from '../../source/ensemble/past/ensemble-at.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
-import { NoticeList, type Repeated } from '../notices/notice-list.ts';
+import { type CountedNotice, NoticeList } from '../notices/notice-list.ts';
 import { CompressedList } from './compressed-list.ts';
 
 const AGE_MAX_MS = 30 * DAY_MS;
@@ -50,7 +50,7 @@ export type LoggedFacts =
   /** An event about an ensemble member. `failover` is the id of the related election record. */
   | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
   /** A change of a recipe, a deleted subtree, or an action of a user, for which lists use the audit record. */
-  | ({ readonly kind: 'highlight' } & Omit<Repeated, 'atMs'>)
+  | ({ readonly kind: 'highlight' } & Omit<CountedNotice, 'atMs'>)
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
   | { readonly kind: 'leader'; readonly name: string; readonly epoch: number }
   /** A change from the observer's list, at its own time. A later line with that time corrects it. */

@@ -2,7 +2,8 @@ import { NOTICES_KEPT, NOTICES_KEPT_MS, type NoticeFacts, type NoticeView } from
 import { isWithin } from '@vivarium/jute';
 
 /** An important event. With `count`, it stands for that many repeats since `firstAtMs`. */
-export type Repeated = Pick<NoticeView, 'facts' | 'atMs'> & Partial<Pick<NoticeView, 'count' | 'firstAtMs'>>;
+export type CountedNotice = Pick<NoticeView, 'facts' | 'atMs'> &
+  Partial<Pick<NoticeView, 'count' | 'firstAtMs'>>;
 
 /** Folds important events into lines: a repeated event is one line with a count. */
 export class NoticeList {
@@ -11,7 +12,7 @@ export class NoticeList {
   #latestMs = 0;
 
   /** Takes events in the order in which they were recorded. */
-  constructor(events: readonly Repeated[] = []) {
+  constructor(events: readonly CountedNotice[] = []) {
     for (const { facts, atMs, count, firstAtMs } of events) this.add(facts, atMs, count, firstAtMs);
   }
 
