@@ -10,7 +10,7 @@ import { counterPlan, type LookUp, SequenceCounters } from '../jobs/sequence-cou
 import { lookUpIn } from '../plans/live-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import type { WriteStep } from '../plans/step.ts';
-import { type Replaced, UndoSize } from '../plans/undo-size.ts';
+import { type ReplacedContent, UndoSize } from '../plans/undo-size.ts';
 import { emptiedAncestors, storedParents } from '../undo/emptied-ancestors.ts';
 import { rebased } from '../undo/rebase.ts';
 import type { NodeInverse, Recreation, UndoStep } from '../undo/undo-step.ts';
@@ -150,7 +150,7 @@ export function needsJob(step: UndoStep): boolean {
   return 'sentSha256' in step || 'sentAcl' in step || (step.op === 'create' && step.counter !== undefined);
 }
 
-function replacedBy(inverse: NodeInverse): Replaced {
+function replacedBy(inverse: NodeInverse): ReplacedContent {
   return { bytes: 'sentBytes' in inverse ? inverse.sentBytes : 0 };
 }
 

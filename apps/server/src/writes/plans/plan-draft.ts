@@ -3,7 +3,7 @@ import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { limitHeapGrowth } from './heap-growth.ts';
 import type { ExpectedStat, LeftOut, Step } from './step.ts';
-import { type Replaced, UndoSize } from './undo-size.ts';
+import { type ReplacedContent, UndoSize } from './undo-size.ts';
 
 /** Number of znodes from which the garbage of a job is worth more frequent collections. */
 const LARGE_FROM = 2_000;
@@ -45,7 +45,7 @@ export class PlanDraft {
   }
 
   /** Adds a step and counts its warnings. The caller counts and lists the step itself. */
-  add(step: Step, replaced?: Replaced): void {
+  add(step: Step, replaced?: ReplacedContent): void {
     if (step.op !== 'none' && step.op !== 'counter') this.#undoSize.add(step, replaced);
     this.#unstored.push(step);
     if (isAboutZnode(step)) this.#znodes += 1;

@@ -6,7 +6,7 @@ const FIXED_BYTES = { create: 190, change: 190, delete: 110 } as const;
 const NO_ACL: readonly AclView[] = [];
 
 /** What a step overwrites or deletes, where the step itself does not say so. */
-export interface Replaced {
+export interface ReplacedContent {
   readonly bytes?: number | undefined;
   readonly acl?: readonly AclView[] | null;
 }
@@ -17,7 +17,7 @@ export class UndoSize {
   /** Most steps share their ACL with the one before. */
   #last: { readonly acl: object; readonly bytes: number } | undefined;
 
-  add(step: WriteStep, replaced: Replaced = {}): void {
+  add(step: WriteStep, replaced: ReplacedContent = {}): void {
     const change = step.op === 'change' ? step : null;
     const writes = change?.data && change.acl ? 2 : 1;
     const dataBytes = replaced.bytes ?? change?.data?.before?.bytes ?? 0;
