@@ -47,7 +47,7 @@ interface ShellAclOptions {
 }
 
 /** The stored body of a `replacePlan` job. */
-export interface Replacing extends TextReplacement {
+export interface ReplaceSpec extends TextReplacement {
   /** The znodes whose values the search has found. */
   readonly paths: readonly string[];
   readonly marks?: SelectionMarks;
@@ -72,8 +72,8 @@ export interface JobBodies {
   readonly export: ExportBody;
   readonly importPlan: ImportPlanBody;
   readonly import: ImportBody;
-  readonly replacePlan: Replacing;
-  readonly replace: Pick<ImportBody, 'plan' | 'ticks'> & Pick<Replacing, 'under'>;
+  readonly replacePlan: ReplaceSpec;
+  readonly replace: Pick<ImportBody, 'plan' | 'ticks'> & Pick<ReplaceSpec, 'under'>;
   readonly restorePlan: Pick<RestoreBody, 'path' | 'at' | 'below'>;
   readonly restore: JobBodies['restorePlan'] & Pick<RestoreBody, 'plan' | 'digest' | 'ticks'>;
   readonly search: SearchBody;
