@@ -22,7 +22,7 @@ import { LaneLegend, MessageLegend, PhaseLegend } from './legends.tsx';
 import { LiveRing } from './live-ring.tsx';
 import { RecordedRing } from './recorded-ring.tsx';
 import type { TimeAxis } from './time-axis.ts';
-import type { Replay } from './use-replay.ts';
+import type { ReplayControls } from './use-replay.ts';
 import { VoteArrows } from './vote-arrows.tsx';
 
 interface DiagramPaneProps {
@@ -34,7 +34,7 @@ interface DiagramPaneProps {
   readonly axis: TimeAxis;
   readonly steps: readonly Step[];
 
-  readonly replay: Replay;
+  readonly replay: ReplayControls;
   readonly showsPhases: boolean;
   /** Whether no later election has been recorded. Only then do the members have buttons. */
   readonly isLatest: boolean;

@@ -12,7 +12,7 @@ import css from './lanes.module.css';
 import type { LiveAxis } from './live-axis.ts';
 import { timeOf } from './mark-list.tsx';
 import type { TimeAxis } from './time-axis.ts';
-import type { Replay } from './use-replay.ts';
+import type { ReplayControls } from './use-replay.ts';
 
 /** Ticks further right would cover the word "now". */
 const LAST_TICK = 0.87;
@@ -23,7 +23,7 @@ interface ElectionAxisProps {
   readonly axis: TimeAxis;
 
   readonly steps: readonly Step[];
-  readonly replay: Replay;
+  readonly replay: ReplayControls;
 }
 
 /** Draws the numbers of the steps above the lanes, the times below them, and the position of the replay. */

@@ -9,14 +9,14 @@ import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import { timeOf } from './mark-list.tsx';
 import type { TimeAxis } from './time-axis.ts';
-import { REPLAY_MS, type Replay } from './use-replay.ts';
+import { REPLAY_MS, type ReplayControls } from './use-replay.ts';
 
 interface ReplayBarProps {
   readonly summary: FailoverSummary | undefined;
   readonly fileName: string | undefined;
   readonly isLive: boolean;
   readonly axis: TimeAxis;
-  readonly replay: Replay;
+  readonly replay: ReplayControls;
   readonly onLive: () => void;
 }
 

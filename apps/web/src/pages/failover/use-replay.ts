@@ -22,7 +22,7 @@ const CAUSED_HERE: readonly FailoverSummary['cause']['kind'][] = [
 
 export type ReplayPosition = Pick<FailoverSearch, 't' | 'mark'>;
 
-export interface Replay {
+export interface ReplayControls {
   /** The position; null while nothing is replayed. */
   readonly tMs: number | null;
   /** Number of the event at which the replay stands, if one was chosen. */
@@ -47,7 +47,7 @@ export function useReplay(
   axis: TimeAxis,
   inUrl: ReplayPosition,
   onGo: (next: ReplayPosition) => void,
-): Replay {
+): ReplayControls {
   const { isMoving } = useMotion();
   const election = view?.summary.startedAtMs;
   const [state, setState] = useState<State>({ election });
@@ -87,7 +87,7 @@ export function useReplay(
     setState({ election, asked: next, place: from });
     onGo(next);
   };
-  const seek: Replay['seek'] = (to) => {
+  const seek: ReplayControls['seek'] = (to) => {
     if (typeof to === 'number') go({ t: to.toFixed(1) });
     else go(to === null ? {} : { mark: String(to.n) });
   };

@@ -5,7 +5,7 @@ import { percent } from './chart.ts';
 import css from './lanes.module.css';
 import { timeOf } from './mark-list.tsx';
 import type { TimeAxis } from './time-axis.ts';
-import type { Replay } from './use-replay.ts';
+import type { ReplayControls } from './use-replay.ts';
 import { drawnVotes } from './votes.ts';
 
 /** Position of the band below the clients, as a fraction of the lane's height. */
@@ -14,7 +14,7 @@ const BAND_PLACE = 0.73;
 interface VoteArrowsProps {
   readonly view: FailoverView;
   readonly axis: TimeAxis;
-  readonly replay?: Replay;
+  readonly replay?: ReplayControls;
 }
 
 /** Draws each vote from its sender's lane to its receiver's. A vote that the receiver adopted is bold. */
