@@ -8,7 +8,7 @@ import type { LoggedEntry } from '../ports/logged-entry.ts';
 import type { Outbox } from '../ports/outbox.ts';
 import { Prng } from '../ports/prng.ts';
 import type { RecoveredState } from '../ports/recovered-state.ts';
-import type { ForwardedRequest, Replica } from '../ports/replica.ts';
+import type { ForwardedRequest, ZabReplica } from '../ports/replica.ts';
 import { Statistics } from '../ports/statistics.ts';
 import type { Turn } from '../ports/turn.ts';
 import type { MemberView } from '../ports/view.ts';
@@ -45,7 +45,7 @@ const MODES: Readonly<Record<PeerState, Mode>> = {
  * An ensemble member as a state machine: `Peer` runs elections and Zab, `Service` serves clients and applies the
  * committed transactions. `step` runs to completion and throws only when an assertion fails.
  */
-export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
+export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwner {
   private readonly config: MemberConfig;
   private readonly peer: Peer;
   private readonly prng: Prng;
@@ -128,7 +128,7 @@ export class EnsembleMember extends ServedMember implements Replica, PeerOwner {
     if (this.mayTurnReadOnly) this.judgeReadOnly(turn);
   }
 
-  // Methods of `Replica`: they give `Peer`, which runs Zab, access to the log, the tree and the sessions.
+  // Methods of `ZabReplica`: they give `Peer`, which runs Zab, access to the log, the tree and the sessions.
 
   get lastLogged(): Zxid {
     return this.service.pipeline.lastProposed;

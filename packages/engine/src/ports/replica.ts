@@ -16,7 +16,7 @@ export interface ForwardedRequest {
  * The log, tree and sessions of a member, as Zab needs them. Zab decides what is proposed and committed, and
  * when; the replica applies transactions.
  */
-export interface Replica {
+export interface ZabReplica {
   /** The newest zxid in the log or in the snapshot. */
   readonly lastLogged: Zxid;
   /** The newest applied zxid. */

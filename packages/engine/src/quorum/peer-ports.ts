@@ -1,6 +1,6 @@
 import type { EnsembleEventBody, Reason } from '@vivarium/timeline';
 import type { LinkId } from '../ports/input.ts';
-import type { Replica } from '../ports/replica.ts';
+import type { ZabReplica } from '../ports/replica.ts';
 import type { Turn } from '../ports/turn.ts';
 import type { HistoryChange } from './history-change.ts';
 import type { PeerOwner } from './peer-owner.ts';
@@ -15,7 +15,7 @@ interface PeerParts {
   readonly reconfiguration: ReconfigurationPorts;
   readonly disk: QuorumDisk;
   readonly change: HistoryChange;
-  readonly replica: Replica;
+  readonly replica: ZabReplica;
   readonly owner: PeerOwner;
   /** Returns the time and the outbox of the current state machine step. */
   turn(): Turn;

@@ -3,7 +3,7 @@ import { because, type EnsembleEventBody, type Reason } from '@vivarium/timeline
 import type { Instant, LinkId, MemberInput, MemberPortName, QuorumInput, Ticket } from '../ports/input.ts';
 import type { LoggedEntry } from '../ports/logged-entry.ts';
 import { reasonOf } from '../ports/reason-of.ts';
-import type { ForwardedRequest, Replica } from '../ports/replica.ts';
+import type { ForwardedRequest, ZabReplica } from '../ports/replica.ts';
 import type { Turn } from '../ports/turn.ts';
 import { QuorumConfiguration } from './configuration.ts';
 import { DissentTracker } from './election/dissent-tracker.ts';
@@ -38,7 +38,7 @@ export class Peer {
   readonly reconfiguration: Reconfigurator;
   private readonly succession: Succession;
   private readonly config: PeerConfig;
-  private readonly replica: Replica;
+  private readonly replica: ZabReplica;
   private readonly owner: PeerOwner;
   private readonly links: ElectionLinks;
   private readonly election: Election;
@@ -59,7 +59,7 @@ export class Peer {
   private stopped = false;
   private turn: Turn | null = null;
 
-  constructor(config: PeerConfig, epochs: Epochs, replica: Replica, owner: PeerOwner) {
+  constructor(config: PeerConfig, epochs: Epochs, replica: ZabReplica, owner: PeerOwner) {
     this.config = config;
     this.disk = new QuorumDisk(epochs, () => this.running().outbox.diskOrders);
     this.change = new HistoryChange(this.disk);

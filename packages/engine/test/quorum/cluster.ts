@@ -3,7 +3,7 @@ import type { EnsembleEventBody } from '@vivarium/timeline';
 import type { LinkId, MemberInput, QuorumInput } from '../../src/ports/input.ts';
 import type { LoggedEntry } from '../../src/ports/logged-entry.ts';
 import { Outbox } from '../../src/ports/outbox.ts';
-import type { Replica } from '../../src/ports/replica.ts';
+import type { ZabReplica } from '../../src/ports/replica.ts';
 import type { Turn } from '../../src/ports/turn.ts';
 import type { Membership } from '../../src/quorum/membership.ts';
 import { Peer } from '../../src/quorum/peer.ts';
@@ -30,7 +30,7 @@ interface Wire {
 }
 
 /** A replica whose state is the list of applied entries. */
-class ListReplica implements Replica {
+class ListReplica implements ZabReplica {
   readonly logged: LoggedEntry[];
   applied: number;
   base = makeZxid(0, 0);

@@ -9,7 +9,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import { Outbox } from '../../src/ports/outbox.ts';
-import type { ForwardedRequest, Replica } from '../../src/ports/replica.ts';
+import type { ForwardedRequest, ZabReplica } from '../../src/ports/replica.ts';
 import type { Turn } from '../../src/ports/turn.ts';
 import { MajorityVerifier } from '../../src/quorum/verifier/majority.ts';
 import { CommittedLog } from '../../src/quorum/zab/committed-log.ts';
@@ -169,7 +169,7 @@ export class Led {
     if (each.type === PacketType.handOver) this.said.push('the next leader is named');
   }
 
-  private replica(): Replica {
+  private replica(): ZabReplica {
     return {
       lastLogged: this.lastLogged,
       lastApplied: 0 as Zxid,

@@ -40,7 +40,7 @@ export function otherFolders(root: string, names: readonly string[]): string[] {
   return others.map((name) => `${root}/${name}`);
 }
 
-export interface Replica {
+export interface TableReplica {
   readonly name: string;
   readonly state: CopyState;
   /** The owner and the time of `is_active`; null if that znode is missing or unknown. */
@@ -51,9 +51,9 @@ export interface Replica {
 export interface Table {
   readonly unit: Unit;
   /** Null if they could not be listed. */
-  readonly replicas: readonly Replica[] | null;
+  readonly replicas: readonly TableReplica[] | null;
   /** One replica with the address of its server; an active one if there is any. */
-  readonly server: (Replica & { readonly address: string }) | null;
+  readonly server: (TableReplica & { readonly address: string }) | null;
   readonly backlogs: readonly Backlog[];
   readonly lostParts: number;
 }
@@ -189,6 +189,6 @@ async function readReplica(
     const entry = await tree.node(`${logPath}/${behind[0]}`);
     oldestMs = typeof entry === 'string' ? null : entry.createdMs;
   }
-  const replica: Replica = { name, state, active };
+  const replica: TableReplica = { name, state, active };
   return { replica, isLost, waiting, oldestMs };
 }

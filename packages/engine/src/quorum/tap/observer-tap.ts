@@ -12,7 +12,7 @@ import type { Instant, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import { Outbox } from '../../ports/outbox.ts';
 import type { RecoveredState } from '../../ports/recovered-state.ts';
-import type { ForwardedRequest, Replica } from '../../ports/replica.ts';
+import type { ForwardedRequest, ZabReplica } from '../../ports/replica.ts';
 import { RingQueue } from '../../ports/ring-queue.ts';
 import type { Turn } from '../../ports/turn.ts';
 import { DataTree } from '../../tree/data-tree.ts';
@@ -59,7 +59,7 @@ export type TapPhase = 'greeting' | 'synchronizing' | 'copying' | 'streaming';
  * and forwards no request. Create one per connection. It reports acceptedEpoch 0 and currentEpoch -1, so that the
  * leader never counts it towards a quorum.
  */
-export class ObserverTap implements Replica, PacketReceiver {
+export class ObserverTap implements ZabReplica, PacketReceiver {
   private readonly ports: TapPorts;
   private readonly links: PacketLinks;
   private readonly learner: Learner;

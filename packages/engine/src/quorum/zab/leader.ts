@@ -10,7 +10,7 @@ import {
 import { because, type Reason } from '@vivarium/timeline';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
-import type { Replica } from '../../ports/replica.ts';
+import type { ZabReplica } from '../../ports/replica.ts';
 import type { Turn } from '../../ports/turn.ts';
 import type { Membership } from '../membership.ts';
 import type { LeaderPhase, LeadingView } from '../quorum-view.ts';
@@ -58,7 +58,7 @@ export class Leader {
   private readonly ackers = new Map<number, LearnerHandler>();
   readonly proposals: Proposals;
   readonly ports: RolePorts;
-  private readonly replica: Replica;
+  private readonly replica: ZabReplica;
   private readonly history: CommittedLog;
   private readonly barriers = new SyncBarriers();
   readonly requests: LearnerRequests;
@@ -72,7 +72,7 @@ export class Leader {
   /** Why this server stopped leading; null while it leads. Once this is set, `Peer` starts a new election. */
   over: Reason | null = null;
 
-  constructor(ports: RolePorts, replica: Replica, history: CommittedLog, turn: Turn) {
+  constructor(ports: RolePorts, replica: ZabReplica, history: CommittedLog, turn: Turn) {
     this.ports = ports;
     this.replica = replica;
     this.history = history;

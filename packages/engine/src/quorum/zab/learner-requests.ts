@@ -9,7 +9,7 @@ import {
   touchedSession,
 } from '@vivarium/jute';
 import type { LinkId } from '../../ports/input.ts';
-import type { Replica } from '../../ports/replica.ts';
+import type { ZabReplica } from '../../ports/replica.ts';
 import type { Turn } from '../../ports/turn.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import { packet, SYNC } from './packets.ts';
@@ -19,7 +19,7 @@ const NO_BYTES = new Uint8Array(0);
 /** Handles the requests that learners send for their clients: writes, syncs and session revalidations. */
 export class LearnerRequests {
   private readonly handlers: ReadonlyMap<LinkId, LearnerHandler>;
-  private readonly replica: Replica;
+  private readonly replica: ZabReplica;
   private readonly confirm: (reached: () => void) => void;
   /** True during a leader hand-over. Requests are queued meanwhile, and the learners resend them to the next leader. */
   isHeld = false;
@@ -27,7 +27,7 @@ export class LearnerRequests {
   /** `confirm` calls back once all proposals so far are committed and a quorum still follows this leader. */
   constructor(
     handlers: ReadonlyMap<LinkId, LearnerHandler>,
-    replica: Replica,
+    replica: ZabReplica,
     confirm: (reached: () => void) => void,
   ) {
     this.handlers = handlers;

@@ -21,7 +21,7 @@ import {
 import { because, type Reason } from '@vivarium/timeline';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
-import type { ForwardedRequest, Replica } from '../../ports/replica.ts';
+import type { ForwardedRequest, ZabReplica } from '../../ports/replica.ts';
 import { RingQueue } from '../../ports/ring-queue.ts';
 import type { Turn } from '../../ports/turn.ts';
 import type { Membership } from '../membership.ts';
@@ -101,7 +101,7 @@ export class Learner {
   over: Reason | null = null;
   private readonly isObserver: boolean;
   private readonly ports: LearnerPorts;
-  private readonly replica: Replica;
+  private readonly replica: ZabReplica;
   private readonly history: CommittedLog;
   private heardMs: number;
   /** Ids of the disk requests that must complete before the learner enters its next phase. */
@@ -122,7 +122,7 @@ export class Learner {
     link: LinkId,
     isObserver: boolean,
     ports: LearnerPorts,
-    replica: Replica,
+    replica: ZabReplica,
     history: CommittedLog,
     turn: Turn,
   ) {
