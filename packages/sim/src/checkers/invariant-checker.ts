@@ -1,6 +1,6 @@
 import type { InvariantId } from '../run/violation.ts';
 
-export type Report = (invariant: InvariantId, message: string) => void;
+export type ViolationReporter = (invariant: InvariantId, message: string) => void;
 
 /**
  * Collects violations and counts how often each invariant was checked. A check is counted only in a situation in which
@@ -8,9 +8,9 @@ export type Report = (invariant: InvariantId, message: string) => void;
  */
 export class InvariantChecker {
   readonly looks = new Map<InvariantId, number>();
-  readonly report: Report;
+  readonly report: ViolationReporter;
 
-  constructor(report: Report) {
+  constructor(report: ViolationReporter) {
     this.report = report;
   }
 

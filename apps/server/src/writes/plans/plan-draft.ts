@@ -19,18 +19,18 @@ export interface PlannerContext<Kind extends JobKind = JobKind> {
 export type Planner<Kind extends JobKind = JobKind> = (planning: PlannerContext<Kind>) => Promise<void>;
 
 /** The receiver of a draft's counts and items: a preview job, or a `PlanTally` that nobody sees. */
-export type Report = Pick<Job<'importPlan'>, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
+export type PlanReporter = Pick<Job<'importPlan'>, 'names' | 'add' | 'counted' | 'item' | 'counts'>;
 
 /** Collects the steps of a plan, and counts them. */
 export class PlanDraft {
-  readonly report: Report;
+  readonly report: PlanReporter;
   readonly #store: (steps: readonly Step[]) => Promise<void> | void;
   readonly #undoSize = new UndoSize();
   #unstored: Step[] = [];
   #znodes = 0;
   #checks = 0;
 
-  constructor(report: Report, store: (steps: readonly Step[]) => Promise<void> | void) {
+  constructor(report: PlanReporter, store: (steps: readonly Step[]) => Promise<void> | void) {
     this.report = report;
     this.#store = store;
   }
@@ -90,7 +90,7 @@ export function isAboutZnode(step: Step): boolean {
 }
 
 /** The counts of a plan that has no preview job. */
-export class PlanTally implements Report {
+export class PlanTally implements PlanReporter {
   readonly #counts = new Map<string, number>();
 
   get counts(): [string, number][] {

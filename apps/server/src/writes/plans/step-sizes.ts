@@ -3,7 +3,7 @@ import { JAVA_VALUE_BYTES_MAX, type PlanWarning, WRITE_BYTES_MAX } from '@vivari
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { transactionBytes } from '../znodes/write-limits.ts';
-import type { Report } from './plan-draft.ts';
+import type { PlanReporter } from './plan-draft.ts';
 import { isAtomic, type Step } from './step.ts';
 
 /** Finds the steps of a plan whose request exceeds ZooKeeper's default limit. */
@@ -36,7 +36,7 @@ export class StepSizes {
 interface SizeContext {
   readonly job: Job;
   readonly tools: Pick<Tools, 'client'>;
-  readonly report: Report;
+  readonly report: PlanReporter;
   readonly sizes: StepSizes;
 }
 
