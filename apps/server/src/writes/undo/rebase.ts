@@ -11,7 +11,7 @@ interface Revision {
 }
 
 /** For each revision that an undo has brought back: the revision that the undo made. */
-type Restored = ReadonlyMap<string, Revision>;
+type RestoredRevisions = ReadonlyMap<string, Revision>;
 
 /** How far the clock may have been set back between two writes, ms. */
 const CLOCK_SLACK_MS = 86_400_000;
@@ -45,7 +45,7 @@ export async function rebased<Step extends UndoStep>(
   return steps.map((step) => ({ ...step, ...expectedBy(step, restored) }));
 }
 
-function expectedBy(step: UndoStep, restored: Restored): ZnodeState {
+function expectedBy(step: UndoStep, restored: RestoredRevisions): ZnodeState {
   if (!('czxid' in step) || step.czxid === null) return {};
   const { path, czxid, version } = step;
   const own = follow(restored, path, step.op === 'setACL' ? 'aversion' : 'version', { czxid, version });
@@ -54,7 +54,7 @@ function expectedBy(step: UndoStep, restored: Restored): ZnodeState {
   return acl.czxid === own.czxid ? { ...own, aversion: acl.version } : {};
 }
 
-function follow(restored: Restored, path: string, part: VersionedField, from: Revision): Revision {
+function follow(restored: RestoredRevisions, path: string, part: VersionedField, from: Revision): Revision {
   let last = from;
   // Versions can repeat after the servers were restored from a backup, so the chain may be a circle.
   for (let left = restored.size; left > 0; left -= 1) {
@@ -65,7 +65,7 @@ function follow(restored: Restored, path: string, part: VersionedField, from: Re
   return last;
 }
 
-async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<Restored> {
+async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<RestoredRevisions> {
   /** The states that each record's writes replaced and that their undo made, by record, part and path. */
   const replaced = new Map<string, string>();
   const made = new Map<string, Revision>();
