@@ -25,12 +25,12 @@ import { type MomentPair, momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { LaterPart, NowPart } from './now-part.tsx';
 import css from './past.module.css';
-import { RestoreActs, type Restoring } from './restore-acts.tsx';
+import { RestoreActs, type RestoreSelection } from './restore-acts.tsx';
 
 const PARTS = ['data', 'stat', 'acl'] as const;
 
 export interface PastPaneProps extends MomentPair {
-  readonly onRestore: (what: Restoring) => void;
+  readonly onRestore: (what: RestoreSelection) => void;
 }
 
 /** Shows the past and current state of the selected znode, with buttons to restore it. */

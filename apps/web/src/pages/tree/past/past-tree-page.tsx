@@ -15,7 +15,7 @@ import { useLater } from './compare-menu.tsx';
 import css from './past.module.css';
 import { PastNodePane } from './past-node-pane.tsx';
 import { PastTreePane } from './past-tree-pane.tsx';
-import type { Restoring } from './restore-acts.tsx';
+import type { RestoreSelection } from './restore-acts.tsx';
 import { RestoreDialog } from './restore-dialog.tsx';
 import { SincePane } from './since-pane.tsx';
 
@@ -25,7 +25,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   const later = useLater();
   useLiveNode(path);
   const tree = usePastTree(moment.at, later?.at ?? null);
-  const [restoring, setRestoring] = useState<Restoring | null>(
+  const [restoring, setRestoring] = useState<RestoreSelection | null>(
     search.restore && sourceHas('writes') ? { path, isWhole: true } : null,
   );
   const pane = search.pane === 'node' ? 'node' : 'tree';

@@ -13,7 +13,7 @@ import { useNow } from './now-part.tsx';
 import css from './past.module.css';
 
 /** The znode or subtree that the user chose to restore. */
-export interface Restoring {
+export interface RestoreSelection {
   readonly path: string;
   /** Whether the znode's descendants are restored too. */
   readonly isWhole: boolean;
@@ -23,7 +23,7 @@ export interface RestoreActsProps {
   /** Past state of the znode. */
   readonly node: NodeView;
   readonly moment: PastMoment;
-  readonly onRestore: (what: Restoring) => void;
+  readonly onRestore: (what: RestoreSelection) => void;
 }
 
 /** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */

@@ -19,10 +19,10 @@ import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { momentText } from './compare-menu.tsx';
 import { usePastTreeTexts } from './en.ts';
 import { nullChange, useNow } from './now-part.tsx';
-import type { Restoring } from './restore-acts.tsx';
+import type { RestoreSelection } from './restore-acts.tsx';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
-export interface RestoreDialogProps extends Restoring {
+export interface RestoreDialogProps extends RestoreSelection {
   readonly moment: PastMoment;
   readonly onClose: () => void;
   readonly onDone: () => void;
