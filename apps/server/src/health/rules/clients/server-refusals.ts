@@ -19,7 +19,7 @@ const LOGGED_MIN = 3;
 const LOGGED = [['tls-failed', 'unsuccessful_handshake']] as const;
 const SEARCH = lookAt(LAST_ERRORS);
 
-interface Risen {
+interface CounterIncrease {
   readonly counter: RefusalCounter;
   readonly members: readonly MemberIdentity[];
   readonly by: number;
@@ -77,8 +77,8 @@ const countersIn = memoized((metrics: Metrics) =>
 function risenIn(
   answers: readonly MemberAnswer<Metrics>[],
   elections: readonly FailoverSummary[],
-): Map<string, Risen> {
-  const risen = new Map<string, Risen>();
+): Map<string, CounterIncrease> {
+  const risen = new Map<string, CounterIncrease>();
   for (const answer of answers) {
     const lostLeaders = elections.filter((each) => hasLostLeader(answer.member.id, each)).length;
     for (const [name, counter] of countersIn(answer.value)) {
