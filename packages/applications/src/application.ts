@@ -11,7 +11,7 @@ export type Certainty = 'certain' | 'probable';
 /** In lower case unless it is a name. Chinese needs only the first form. */
 export type Noun = readonly [one: string, other?: string];
 
-export interface RoleWords {
+export interface RoleMessages {
   /** Within the application: "region server". */
   readonly noun: string;
   /** Before a process's name on other pages: "HBase region server". Applications that share a role's id share it. */
@@ -40,7 +40,7 @@ export interface Words<Znode extends string = string> {
   readonly unit?: Noun;
   readonly copy?: Noun;
   /** By the `role` of a process. */
-  readonly roles: Readonly<Record<string, RoleWords>>;
+  readonly roles: Readonly<Record<string, RoleMessages>>;
   /** By the `role` of a leadership; completes "… is the": "overseer". */
   readonly leaders?: Readonly<Record<string, string>>;
   /** Headings by the key of a cell. `name` and `part` head the first two columns of the units. */

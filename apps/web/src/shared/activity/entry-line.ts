@@ -12,7 +12,7 @@ import { actionSentence } from '../actions/action-sentence.ts';
 import type { ActionTranslate } from '../actions/en.ts';
 import { alertSentence } from '../alerts/alert-sentence.ts';
 import type { useAlertTexts } from '../alerts/en.ts';
-import { type RoleWords, roleText } from '../applications/session-roles.ts';
+import { type RoleLabels, roleText } from '../applications/session-roles.ts';
 import type { DemoTranslate } from '../demo/en.ts';
 import { workloadName } from '../demo/workload-name.ts';
 import { electedOutageText } from '../failover/outage-text.ts';
@@ -43,7 +43,7 @@ export type Single = Extract<
 export interface EntryTexts {
   readonly at: ActivityTranslate;
   readonly t: Translate;
-  readonly roles: RoleWords;
+  readonly roles: RoleLabels;
   readonly actions: ActionTranslate;
   readonly alerts: AlertTranslate;
   readonly demo: DemoTranslate;

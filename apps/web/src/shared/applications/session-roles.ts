@@ -14,14 +14,14 @@ export interface SessionRole {
 }
 
 /** The words that name a role in the page's language. */
-export interface RoleWords {
+export interface RoleLabels {
   /** Undefined until the server has sent them. */
   readonly roles: RecognisedApplications['roles'] | undefined;
   readonly language: UiLanguage;
   readonly t: Translate;
 }
 
-export function useRoleWords(): RoleWords {
+export function useRoleWords(): RoleLabels {
   return { roles: useRoleNames(), language: useLanguage(), t: useTranslate() };
 }
 
@@ -64,7 +64,7 @@ export function rolesIn(
 /** Returns the text for a client's role, such as "broker 3". A role without words is named by its id. */
 export function roleText(
   { role, name, certainty }: NonNullable<EndedSession['client']>,
-  { roles, language, t }: RoleWords,
+  { roles, language, t }: RoleLabels,
 ): string {
   const text = `${roles?.[role]?.[language] ?? role} ${visible(name)}`.trim();
   return certainty === 'certain' ? text : t('probably.role', { role: text });
