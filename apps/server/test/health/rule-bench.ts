@@ -1,11 +1,11 @@
 import type { AttentionItem, Finding, MemberView } from '@vivarium/contract';
 import { Checks, type FactLookup, type RuleSetting } from '../../src/health/engine/checks.ts';
 import type {
+  CollectionRound,
   Collector,
   CollectorDeps,
   FactReader,
   Reading,
-  Round,
 } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { healthOf } from '../../src/health/engine/health-view.ts';
@@ -78,7 +78,7 @@ export function judge(rule: Rule, facts: Readonly<Record<string, unknown>>, nowM
 }
 
 /** Reads a fact that does not come from the tree index. */
-export async function readOnce<T>(reader: FactReader<T>, round: Round): Promise<Reading<T>> {
+export async function readOnce<T>(reader: FactReader<T>, round: CollectionRound): Promise<Reading<T>> {
   return (await reader.read(round)) as Reading<T>;
 }
 

@@ -45,7 +45,7 @@ export interface Reading<T> {
 /** `rest`: nobody looks. `watched`: a page shows the findings. `hurried`: `vivarium doctor`, or "check now". */
 export type CollectionPace = 'rest' | 'watched' | 'hurried';
 
-export interface Round {
+export interface CollectionRound {
   readonly nowMs: number;
   readonly pace: CollectionPace;
   /** Set for "Check now", which no pause may delay. */
@@ -57,7 +57,9 @@ export interface FactReader<T> {
   /** Time between two reads, ms. */
   readonly everyMs: number | Readonly<Record<CollectionPace, number>>;
   /** A failure is thrown. The last reading then stays valid for three intervals. A reader of the index returns its age too. */
-  read(round: Round): Reading<T> | IndexResult<Reading<T>> | Promise<Reading<T> | IndexResult<Reading<T>>>;
+  read(
+    round: CollectionRound,
+  ): Reading<T> | IndexResult<Reading<T>> | Promise<Reading<T> | IndexResult<Reading<T>>>;
   /** Drops znode data that it has kept, because the masks have changed. */
   forgetValues?(): void;
   close?(): void;

@@ -4,12 +4,12 @@ import { FaultError } from '../../base/faults.ts';
 import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
 import type {
   CollectionPace,
+  CollectionRound,
   Collector,
   CollectorDeps,
   FactReader,
   MissingData,
   Reading,
-  Round,
 } from './collector.ts';
 import { sayCommon } from './say.ts';
 
@@ -37,7 +37,7 @@ interface Running {
   /** Number of failed or incomplete reads in a row. */
   failures: number;
   /** The read under way. The result of any earlier one is dropped. */
-  current: Round | null;
+  current: CollectionRound | null;
 }
 
 /** Runs collectors, each at its own pace, and holds their latest readings. It has no timer: call `readDue`. */
@@ -107,7 +107,7 @@ export class FactStore {
     return running;
   }
 
-  #isDue(each: Running, { nowMs, pace }: Round): boolean {
+  #isDue(each: Running, { nowMs, pace }: CollectionRound): boolean {
     const { collector, reader, current, startedAtMs, failures, reading, readAtMs } = each;
     // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
     if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
@@ -118,7 +118,7 @@ export class FactStore {
     return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;
   }
 
-  async #read(each: Running, round: Round): Promise<void> {
+  async #read(each: Running, round: CollectionRound): Promise<void> {
     const { nowMs, pace, isForced } = round;
     each.current = round;
     each.startedAtMs = nowMs;

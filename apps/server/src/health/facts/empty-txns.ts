@@ -2,7 +2,7 @@ import { Samples, type Timed } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { isRead } from '../../tree/index/index-result.ts';
-import type { Collector, FactReader, Round } from '../engine/collector.ts';
+import type { CollectionRound, Collector, FactReader } from '../engine/collector.ts';
 import { demandAt } from './indexed.ts';
 import { mntr } from './mntr.ts';
 import { isServing } from './status.ts';
@@ -79,7 +79,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
 type Sight = 'whole' | 'sampled' | 'refused';
 
 /** Returns how much of the tree may be read; null if that is not known. */
-async function sightOf(walker: FactReader<TreeWalk>, { nowMs }: Round): Promise<Sight | null> {
+async function sightOf(walker: FactReader<TreeWalk>, { nowMs }: CollectionRound): Promise<Sight | null> {
   const known = await walker.read({ nowMs, pace: 'watched' });
   if (!('is' in known) || !isRead(known)) return null;
   const walk = known.value.value;
