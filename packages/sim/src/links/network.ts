@@ -6,7 +6,7 @@ import { type Medium, type Tap, Wire, type WireEndpoint } from './wire.ts';
 export type ConnectionAcceptor = (wire: Wire, from: string) => WireEndpoint | null;
 
 /** An attempt to connect to a port of another node. */
-export interface Route {
+export interface DialAttempt {
   readonly from: string;
   readonly to: string;
   readonly port: string;
@@ -25,7 +25,7 @@ export class Network implements Medium {
   /** Creates a `Tap`, which watches the traffic, for each new connection to a quorum port. */
   tapFor: ((from: string, to: string) => Tap) | null = null;
   /** Selects the connections that are refused although their target listens. */
-  refuses: ((route: Route) => boolean) | null = null;
+  refuses: ((route: DialAttempt) => boolean) | null = null;
   private readonly baseUs: number;
   private readonly nodes = new Map<string, Node>();
   private readonly wires = new Set<Wire>();

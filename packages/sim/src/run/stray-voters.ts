@@ -1,5 +1,5 @@
 import type { MemberHost } from '../host/member-host.ts';
-import type { Route } from '../links/network.ts';
+import type { DialAttempt } from '../links/network.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
 import type { SimPrng } from '../prng/prng.ts';
 import type { World } from './world.ts';
@@ -10,7 +10,7 @@ const STEP_US = 100_000;
 const RESTARTS = 2;
 const DOWN_MS_MAX = 6000;
 
-type Refusal = (strays: readonly string[], route: Route) => boolean;
+type Refusal = (strays: readonly string[], route: DialAttempt) => boolean;
 
 /** Faults that let a member vote but not follow, with the connections that each refuses. */
 const FAULTS = {
