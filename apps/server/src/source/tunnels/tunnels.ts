@@ -19,7 +19,7 @@ const tunnels = new Map<string, ManagedTunnel>();
 
 export type TunnelCaller = keyof typeof TUNNEL_WAIT_MS;
 
-interface Routed {
+interface TunnelRoute {
   readonly tunnel: ManagedTunnel;
   /** The servers that the tunnel lists, or else the given ones. */
   readonly connectString: string;
@@ -38,7 +38,7 @@ interface TunnelUse {
 export async function openTunnel(
   declared: DeclaredTunnel,
   { connectString, isTls, asker, signal }: TunnelUse,
-): Promise<Routed> {
+): Promise<TunnelRoute> {
   const isSsh = declared.kind === 'ssh';
   const key = JSON.stringify([declared, isSsh || isTls]);
   const tunnel =
