@@ -13,14 +13,14 @@ import { PlanTable } from './plan-table.tsx';
 import { useJobItems } from './use-job.ts';
 import type { Ticking } from './use-ticks.ts';
 
-export type RowFilter = NonNullable<PlanRowsQuery['only']>;
+export type PlanRowFilter = NonNullable<PlanRowsQuery['only']>;
 
 export interface PlanListProps {
   readonly job: JobView;
   /** The preview whose items are listed if the rows of the plan are not stored. */
   readonly preview: JobView | undefined;
   readonly ticking: Ticking | undefined;
-  readonly only: RowFilter | null;
+  readonly only: PlanRowFilter | null;
   readonly overwrite: boolean;
 }
 

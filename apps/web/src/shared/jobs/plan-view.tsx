@@ -7,7 +7,7 @@ import { JobCounts } from './job-counts.tsx';
 import { countersOf } from './job-words.ts';
 import css from './plan.module.css';
 import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
-import { PlanList, type RowFilter } from './plan-list.tsx';
+import { PlanList, type PlanRowFilter } from './plan-list.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 import { useJob, useJobItems } from './use-job.ts';
 import type { Ticking } from './use-ticks.ts';
@@ -28,7 +28,7 @@ export interface PlanViewProps {
 
 /** Shows the plan of a write to several znodes: its counts, its warnings, its rows, and what the znodes lose. */
 export function PlanView({ job, overwrite = true, ticking, summary }: PlanViewProps) {
-  const [only, setOnly] = useState<RowFilter | null>(null);
+  const [only, setOnly] = useState<PlanRowFilter | null>(null);
   const counts = planCounts(ticking?.counted ?? job, overwrite);
   const preview = useJob(isPreview(job.kind) ? job.id : (job.plan?.preview ?? null));
   const items = useJobItems(sumOf(counts, 'countersLost') > 0 ? preview : undefined);

@@ -3,12 +3,12 @@ import { Button } from '../ui/button.tsx';
 import { useJobTexts } from './en.ts';
 import css from './plan.module.css';
 import { type Counts, PLAN_WARNINGS, sumOf, widens } from './plan-counts.ts';
-import type { RowFilter } from './plan-list.tsx';
+import type { PlanRowFilter } from './plan-list.tsx';
 
 const ICONS = { danger: LockOpen, warning: TriangleAlert, note: Info } as const;
 
 interface Sentence {
-  readonly filter: RowFilter;
+  readonly filter: PlanRowFilter;
   readonly level: keyof typeof ICONS;
   readonly text: string;
 }
@@ -20,8 +20,8 @@ export interface PlanWarningsProps {
   readonly uncheckedMembers: readonly string[];
   /** A plan that deletes has a row with a warning for each unreadable znode, and leaves none out. */
   readonly isDeleting: boolean;
-  readonly only: RowFilter | null;
-  readonly onFilter: (only: RowFilter | null) => void;
+  readonly only: PlanRowFilter | null;
+  readonly onFilter: (only: PlanRowFilter | null) => void;
 }
 
 /** Shows a sentence for each warning of a plan and for what it leaves out, each with a button that filters the rows. */
