@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { UNIT_MS } from '@vivarium/timeline';
-import { Field, list, mapping, type Rule } from './field.ts';
+import { Field, type FieldValidator, list, mapping } from './field.ts';
 import { type SecretSource, secretWarning } from './read-secret.ts';
 import type { YamlValue } from './yaml-value.ts';
 
@@ -86,7 +86,11 @@ export function password(description: string): Field<SecretSource | null> {
 }
 
 /** Declares a list of texts, each of which must pass `rule`. Messages name the key without the index of the item. */
-export function texts(description: string, item: string, rule?: Rule<string>): Field<readonly string[]> {
+export function texts(
+  description: string,
+  item: string,
+  rule?: FieldValidator<string>,
+): Field<readonly string[]> {
   return new Field<readonly string[]>(list(description, text(item)).schema, (at) =>
     at.items().map((each) => each.with({ path: at.path }).text() as string),
   ).check((all, at) => all.map((each) => rule?.(each, at)).find(Boolean) ?? null);

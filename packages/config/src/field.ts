@@ -4,7 +4,7 @@ import type { YamlValue } from './yaml-value.ts';
 export type Schema = Readonly<Record<string, unknown>>;
 
 /** Returns what is wrong with a value and how to fix it, or an error at another key; null if the value is valid. */
-export type Rule<T> = (value: T, at: YamlValue) => string | ConfigError | null;
+export type FieldValidator<T> = (value: T, at: YamlValue) => string | ConfigError | null;
 
 /**
  * Returns the fix for "KEY is missing: FIX", or another error. `unknownKey` is the error for a key that `mapping`
@@ -60,7 +60,7 @@ export class Field<T> implements FieldDeclaration<T> {
   }
 
   /** Adds a rule for the value if it is set. On a mapping, the rule can compare keys. */
-  check(rule: Rule<NonNullable<T>>): Field<T> {
+  check(rule: FieldValidator<NonNullable<T>>): Field<T> {
     return this.map((value, at) => {
       const mistake = rule(value, at);
       if (mistake === null) return value;
