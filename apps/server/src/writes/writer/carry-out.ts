@@ -25,7 +25,7 @@ const READS_IN_FLIGHT = 256;
 
 export type Spared = ReadonlySet<string> | 'all';
 
-export interface RunOptions {
+export interface PlanRunOptions {
   /** Most steps per second. Default: no limit. */
   readonly perSecond?: number;
   /** Whether nobody has reviewed the plan, so that its subtree is deleted even if it has changed. */
@@ -49,7 +49,7 @@ export async function carryOut(
   job: Job<WritingJob>,
   tools: Tools,
   steps: JobSteps,
-  options: RunOptions = {},
+  options: PlanRunOptions = {},
 ): Promise<void> {
   await steps.plan.verify();
   const ledger = await tools.undo.begin(job.id, hasRecord(steps), job.author);
@@ -76,7 +76,7 @@ class Run {
   readonly #job: Job<WritingJob>;
   readonly #maker: TreeMaker;
   readonly #steps: JobSteps;
-  readonly #options: RunOptions;
+  readonly #options: PlanRunOptions;
   readonly #outcome: StepResults;
   readonly #runner: StepRunner;
   /** Whether an earlier run of the job may have deleted some of the znodes itself. */
@@ -97,7 +97,7 @@ class Run {
     ledger: UndoLedger,
     maker: TreeMaker,
     steps: JobSteps,
-    options: RunOptions,
+    options: PlanRunOptions,
   ) {
     this.#job = job;
     this.#maker = maker;
