@@ -31,7 +31,7 @@ export interface ServedEnsemble {
   readonly deps: Services;
 }
 
-interface Running extends ServedEnsemble {
+interface RunningEnsemble extends ServedEnsemble {
   close(): Promise<void>;
 }
 
@@ -55,7 +55,7 @@ export class DashboardServer {
   readonly #front: Front;
   readonly #stack: CloseStack;
   readonly #guardFlags: GuardFlags;
-  readonly #running = new Map<string, Running>();
+  readonly #running = new Map<string, RunningEnsemble>();
   readonly #mounted: string[] = [];
   /** Names of the ensembles whose last start has failed. */
   readonly #failed = new Set<string>();

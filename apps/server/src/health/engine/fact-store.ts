@@ -24,7 +24,7 @@ const QUIET_START_MS = 30_000;
 /** A reading of the index is behind once it is this much older than its interval at rest, ms. */
 const BEHIND_MS = 30_000;
 
-interface Running {
+interface CollectorState {
   readonly collector: Collector<unknown>;
   readonly reader: FactReader<unknown>;
   /** Collectors that follow this one, and so are read again after it. */
@@ -46,7 +46,7 @@ export class FactStore {
   readonly #wallMs: () => number;
   readonly #openedMs: number;
   /** In an order in which a collector comes after those that it follows. */
-  readonly #running = new Map<Collector<unknown>, Running>();
+  readonly #running = new Map<Collector<unknown>, CollectorState>();
 
   constructor(collectors: Iterable<Collector<unknown>>, deps: CollectorDeps, wallMs: () => number) {
     this.#deps = deps;
@@ -95,7 +95,7 @@ export class FactStore {
     }
   }
 
-  #open(collector: Collector<unknown>): Running {
+  #open(collector: Collector<unknown>): CollectorState {
     const known = this.#running.get(collector);
     if (known !== undefined) return known;
     const reader = collector.open(this.#deps, (other) => {
@@ -107,7 +107,7 @@ export class FactStore {
     return running;
   }
 
-  #isDue(each: Running, { nowMs, pace }: CollectionRound): boolean {
+  #isDue(each: CollectorState, { nowMs, pace }: CollectionRound): boolean {
     const { collector, reader, current, startedAtMs, failures, reading, readAtMs } = each;
     // At rest a command can wait a minute for its turn, which is too long for somebody who has opened a page.
     if (current !== null) return collector.cost === 'commands' && current.pace === 'rest' && pace !== 'rest';
@@ -118,7 +118,7 @@ export class FactStore {
     return nowMs - startedAtMs >= waitMs || nowMs < startedAtMs;
   }
 
-  async #read(each: Running, round: CollectionRound): Promise<void> {
+  async #read(each: CollectorState, round: CollectionRound): Promise<void> {
     const { nowMs, pace, isForced } = round;
     each.current = round;
     each.startedAtMs = nowMs;
@@ -155,7 +155,7 @@ export class FactStore {
   }
 
   /** Adds a gap to a reading that has been overdue since `sinceMs`, unless its pace explains that. */
-  #markIfBehind(each: Running, sinceMs: number, nowMs: number): void {
+  #markIfBehind(each: CollectorState, sinceMs: number, nowMs: number): void {
     const { reading, reader, collector } = each;
     if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
     const reason = sayCommon((t, l) => t.behind(reading.oldestPart?.[l] ?? collector.name, nowMs - sinceMs));
@@ -166,7 +166,7 @@ export class FactStore {
   }
 }
 
-function unread({ name }: Collector<unknown>): Omit<Running, 'collector' | 'reader' | 'followers'> {
+function unread({ name }: Collector<unknown>): Omit<CollectorState, 'collector' | 'reader' | 'followers'> {
   const reading = { gaps: [{ code: 'pending', reason: sayCommon((t) => t.pending(name)), isPending: true }] };
   return {
     reading,

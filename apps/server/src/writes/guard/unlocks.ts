@@ -13,7 +13,7 @@ export interface Unlock {
   readonly ticket: string;
 }
 
-interface Running {
+interface ActiveUnlock {
   unlock: Unlock;
   /** End by the monotonic clock. */
   readonly untilAtMs: number;
@@ -34,7 +34,7 @@ export interface UnlocksOptions {
  */
 export class Unlocks {
   readonly #options: UnlocksOptions;
-  readonly #byId = new Map<string, Running>();
+  readonly #byId = new Map<string, ActiveUnlock>();
 
   constructor(options: UnlocksOptions) {
     this.#options = options;
@@ -49,7 +49,7 @@ export class Unlocks {
   begin(asker: Requester, reason: string, ticket: string, forMs: number = UNLOCKED_MS): void {
     this.end(asker);
     const key = this.#keyOf(asker);
-    const running: Running = {
+    const running: ActiveUnlock = {
       unlock: { untilMs: this.#options.wallMs() + forMs, reason, ticket },
       untilAtMs: performance.now() + forMs,
       timer: setInterval(() => {
@@ -72,7 +72,7 @@ export class Unlocks {
   }
 
   /** Returns the unlock with its end by today's wall clock; null if it has ended. */
-  #current({ unlock, untilAtMs }: Running): Unlock | null {
+  #current({ unlock, untilAtMs }: ActiveUnlock): Unlock | null {
     const nowMs = this.#options.wallMs();
     const untilMs = Math.round(nowMs + untilAtMs - performance.now());
     if (nowMs >= Math.min(untilMs, unlock.untilMs)) return null;
