@@ -14,7 +14,7 @@ import { JobChecks } from '../writes/approval/job-checks.ts';
 import { effectOf } from '../writes/approval/job-effect.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
-import type { SafeMode } from '../writes/guard/safe-mode.ts';
+import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
@@ -82,7 +82,7 @@ export async function openGuard(context: EnsembleContext, options: WriteOptions,
       log: context.log,
     }),
   );
-  const safeMode: SafeMode = await locks.open(state.dir, stack, {
+  const safeMode: SafeModeGuard = await locks.open(state.dir, stack, {
     connection: options.unlockName ?? usualName,
     otherName: usualName,
     root: state.root,

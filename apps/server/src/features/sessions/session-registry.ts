@@ -23,7 +23,7 @@ import type { Source } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { nodeKind } from '../../tree/node-kind.ts';
-import type { SafeMode } from '../../writes/guard/safe-mode.ts';
+import type { SafeModeGuard } from '../../writes/guard/safe-mode.ts';
 import { type EndedSessionsDeps, endedSessions } from './ended-sessions.ts';
 import { type EphemeralOwners, type TreeOwners, unseen, withOwners } from './tree-owners.ts';
 
@@ -40,7 +40,7 @@ export interface SessionRegistryOptions {
   readonly ended: EndedSessionsDeps;
   readonly ownerOf: (path: string) => Promise<bigint | null>;
   readonly owners: Pick<TreeOwners, 'read'>;
-  readonly safeMode: SafeMode;
+  readonly safeMode: SafeModeGuard;
   readonly audit: AuditLog;
   readonly connection: string;
   readonly closeSession: Source['closeSession'];

@@ -8,7 +8,7 @@ import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/au
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
 import { mayHaveBeenApplied } from './lost-reply.ts';
-import type { SafeMode } from './safe-mode.ts';
+import type { SafeModeGuard } from './safe-mode.ts';
 
 /** Right that a write needs: `edit` for znodes, `maintain` for quotas, `operate` for the ensemble itself. */
 export type WriteRight = Extract<Right, 'edit' | 'operate' | 'maintain'>;
@@ -43,7 +43,7 @@ export type Written<T> = { readonly seq: number } & (
 
 /**
  * Sends all writes to the ensemble, whether they come from the page, a job or the shell. For each write it checks the
- * author's right and the connection's write protection (`SafeMode`). It then stores an audit record on disk, sends the
+ * author's right and the connection's write protection (`SafeModeGuard`). It then stores an audit record on disk, sends the
  * write, and records the result.
  *
  * No other code in this server may call a client's `create`, `setData`, `delete`, `setACL` or `multi`. The two
@@ -51,13 +51,19 @@ export type Written<T> = { readonly seq: number } & (
  * before each write.
  */
 export class GuardedWrites {
-  readonly safeMode: SafeMode;
+  readonly safeMode: SafeModeGuard;
   readonly #audit: AuditLog;
   readonly #connection: string;
   readonly #may: MayHere;
   readonly #keeper: KeeperFacts | undefined;
 
-  constructor(safeMode: SafeMode, audit: AuditLog, connection: string, may: MayHere, keeper?: KeeperFacts) {
+  constructor(
+    safeMode: SafeModeGuard,
+    audit: AuditLog,
+    connection: string,
+    may: MayHere,
+    keeper?: KeeperFacts,
+  ) {
     this.safeMode = safeMode;
     this.#audit = audit;
     this.#connection = connection;
@@ -79,7 +85,7 @@ export class GuardedWrites {
 
   /**
    * Checks whether the author may write at and below a path.
-   * @throws NO_RIGHT, KEEPER_SYSTEM_TREE, and the errors of `SafeMode.permit`
+   * @throws NO_RIGHT, KEEPER_SYSTEM_TREE, and the errors of `SafeModeGuard.permit`
    */
   permit(path: string, author: Author, right: WriteRight = 'edit'): void {
     if (!this.#may(author, right, path)) throw refuse('NO_RIGHT', { about: right });

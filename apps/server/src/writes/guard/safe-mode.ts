@@ -49,7 +49,7 @@ export interface SafeModeOptions {
  * Safe mode of one ensemble connection: whether writes are allowed, and which paths need a confirmation. These settings
  * survive a restart, but a temporary unlock does not.
  */
-export class SafeMode {
+export class SafeModeGuard {
   readonly check: TreeCheck | null;
   readonly #options: SafeModeOptions;
   readonly #file: GuardFile;
@@ -77,9 +77,9 @@ export class SafeMode {
    * Loads the stored safe mode and protected paths. If the file's content is invalid, the mode is `locked`.
    * @throws StartError if the file exists but cannot be read
    */
-  static async open(options: SafeModeOptions): Promise<SafeMode> {
+  static async open(options: SafeModeOptions): Promise<SafeModeGuard> {
     const file = new GuardFile(options.file);
-    return new SafeMode(options, file, (await file.read()) ?? { mode: null, prefixes: [] });
+    return new SafeModeGuard(options, file, (await file.read()) ?? { mode: null, prefixes: [] });
   }
 
   get decided(): DecidedMode {

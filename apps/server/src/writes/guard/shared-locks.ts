@@ -1,18 +1,18 @@
 import type { CloseStack } from '@vivarium/base';
 import { Turns } from '../../base/turns.ts';
 import { guardPathIn, storeLock } from '../../storage/state/guard-file.ts';
-import { SafeMode, type SafeModeOptions } from './safe-mode.ts';
+import { SafeModeGuard, type SafeModeOptions } from './safe-mode.ts';
 
 /** The safe modes of a server's connections by their folders, so that a lock reaches them whether they run or not. */
 export class SharedLocks {
-  readonly #running = new Map<SafeMode, string>();
+  readonly #running = new Map<SafeModeGuard, string>();
   /** A connection must not start between the reading and the writing of its file. */
   readonly #turns = new Turns();
 
   /** Opens the safe mode that is stored in `dir`, until `stack` is closed. */
-  open(dir: string, stack: CloseStack, options: Omit<SafeModeOptions, 'file'>): Promise<SafeMode> {
+  open(dir: string, stack: CloseStack, options: Omit<SafeModeOptions, 'file'>): Promise<SafeModeGuard> {
     return this.#turns.run(async () => {
-      const safeMode = stack.use(await SafeMode.open({ ...options, file: guardPathIn(dir) }));
+      const safeMode = stack.use(await SafeModeGuard.open({ ...options, file: guardPathIn(dir) }));
       this.#running.set(safeMode, dir);
       stack.defer(() => void this.#running.delete(safeMode));
       return safeMode;

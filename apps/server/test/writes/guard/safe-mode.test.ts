@@ -7,13 +7,13 @@ import type { MayHere } from '../../../src/base/principal.ts';
 import type { AuditLog } from '../../../src/storage/audit/audit-log.ts';
 import type { TreeCheck } from '../../../src/storage/state/tree-check.ts';
 import { GuardedWrites } from '../../../src/writes/guard/guarded-writes.ts';
-import { SafeMode, type SafeModeOptions } from '../../../src/writes/guard/safe-mode.ts';
+import { SafeModeGuard, type SafeModeOptions } from '../../../src/writes/guard/safe-mode.ts';
 
 const ada = { who: 'ada', rights: [] };
 const bob = { who: 'bob', rights: [] };
 const REVIEWED = { reviewed: true };
 let dir: string;
-let opened: SafeMode[];
+let opened: SafeModeGuard[];
 
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-safe-mode-'));
@@ -24,8 +24,8 @@ afterEach(async () => {
   await rm(dir, { recursive: true });
 });
 
-async function open(options: Partial<SafeModeOptions> = {}): Promise<SafeMode> {
-  const safeMode = await SafeMode.open({
+async function open(options: Partial<SafeModeOptions> = {}): Promise<SafeModeGuard> {
+  const safeMode = await SafeModeGuard.open({
     file: join(dir, 'guard.json'),
     connection: 'test',
     root: '/',
