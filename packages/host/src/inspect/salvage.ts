@@ -56,7 +56,7 @@ function lastBeforeDamage({ parts, zxid }: LogScan): number {
   return flaw.previous?.zxid ?? zxid - 1;
 }
 
-interface Salvaged {
+interface SalvageResult {
   readonly applied: number;
   readonly lastZxid: number;
   /** Transactions without an effect, because they need a missing one or were left out. */
@@ -70,7 +70,7 @@ export async function applySalvaged(
   built: ChainTree,
   links: readonly LogChainLink[],
   { onRead, without }: ScanOptions & { readonly without: readonly number[] },
-): Promise<Salvaged> {
+): Promise<SalvageResult> {
   const { tree, sessions } = built;
   const failed = new Set<number>();
   let { lastZxid } = built;
