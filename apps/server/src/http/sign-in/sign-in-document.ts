@@ -20,13 +20,16 @@ ${[
 const LOGO = `<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M3.5 2.5h13v11l-3 4h-10z"/>
 <path class="ground" d="M3.5 12.5h13"/><circle class="light" cx="10" cy="7.5" r="2"/></svg>`;
 
-export type Say = (key: SignInText, fill?: Readonly<Record<string, string | number>>) => string;
+export type SignInTranslator = (key: SignInText, fill?: Readonly<Record<string, string | number>>) => string;
 
 /** Returns the texts in the preferred language of a browser, as HTML. */
-export function texts(acceptLanguage: string | undefined): { readonly lang: string; readonly say: Say } {
+export function texts(acceptLanguage: string | undefined): {
+  readonly lang: string;
+  readonly say: SignInTranslator;
+} {
   const isChinese = /^\s*zh\b/i.test(acceptLanguage ?? '');
   const words = isChinese ? zh : en;
-  const say: Say = (key, fill = {}) =>
+  const say: SignInTranslator = (key, fill = {}) =>
     words[key].replace(/\{(\w+)\}/g, (_, name: string) => inert(String(fill[name] ?? '')));
   return { lang: isChinese ? 'zh-CN' : 'en', say };
 }

@@ -4,11 +4,11 @@ import type { Served } from '../../auth/public-address.ts';
 import { placeOf } from '../session/cookie.ts';
 import { contentPolicy } from '../session/policy.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
-import { inert, type Say, signInDocument, texts } from './sign-in-document.ts';
+import { inert, type SignInTranslator, signInDocument, texts } from './sign-in-document.ts';
 
 /** Message shown above the sign-in methods. */
 export interface SignInNote {
-  readonly text: (say: Say) => string;
+  readonly text: (say: SignInTranslator) => string;
   readonly isError: boolean;
 }
 
@@ -65,7 +65,7 @@ function formOf(
   action: string,
   note: string,
   isFirst: boolean,
-  say: Say,
+  say: SignInTranslator,
 ): string {
   const [onName, onPassword] = name === '' ? [' autofocus', ''] : ['', ' autofocus'];
   const pause = pauseMs > 0 ? ` data-pause="${Math.ceil(pauseMs / 1_000)}"` : '';
@@ -75,7 +75,7 @@ function formOf(
 <button class="button${isFirst ? ' primary' : ''}"${pause}>${say('submit')}</button></form>`;
 }
 
-export function noteOf(note: SignInNote | null, say: Say): string {
+export function noteOf(note: SignInNote | null, say: SignInTranslator): string {
   return note === null
     ? ''
     : `<p class="note" role="${note.isError ? 'alert' : 'status'}">${note.text(say)}</p>`;
