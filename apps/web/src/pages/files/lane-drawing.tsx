@@ -6,7 +6,7 @@ import {
   isDamaged,
   logShapes,
   missingPart,
-  type Scale,
+  type PositionScale,
   type Shape,
   snapshotShapes,
   tearOf,
@@ -21,7 +21,7 @@ const HEIGHT = 70;
 
 /** The axis that all lanes share. */
 export interface Axis {
-  readonly x: Scale;
+  readonly x: PositionScale;
   readonly width: number;
   readonly ticks: readonly ZxidPoint[];
   /** Position at which the newest copy ends; null if there is nothing to compare with. */

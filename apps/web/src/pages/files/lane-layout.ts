@@ -7,7 +7,7 @@ export interface AxisRange {
 }
 
 /** Converts a position to px. Positions outside the range give values outside the drawing. */
-export type Scale = (position: number) => number;
+export type PositionScale = (position: number) => number;
 
 /** Room in px for half a snapshot's marker at either end. */
 const MARGIN_PX = 8;
@@ -45,7 +45,7 @@ export function damageRange(copies: readonly CopyView[]): AxisRange | null {
   return range.to - range.from < 0.8 * length ? range : null;
 }
 
-export function scaleOf({ from, to }: AxisRange, width: number): Scale {
+export function scaleOf({ from, to }: AxisRange, width: number): PositionScale {
   if (to <= from) return () => width / 2;
   return (position) => MARGIN_PX + ((position - from) / (to - from)) * (width - 2 * MARGIN_PX);
 }
@@ -60,7 +60,7 @@ export interface Shape {
 export const isDamaged = ({ files }: Shape): boolean => files[0].damage !== null;
 
 /** Returns the visible logs, cut at the edges. A damaged log is never merged, and comes last so that it is on top. */
-export function logShapes(files: readonly DataFileView[], x: Scale, width: number): Shape[] {
+export function logShapes(files: readonly DataFileView[], x: PositionScale, width: number): Shape[] {
   const shapes: Shape[] = [];
   for (const file of files) {
     const [start, end] = [x(file.from.position), x(endOf(file))];
@@ -85,7 +85,7 @@ export function logShapes(files: readonly DataFileView[], x: Scale, width: numbe
 }
 
 /** Returns the visible snapshots. Of those that would overlap, only the first and the damaged ones get a marker. */
-export function snapshotShapes(files: readonly DataFileView[], x: Scale, width: number): Shape[] {
+export function snapshotShapes(files: readonly DataFileView[], x: PositionScale, width: number): Shape[] {
   const shapes: Shape[] = [];
   for (const file of files) {
     const at = x(file.from.position);
@@ -102,7 +102,7 @@ const damagedLast = (shapes: Shape[]): Shape[] =>
   shapes.toSorted((a, b) => Number(isDamaged(a)) - Number(isDamaged(b)));
 
 /** Returns the px at which a damaged shape breaks: after the copy's last readable transaction if that is in it. */
-export function tearOf({ left, right }: Shape, last: ZxidPoint | null, x: Scale): number {
+export function tearOf({ left, right }: Shape, last: ZxidPoint | null, x: PositionScale): number {
   const at = last === null ? right : x(last.position + 1);
   return at >= left && at < right ? at : right;
 }
@@ -117,7 +117,12 @@ export function newestEnd({ copies, newest }: Pick<FilesVerdict, 'copies' | 'new
 }
 
 /** Returns the visible part, in px, that the newest copy has after the end of all files of this one; null if none. */
-export function missingPart(files: readonly DataFileView[], end: number | null, x: Scale, width: number) {
+export function missingPart(
+  files: readonly DataFileView[],
+  end: number | null,
+  x: PositionScale,
+  width: number,
+) {
   if (end === null) return null;
   const readable = files.filter(
     ({ kind, from, damage }) => damage === null || (kind === 'log' && from.position < end),
@@ -128,7 +133,7 @@ export function missingPart(files: readonly DataFileView[], end: number | null, 
 }
 
 /** Chooses marks of the axis whose labels neither overlap nor leave the drawing. */
-export function ticksOf(marks: readonly ZxidPoint[], x: Scale, width: number): ZxidPoint[] {
+export function ticksOf(marks: readonly ZxidPoint[], x: PositionScale, width: number): ZxidPoint[] {
   const ticks: ZxidPoint[] = [];
   let free = 0;
   for (const mark of marks) {
