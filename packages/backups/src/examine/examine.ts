@@ -45,7 +45,7 @@ export interface ExamineOptions {
   readonly signal: AbortSignal;
 }
 
-interface Scanned {
+interface ScannedMember {
   readonly member: MemberFiles;
   readonly scan: FolderScan;
   readonly start: ApacheStart;
@@ -76,7 +76,7 @@ export async function examine(
   };
   const scanning = stage(0, SCAN_SHARE, totalBytes);
   const unmetered = { limit, onRead: () => signal.throwIfAborted() };
-  const scanned: Scanned[] = [];
+  const scanned: ScannedMember[] = [];
   for (const { member, folder } of listed) {
     const scan = await scanFolder(folder, scanning);
     scanned.push({
@@ -86,7 +86,7 @@ export async function examine(
       chains: scan.isLoneLog ? [] : await usableChains(scan, unmetered),
     });
   }
-  const lastOf = ({ chains: [best] }: Scanned): number => (best?.snapshot ? best.last : -1);
+  const lastOf = ({ chains: [best] }: ScannedMember): number => (best?.snapshot ? best.last : -1);
   const reference = scanned.reduce((most, each) => (lastOf(each) > lastOf(most) ? each : most));
   const common = scanned.map((each) => (each === reference ? null : commonZxid(each, reference)));
   const building = stage(
@@ -126,7 +126,7 @@ export function shownPath({ snapshotFolder, logFolder }: MemberFiles, path: stri
     : join(folder.shown, basename(path));
 }
 
-function isStartable({ member, start }: Scanned): boolean {
+function isStartable({ member, start }: ScannedMember): boolean {
   return member.kind === 'folder' && start.starts;
 }
 
@@ -149,7 +149,7 @@ function chainBytes(chain: Chain | undefined): number {
 }
 
 /** Returns the highest zxid at which both members have an exact tree. The empty tree proves nothing. */
-function commonZxid(a: Scanned, b: Scanned): number | null {
+function commonZxid(a: ScannedMember, b: ScannedMember): number | null {
   const ends = [a, b].flatMap(({ scan }) => [
     ...scan.snapshots.map(({ zxid }) => zxid),
     ...scan.logs.flatMap(({ parts }) => parts.flatMap((part) => (part.kind === 'run' ? part.last.zxid : []))),
