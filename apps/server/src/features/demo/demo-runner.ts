@@ -16,7 +16,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { createDemo } from './create-demo.ts';
 import { factView } from './fact-view.ts';
-import { ScenarioRun } from './scenario-run.ts';
+import { DemoScenarioRun } from './scenario-run.ts';
 
 /** Shortest time between two updates to pages, ms. */
 const PUBLISH_MS = 500;
@@ -46,7 +46,7 @@ export class DemoRunner {
   readonly #options: DemoRunnerOptions;
   readonly #demo: Demo | null;
   readonly #stage: EnsembleStage | null;
-  #run: ScenarioRun | null = null;
+  #run: DemoScenarioRun | null = null;
   #runs = 0;
   #publishing: ReturnType<typeof setTimeout> | undefined;
 
@@ -124,7 +124,7 @@ export class DemoRunner {
     await this.#recorded('scenario', scenario, author, async () => {
       if (this.#stage === null) throw refuse('NOT_EMBEDDED');
       this.#runs += 1;
-      this.#run = new ScenarioRun(this.#runs, scenario, this.#stage, wallMs, (run) =>
+      this.#run = new DemoScenarioRun(this.#runs, scenario, this.#stage, wallMs, (run) =>
         hub.publish({ kind: 'scenario', run }),
       );
     });

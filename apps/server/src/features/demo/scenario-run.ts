@@ -7,7 +7,7 @@ const DEADLINE_MS = 180_000;
 const TELL_MS = 250;
 
 /** One run of a demo scenario. It works below its own znode, which is deleted at the end. */
-export class ScenarioRun {
+export class DemoScenarioRun {
   readonly #scenario: ScenarioId;
   readonly #id: number;
   readonly #root: string;
