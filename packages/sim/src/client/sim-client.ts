@@ -12,7 +12,7 @@ import {
   ZERO_ZXID,
   type Zxid,
 } from '@vivarium/jute';
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import { isRead, NONE, type SimCall } from '../history/call.ts';
 import type { Operation, RunHistory, SessionRecord } from '../history/history.ts';
 import type { Network } from '../links/network.ts';
@@ -41,7 +41,7 @@ type State = 'idle' | 'dialling' | 'handshaking' | 'attached' | 'stopped';
 export class SimClient {
   readonly id: number;
   private readonly options: ClientOptions;
-  private readonly schedule: Schedule;
+  private readonly schedule: EventQueue;
   private readonly network: Network;
   private readonly history: RunHistory;
   private readonly prng: SimPrng;
@@ -64,7 +64,7 @@ export class SimClient {
 
   constructor(
     options: ClientOptions,
-    schedule: Schedule,
+    schedule: EventQueue,
     network: Network,
     history: RunHistory,
     prng: SimPrng,

@@ -8,7 +8,7 @@ interface Entry {
  * Event queue of the simulation, ordered by simulated time in microseconds since the start of the run. Actions with the
  * same time run in the order in which they were added.
  */
-export class Schedule {
+export class EventQueue {
   nowUs = 0;
   private readonly heap: Entry[] = [];
   private order = 0;

@@ -8,7 +8,7 @@ import {
   type Ticket,
 } from '@vivarium/engine';
 import { ByteWriter, epochOf, FILE_HEADER_BYTES, fileHeader, LOG_MAGIC, type Zxid } from '@vivarium/jute';
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import { writeConfiguration } from './configuration-files.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import { renameTemporary, writeTemporary } from './epoch-files.ts';
@@ -25,7 +25,7 @@ export interface DiskParts {
   /** The folder with zoo.cfg. It is kept when the data disk is replaced. */
   readonly configuration: SimDirectory;
   readonly faults: DiskFaults;
-  readonly schedule: Schedule;
+  readonly schedule: EventQueue;
   readonly report: (report: DiskReport) => void;
   readonly lastZxid: Zxid;
   /** The member's `currentEpoch` at startup; null for a standalone member. */

@@ -7,7 +7,7 @@ import {
   snapshotName,
 } from '@vivarium/engine';
 import type { Zxid } from '@vivarium/jute';
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import type { DiskFaults } from './disk-faults.ts';
 import type { SimDirectory } from './sim-directory.ts';
 import type { SimFile } from './sim-file.ts';
@@ -18,7 +18,7 @@ type SnapshotChunk = Extract<DiskOrder, { readonly type: 'snapshotChunk' }>;
 export class SnapshotLane {
   private readonly directory: SimDirectory;
   private readonly faults: DiskFaults;
-  private readonly schedule: Schedule;
+  private readonly schedule: EventQueue;
   private readonly report: (report: DiskReport) => void;
   private readonly vouchFor: (zxid: Zxid) => void;
   private isOver = false;
@@ -29,7 +29,7 @@ export class SnapshotLane {
   constructor(
     directory: SimDirectory,
     faults: DiskFaults,
-    schedule: Schedule,
+    schedule: EventQueue,
     report: (report: DiskReport) => void,
     vouchFor: (zxid: Zxid) => void,
   ) {

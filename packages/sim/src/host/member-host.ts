@@ -14,7 +14,7 @@ import {
 } from '@vivarium/engine';
 import type { SessionId, Zxid } from '@vivarium/jute';
 import type { MachineClock } from '../clock/machine-clock.ts';
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import { withStoredConfiguration } from '../disk/configuration-files.ts';
 import type { DiskFaults } from '../disk/disk-faults.ts';
 import { settleEpochs } from '../disk/epoch-files.ts';
@@ -77,7 +77,7 @@ export interface HostParts {
   readonly config: MemberConfig;
   /** Quorum configuration; null for a standalone member. */
   readonly peer: PeerConfig | null;
-  readonly schedule: Schedule;
+  readonly schedule: EventQueue;
   readonly network: Network;
   readonly clock: MachineClock;
   readonly faults: DiskFaults;

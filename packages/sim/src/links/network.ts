@@ -1,4 +1,4 @@
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import type { SimPrng } from '../prng/prng.ts';
 import { type Medium, type Tap, Wire, type WireEndpoint } from './wire.ts';
 
@@ -20,7 +20,7 @@ interface Node {
 
 /** The machines and the connections between them. */
 export class Network implements Medium {
-  readonly schedule: Schedule;
+  readonly schedule: EventQueue;
   readonly prng: SimPrng;
   /** Creates a `Tap`, which watches the traffic, for each new connection to a quorum port. */
   tapFor: ((from: string, to: string) => Tap) | null = null;
@@ -36,7 +36,7 @@ export class Network implements Medium {
   /** Steady latency of a node that is far away, in each direction, microseconds. */
   private readonly farUs = new Map<string, number>();
 
-  constructor(schedule: Schedule, prng: SimPrng, baseUs: number) {
+  constructor(schedule: EventQueue, prng: SimPrng, baseUs: number) {
     this.schedule = schedule;
     this.prng = prng;
     this.baseUs = baseUs;

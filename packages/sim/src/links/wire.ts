@@ -1,4 +1,4 @@
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import type { SimPrng } from '../prng/prng.ts';
 
 /** Callbacks for one end of a wire. */
@@ -28,7 +28,7 @@ interface Direction {
 
 /** The part of the simulated network that a connection (`Wire`) depends on. */
 export interface Medium {
-  readonly schedule: Schedule;
+  readonly schedule: EventQueue;
   readonly prng: SimPrng;
   latencyUs(from: string, to: string): number;
   isBlocked(from: string, to: string): boolean;

@@ -1,6 +1,6 @@
 import { SimClient } from '../client/sim-client.ts';
 import { MachineClock } from '../clock/machine-clock.ts';
-import { Schedule } from '../clock/schedule.ts';
+import { EventQueue } from '../clock/schedule.ts';
 import { DiskFaults } from '../disk/disk-faults.ts';
 import { RunHistory } from '../history/history.ts';
 import { type HostObserver, type MemberFactory, MemberHost } from '../host/member-host.ts';
@@ -16,7 +16,7 @@ import { Violations } from './violation.ts';
 /** Everything that takes part in one run. */
 export class World {
   readonly settings: Settings;
-  readonly schedule = new Schedule();
+  readonly schedule = new EventQueue();
   readonly trace = new TraceHash();
   readonly violations = new Violations();
   readonly history = new RunHistory();

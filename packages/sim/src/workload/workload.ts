@@ -1,6 +1,6 @@
 import { ErrorCode } from '@vivarium/jute';
 import type { SimClient } from '../client/sim-client.ts';
-import type { Schedule } from '../clock/schedule.ts';
+import type { EventQueue } from '../clock/schedule.ts';
 import type { CreateCall, DeleteCall, OneCall, SetAclCall, SimCall } from '../history/call.ts';
 import type { Operation } from '../history/history.ts';
 import type { SimPrng } from '../prng/prng.ts';
@@ -40,7 +40,7 @@ export interface WorkloadOptions {
 export class ClientBehavior {
   readonly client: SimClient;
   private readonly options: WorkloadOptions;
-  private readonly schedule: Schedule;
+  private readonly schedule: EventQueue;
   private readonly keys: Keys;
   private readonly prng: SimPrng;
   private readonly watched: boolean;
@@ -53,7 +53,7 @@ export class ClientBehavior {
   private left = 0;
   private isOver = false;
 
-  constructor(client: SimClient, options: WorkloadOptions, schedule: Schedule, keys: Keys, prng: SimPrng) {
+  constructor(client: SimClient, options: WorkloadOptions, schedule: EventQueue, keys: Keys, prng: SimPrng) {
     this.client = client;
     this.options = options;
     this.schedule = schedule;

@@ -12,7 +12,7 @@ import {
 import { describe, expect, test } from 'vitest';
 import { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { SentTrees } from '../../src/checkers/sent-trees.ts';
-import { Schedule } from '../../src/clock/schedule.ts';
+import { EventQueue } from '../../src/clock/schedule.ts';
 import { DiskFaults } from '../../src/disk/disk-faults.ts';
 import { type RecoveredDisk, recover } from '../../src/disk/recover.ts';
 import { settle } from '../../src/disk/settle.ts';
@@ -38,7 +38,7 @@ function entry(zxid: Zxid): Uint8Array {
 /** A member on a simulated disk with six logged transactions of epoch 3 in two files. */
 class Machine {
   readonly directory = new SimDirectory();
-  readonly schedule = new Schedule();
+  readonly schedule = new EventQueue();
   private readonly prng: SimPrng;
   private readonly disk: SimDisk;
 

@@ -1,18 +1,18 @@
 import type { Clock } from '@vivarium/observe';
-import type { Schedule } from '../../src/clock/schedule.ts';
+import type { EventQueue } from '../../src/clock/schedule.ts';
 
 /** Name of the dashboard's machine in the simulated network. */
 export const DASHBOARD = 'dashboard';
 
 /** The machine that runs the observer. Its wall clock shows the true time of the run. */
 export class DashboardMachine implements Clock {
-  readonly #schedule: Schedule;
+  readonly #schedule: EventQueue;
   #sleptUs = 0;
   /** Callbacks that wait for the end of a suspension; null while the process runs. */
   #held: (() => void)[] | null = null;
   #hasRun = false;
 
-  constructor(schedule: Schedule) {
+  constructor(schedule: EventQueue) {
     this.#schedule = schedule;
   }
 
