@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import type { Finding, FindingSubject } from '@vivarium/contract';
-import { APPLICATIONS, EXPLANATIONS, type Explanation, type Scope } from './causes.ts';
+import { APPLICATIONS, type CauseScope, EXPLANATIONS, type Explanation } from './causes.ts';
 import { type HealthCheck, isFiring } from './checks.ts';
 import { isWorse, worstFirst } from './levels.ts';
 import { sayCommon } from './say.ts';
@@ -90,7 +90,7 @@ function isCause(each: CheckWithFinding, { causes, only, scope }: Explanation): 
 function isAmong(
   { finding: { rule, subject }, found: { key = '' }, isUnconfirmed }: CheckWithFinding,
   names: readonly string[],
-  scope: Scope,
+  scope: CauseScope,
 ): boolean {
   const isOfApplication = subject.application !== undefined || rule.startsWith('application-');
   if (isOfApplication && names.includes(APPLICATIONS)) return scope !== 'application' || isUnconfirmed;
@@ -105,7 +105,7 @@ function isAmong(
 function reaches(
   cause: CheckWithFinding,
   symptom: CheckWithFinding,
-  scope: Scope,
+  scope: CauseScope,
   membersOut: number,
 ): boolean {
   const { subject } = cause.finding;

@@ -8,13 +8,13 @@ import type { Finding } from '@vivarium/contract';
  * - `ensemble`: all of them.
  * - `quorum`: all of them, unless a member is silent for a reason that no finding names.
  */
-export type Scope = 'subject' | 'count' | 'application' | 'ensemble' | 'quorum';
+export type CauseScope = 'subject' | 'count' | 'application' | 'ensemble' | 'quorum';
 
 /** A rule is named by its id, or as `id:key` to match only the findings with that key. */
 export interface Explanation {
   readonly causes: readonly string[];
   readonly symptoms: readonly string[];
-  readonly scope: Scope;
+  readonly scope: CauseScope;
   /** Restricts the causes to some of their findings. */
   readonly only?: (cause: Finding) => boolean;
   /** Marks symptoms whose fixes help against the cause. */
