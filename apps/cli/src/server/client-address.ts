@@ -9,7 +9,7 @@ export interface ClientAddress {
 }
 
 /** Result of `findClientAddress`: the address, and the lines that zkServer.sh prints during the same search. */
-export interface Search {
+export interface AddressLookup {
   readonly lines: readonly string[];
   readonly found: ClientAddress | null;
 }
@@ -19,7 +19,7 @@ export interface Search {
  * in zoo.cfg or in the dynamic configuration file, `secureClientPort`. It reads the text instead of the parsed
  * configuration, so that it also works for a file that the server would refuse.
  */
-export function findClientAddress(configText: string): Search {
+export function findClientAddress(configText: string): AddressLookup {
   const lines: string[] = [];
   const plain = setting(configText, 'clientPort');
   if (plain !== null && /^[0-9]+$/.test(plain)) {

@@ -22,7 +22,7 @@ const TRIES_FOR_NAMES = 5;
 /** Interval at which the search checks, without asking anybody, whether other members serve, ms. */
 const GLANCE_MS = 250;
 
-export interface Search {
+export interface PortSearch {
   /** The polled members; `membership` changes this list. */
   readonly members: readonly PolledMember[];
   readonly membership: MembershipTracker;
@@ -44,13 +44,13 @@ export interface Search {
  *
  * @returns a function that stops the search
  */
-export function discoverMembers(search: Search): () => void {
+export function discoverMembers(search: PortSearch): () => void {
   const abort = new AbortController();
   void seek(search, abort.signal);
   return () => abort.abort();
 }
 
-async function seek(search: Search, signal: AbortSignal): Promise<void> {
+async function seek(search: PortSearch, signal: AbortSignal): Promise<void> {
   const { membership, quorumObserver, wanted, report, clients } = search;
   let told = '';
   let isTapStarted = false;
@@ -116,14 +116,14 @@ async function contactable(
 }
 
 /** Returns the addresses of the members that do not serve. These do not answer `conf` either. */
-function failingOf({ states }: Search): string[] {
+function failingOf({ states }: PortSearch): string[] {
   return states().flatMap(({ address, failure }) =>
     failure === null || failure.kind === 'not-whitelisted' ? [] : [address],
   );
 }
 
 /** Returns the state of a data source that cannot start for `reason`, which may only be the effect of an outage. */
-function stateWithout(reason: Reason, search: Search): DataSourceState {
+function stateWithout(reason: Reason, search: PortSearch): DataSourceState {
   const at = failingOf(search);
   if (at.length === 0 || reason.code === 'sharedAddress') return { name: 'failed', ...because(reason) };
   return { name: 'waiting', ...because({ code: 'idsNeedServing', at }) };
@@ -138,7 +138,7 @@ async function isQuorumSecured({ members }: Discovery, { route }: EnsembleClient
   return first !== undefined && speaksTls({ host: first.host, port: first.electionPort }, route);
 }
 
-async function discover({ members, membership, states, client, clients }: Search): Promise<Discovery> {
+async function discover({ members, membership, states, client, clients }: PortSearch): Promise<Discovery> {
   const found = await discoverEnsemble({
     targets: members,
     ask: async (where, word) => {
