@@ -24,7 +24,7 @@ import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { RecipeSurvey, type Surveyed } from './recipe-survey.ts';
-import { isInternal, type Searched } from './search-recipes.ts';
+import { isInternal, type RecipeSearchResult } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
@@ -289,7 +289,7 @@ export class RecipeRegistry {
   }
 
   /** Starts tracking the recipes that a search has found. */
-  #adopt({ recipes }: Searched['found']): void {
+  #adopt({ recipes }: RecipeSearchResult['found']): void {
     for (const recipe of recipes.slice(0, REMEMBERED_MAX))
       this.#remember({ path: recipe.path, as: null }).memory.recognised = recipe;
   }

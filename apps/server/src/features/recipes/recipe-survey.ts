@@ -10,7 +10,7 @@ import { replicaTree } from '../../tree/replica-tree.ts';
 import { inBulk, orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
-import { type Searched, searchRecipes } from './search-recipes.ts';
+import { type RecipeSearchResult, searchRecipes } from './search-recipes.ts';
 import { BACKGROUND_SEARCH_MS, WholeSearch } from './whole-search.ts';
 
 /** Shortest time between two limited searches of a tree that changes, unless somebody asks for one, ms. */
@@ -46,7 +46,7 @@ export interface RecipeSurveyDeps {
   readonly largeBytes: number;
   readonly recognisedAt: (path: string) => RecipeMatch | null;
   /** Is called after each search, except for the small one that only Health needs. */
-  readonly onFound: (found: Searched['found']) => void;
+  readonly onFound: (found: RecipeSearchResult['found']) => void;
   readonly wallMs: () => number;
 }
 
@@ -55,10 +55,10 @@ export class RecipeSurvey {
   readonly #wallMs: () => number;
   readonly #replica: ReplicaSource;
   readonly #whole: WholeSearch;
-  readonly #search: View<Searched>;
+  readonly #search: View<RecipeSearchResult>;
   readonly #followed: View<Surveyed>;
   #memories = new Map<string, RecipeMemory>();
-  #large: Searched['large'] = [];
+  #large: RecipeSearchResult['large'] = [];
   #listedAtMs = Number.NEGATIVE_INFINITY;
   /** Whether the last search had the budget of a page. */
   #isWide = false;
@@ -74,7 +74,7 @@ export class RecipeSurvey {
       onFound(searched.found);
       return searched;
     }, wallMs);
-    const search = async (tree: TreeReader): Promise<Searched> => {
+    const search = async (tree: TreeReader): Promise<RecipeSearchResult> => {
       this.#isWide = Math.abs(wallMs() - this.#listedAtMs) < SEARCH_MS;
       const searched = await searchRecipes(tree, {
         nodesMax: this.#isWide ? RECIPE_SEARCH_NODES_MAX : UNSEEN_NODES_MAX,
@@ -133,7 +133,7 @@ export class RecipeSurvey {
     return basedOn(await this.#followed.read(demand), searched);
   }
 
-  #searchWidely(priority: Demand['priority'], restMs: number): Promise<IndexResult<Searched>> {
+  #searchWidely(priority: Demand['priority'], restMs: number): Promise<IndexResult<RecipeSearchResult>> {
     this.#listedAtMs = this.#wallMs();
     const { latest } = this.#search;
     if (!this.#isWide || !('value' in latest)) {
@@ -145,7 +145,7 @@ export class RecipeSurvey {
   }
 
   /** A search with a smaller budget must not lose what a page's search has found. */
-  get #stillLarge(): Searched['large'] {
+  get #stillLarge(): RecipeSearchResult['large'] {
     const { latest } = this.#followed;
     return this.#large.filter(
       ({ path }) => 'value' in latest && latest.value.large.some((each) => each.path === path),
@@ -153,7 +153,7 @@ export class RecipeSurvey {
   }
 }
 
-function memoriesOf({ found }: Searched, before: ReadonlyMap<string, RecipeMemory>, nowMs: number) {
+function memoriesOf({ found }: RecipeSearchResult, before: ReadonlyMap<string, RecipeMemory>, nowMs: number) {
   const lines = found.recipes.filter(({ kind }) => kind === 'lock' || kind === 'queue');
   const largest = lines.sort((a, b) => b.size - a.size).slice(0, FOLLOWED_MAX);
   return new Map(
@@ -182,7 +182,7 @@ async function readLines(
 }
 
 /** Estimates the size of a list of children from their number, so that a long list is not requested again. */
-async function readSizes(tree: TreeReader, large: Searched['large']): Promise<LargeNode[]> {
+async function readSizes(tree: TreeReader, large: RecipeSearchResult['large']): Promise<LargeNode[]> {
   const sizes: LargeNode[] = [];
   for (const { path, entryBytes } of large) {
     const stat = orNull(await tree.stat(path));

@@ -30,7 +30,7 @@ interface SearchOptions {
   readonly largeBytes?: number;
 }
 
-export interface Searched {
+export interface RecipeSearchResult {
   readonly found: Omit<FoundRecipes, 'atMs'>;
   /** The largest znodes on the way. `entryBytes` is the mean encoded size of a child's name. */
   readonly large: { readonly path: string; readonly bytes: number; readonly entryBytes: number }[];
@@ -40,9 +40,9 @@ export interface Searched {
 export async function searchRecipes(
   tree: TreeReader,
   { nodesMax, recognisedAt, largeBytes = Number.POSITIVE_INFINITY }: SearchOptions = {},
-): Promise<Searched> {
+): Promise<RecipeSearchResult> {
   const isAll = nodesMax === undefined;
-  const large: Searched['large'] = [];
+  const large: RecipeSearchResult['large'] = [];
   const widthMax = isAll ? Number.POSITIVE_INFINITY : WIDTH_MAX;
   let started = 0;
   let isCut = false;

@@ -1,7 +1,7 @@
 import type { FoundRecipes } from '@vivarium/contract';
 import { ExpiringCache } from '../../base/expiring-cache.ts';
 import type { IndexResult } from '../../tree/index/index-result.ts';
-import type { Searched } from './search-recipes.ts';
+import type { RecipeSearchResult } from './search-recipes.ts';
 
 /** Shortest time between two searches that no user has asked for, ms. */
 export const BACKGROUND_SEARCH_MS = 30_000;
@@ -16,7 +16,7 @@ export class WholeSearch {
   #changes = 0;
   #last: { readonly found: FoundRecipes; readonly changes: number } | null = null;
 
-  constructor(search: () => Promise<Searched>, wallMs: () => number) {
+  constructor(search: () => Promise<RecipeSearchResult>, wallMs: () => number) {
     this.#wallMs = wallMs;
     this.#cached = new ExpiringCache({
       keptMs: (tookMs) => Math.max(REST.leastMs, REST.times * tookMs),

@@ -21,7 +21,7 @@ const PATIENCE_MS = 2_000;
 /** An ephemeral znode and the unsigned id of its session. */
 type OwnedZnode = readonly [path: string, session: bigint];
 
-interface Searched {
+interface OwnerSearchResult {
   readonly owned: readonly OwnedZnode[];
   readonly isPartial: boolean;
 }
@@ -43,7 +43,7 @@ export interface TreeOwnersDeps {
 /** Finds the sessions that own ephemeral znodes by their stats, which needs no four-letter command. */
 export class TreeOwners {
   readonly #deps: TreeOwnersDeps;
-  readonly #view: View<Searched>;
+  readonly #view: View<OwnerSearchResult>;
 
   constructor(deps: TreeOwnersDeps) {
     this.#deps = deps;
@@ -71,7 +71,7 @@ export class TreeOwners {
 }
 
 /** Searches the tree breadth-first, because most ephemeral znodes are near the root. */
-export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Promise<Searched> {
+export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Promise<OwnerSearchResult> {
   let isCut = false;
   let listed = 0;
   const visit = async (path: string) => {
