@@ -16,7 +16,7 @@ const PATHS_MAX = 100;
 type Txn = Parameters<TxnListener['before']>[0];
 
 /** A transaction with the paths that could be seen when it was applied. Most never become a view, which costs more. */
-interface Seen {
+interface VisibleTxn {
   readonly facts: TxnFacts;
   readonly visible: readonly string[];
 }
@@ -53,8 +53,8 @@ export class TxnFeed implements TxnListener {
   readonly #views: TxnViews;
   readonly #reader: () => ReplicaReader | null;
   #timer: NodeJS.Timeout | undefined;
-  #kept: Seen[] = [];
-  #fresh: Seen[] = [];
+  #kept: VisibleTxn[] = [];
+  #fresh: VisibleTxn[] = [];
   #left = 0;
   /**
    * Paths of the current transaction that were visible before it was applied. They are checked in advance, because the
@@ -98,7 +98,7 @@ export class TxnFeed implements TxnListener {
       : paths.slice(0, PATHS_MAX).filter(maySee);
   }
 
-  #viewsOf(txns: readonly Seen[]): TxnView[] {
+  #viewsOf(txns: readonly VisibleTxn[]): TxnView[] {
     return txns.map(({ facts, visible }) => this.#views.of(facts, (path) => visible.includes(path)));
   }
 
