@@ -15,7 +15,7 @@ import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selected } from './selection/selected.ts';
-import { isInCharge, NOTHING, type Selectable } from './selection/selection.ts';
+import { isInCharge, NOTHING, type SelectableNode } from './selection/selection.ts';
 import { useListedRows } from './selection/use-selection-count.ts';
 import { factsOf } from './sheet/sheet-row.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
@@ -167,7 +167,7 @@ function parentsAbove(rows: readonly Row[], top: number): string[] {
   return [];
 }
 
-function selectableOf(row: Row): Selectable[] {
+function selectableOf(row: Row): SelectableNode[] {
   if (row.kind !== 'node' || row.mark === 'deleted') return [];
   return [{ path: row.path, facts: row.stat && factsOf(row.stat) }];
 }

@@ -6,7 +6,7 @@ import {
   countOf,
   hasRow,
   NOTHING,
-  type Selectable,
+  type SelectableNode,
   type Selection,
   scopeOfSelection,
   totalOf,
@@ -14,11 +14,11 @@ import {
   withRows,
 } from '../../../src/pages/tree/selection/selection.ts';
 
-const rowOf = (path: string, bytes: number, owner: string | null = null): Selectable => ({
+const rowOf = (path: string, bytes: number, owner: string | null = null): SelectableNode => ({
   path,
   facts: { bytes, owner, revision: { czxid: '0x1', version: bytes, pzxid: '0x1' } },
 });
-const clicksOn = (rows: Selectable[]) => fc.array(fc.tuple(fc.subarray(rows), fc.boolean()));
+const clicksOn = (rows: SelectableNode[]) => fc.array(fc.tuple(fc.subarray(rows), fc.boolean()));
 
 it('ticks, counts and sends the same children after any clicks, with and without all matches', () => {
   const rows = [rowOf('/f/a', 1), rowOf('/f/b', 2), rowOf('/f/ephemeral', 4, '0x1')];
@@ -67,7 +67,7 @@ it('sends exactly the znodes whose boxes are ticked, at any depth, each tick wit
 });
 
 const TREE = Object.entries({ '/a': 2, '/a/b': 2, '/a/b/c': 0, '/a/b/d': 0, '/a/e': 0, '/f': 0 }).map(
-  ([path, children]): Selectable => ({ path, facts: { bytes: 0, children } }),
+  ([path, children]): SelectableNode => ({ path, facts: { bytes: 0, children } }),
 );
 const selections = clicksOn(TREE).map((steps) =>
   steps.reduce((now, [rows, isOn]) => withRows(now, rows, isOn), NOTHING),
@@ -89,7 +89,8 @@ it('a filter clears individually selected rows, but never deselects the children
 it('counts every listed row that looks selected, and marks an incomplete count as a lower bound', () => {
   fc.assert(
     fc.property(selections, fc.subarray(TREE), (selection, listed) => {
-      const selectedIn = (rows: Selectable[]): number => rows.filter((row) => hasRow(selection, row)).length;
+      const selectedIn = (rows: SelectableNode[]): number =>
+        rows.filter((row) => hasRow(selection, row)).length;
       const { count, isLowerBound } = totalOf(selection, listed);
       expect(count).toBeGreaterThanOrEqual(selectedIn(isLowerBound ? listed : TREE));
       expect(count).toBeLessThanOrEqual(selectedIn(TREE));

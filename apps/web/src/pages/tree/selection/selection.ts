@@ -4,7 +4,7 @@ import { type Scope, scopeOf } from '../../../shared/jobs/scope.ts';
 import { lineageOf, nameOf, parentOf } from '../../../shared/path.ts';
 
 /** A znode as its row showed it. */
-export interface Selectable {
+export interface SelectableNode {
   readonly path: string;
   readonly facts: {
     readonly bytes: number;
@@ -16,8 +16,8 @@ export interface Selectable {
 
 /** The selected znodes, of any folders. A znode follows the nearest tick or exception at or above its path. */
 export interface Selection {
-  readonly picked: ReadonlyMap<string, Selectable>;
-  readonly unticked: ReadonlyMap<string, Selectable>;
+  readonly picked: ReadonlyMap<string, SelectableNode>;
+  readonly unticked: ReadonlyMap<string, SelectableNode>;
   /** Ticks all readable persistent rows of a table whose names the page does not have. Its listing has their versions. */
   readonly all?:
     | {
@@ -40,10 +40,10 @@ export function hasPath({ picked, unticked }: Selection, path: string): boolean 
   return picked.has(lineageOf(path).findLast((each) => picked.has(each) || unticked.has(each)) ?? '');
 }
 
-const isInAll = ({ all }: Selection, { facts }: Selectable): boolean =>
+const isInAll = ({ all }: Selection, { facts }: SelectableNode): boolean =>
   all !== undefined && facts?.owner === null;
 
-export function hasRow(selection: Selection, row: Selectable): boolean {
+export function hasRow(selection: Selection, row: SelectableNode): boolean {
   return isInAll(selection, row) ? !selection.unticked.has(row.path) : hasPath(selection, row.path);
 }
 
@@ -53,7 +53,7 @@ export function isInCharge(selection: Selection, path: string): boolean {
 }
 
 /** Ticks or unticks rows. */
-export function withRows(selection: Selection, rows: readonly Selectable[], isOn: boolean): Selection {
+export function withRows(selection: Selection, rows: readonly SelectableNode[], isOn: boolean): Selection {
   const next = {
     all: selection.all,
     picked: new Map(selection.picked),
@@ -83,7 +83,7 @@ export interface SelectionTotal {
 }
 
 /** Counts the selected znodes with their descendants, as far as the `listed` rows and their child counts show them. */
-export function totalOf(selection: Selection, listed: readonly Selectable[]): SelectionTotal {
+export function totalOf(selection: Selection, listed: readonly SelectableNode[]): SelectionTotal {
   if (selection.all !== undefined) return { count: countOf(selection), isLowerBound: false };
   const childCounts = new Map<string, number | undefined>();
   const knownChildren = new Map<string, number>();

@@ -2,9 +2,9 @@ import { useId, useLayoutEffect, useMemo } from 'react';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected, useSelection } from './selected.ts';
-import { countOf, NOTHING, type Selectable, totalOf } from './selection.ts';
+import { countOf, NOTHING, type SelectableNode, totalOf } from './selection.ts';
 
-type ListedRow = Selectable & { readonly isDeleted?: boolean };
+type ListedRow = SelectableNode & { readonly isDeleted?: boolean };
 
 /** The rows of each tree and table on the page; empty while nothing is selected. */
 const lists = createStore<Readonly<Record<string, readonly ListedRow[]>>>({});
