@@ -11,7 +11,7 @@ export interface Client {
 }
 
 /** The selected client, whose rows are marked in all panes. */
-export interface Selection {
+export interface ClientSelection {
   readonly chosen: Client | undefined;
   readonly onChoose: (alias: string) => void;
 }

@@ -8,14 +8,14 @@ import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
-import { type Selection, useClientColumn, useClientName } from './client-label.tsx';
+import { type ClientSelection, useClientColumn, useClientName } from './client-label.tsx';
 import { rateColumns } from './columns.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';
 import { NoRanking, Ranking } from './ranking.tsx';
 import { type ClientRow, formatRate, formatShare } from './rates.ts';
 
-export interface RequestPaneProps extends Selection {
+export interface RequestPaneProps extends ClientSelection {
   readonly view: LoadView;
   /** Heading of the columns with curves. */
   readonly period: string;
