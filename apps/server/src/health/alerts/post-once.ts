@@ -12,7 +12,7 @@ interface Attempt {
   readonly pauseMs?: number;
 }
 
-interface Sending {
+interface SendOptions {
   readonly chat: ChatService | undefined;
   /** The key with which the request was signed. */
   readonly secret: string | null;
@@ -25,7 +25,7 @@ interface Sending {
  */
 export async function postOnce(
   { address, body }: OutgoingRequest,
-  { chat, secret, stopped }: Sending,
+  { chat, secret, stopped }: SendOptions,
 ): Promise<Attempt> {
   const { username, password } = address;
   const bare = new URL(address);
