@@ -16,7 +16,7 @@ const VALID_SHARE = 2 / 3;
 /** Who has heard from the session: the connected member, or the leader, which alone expires sessions. */
 export type Witness = 'member' | 'leader';
 
-interface Sent {
+interface SentRequest {
   readonly xid: number;
   readonly atMs: number;
 }
@@ -34,8 +34,8 @@ export class Confirmation {
   private readonly heardAtMs: Record<Witness, number> = { member: -Infinity, leader: -Infinity };
   private timeoutMs = 0;
   /** Only one request and one sync at a time are timed, so that the others cost nothing. */
-  private request: Sent | null = null;
-  private sync: Sent | null = null;
+  private request: SentRequest | null = null;
+  private sync: SentRequest | null = null;
   private lastSyncMs = 0;
   /** Answered requests that the leader may not know of yet, oldest first. */
   private unproven: { readonly sentAtMs: number; readonly reportedByMs: number }[] = [];
