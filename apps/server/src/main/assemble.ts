@@ -34,13 +34,13 @@ import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
  * Creates separate stored state for a different ensemble that now answers at the configured addresses. Returns a
  * function that switches the dashboard to that state; call it only after the HTTP response has been sent.
  */
-export type Separate = (tree: TreeSight) => Promise<() => void>;
+export type StateSeparator = (tree: TreeSight) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions, BackupOptions {
   readonly dataDir: string;
   readonly state: EnsembleStorage;
   readonly watched: WatchedEnsemble;
-  readonly separate?: Separate;
+  readonly separate?: StateSeparator;
   readonly applications?: readonly DeclaredApplication[];
   /** Name to show in the list of all ensembles. Default: the label of the connection. */
   readonly title?: string;

@@ -10,7 +10,7 @@ import {
   openSeparateState,
   twinFolders,
 } from '../storage/state/open-state.ts';
-import type { Separate } from './assemble.ts';
+import type { StateSeparator } from './assemble.ts';
 import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
 
 export interface PageOptions {
@@ -25,7 +25,7 @@ export interface PageOptions {
   /** Whether the dashboard takes the place of the running one with the same name. */
   readonly isRestart?: boolean;
   /** Default: the page address stays, and gets fresh state until the process ends. */
-  readonly separate?: Separate;
+  readonly separate?: StateSeparator;
   /** See `WriteOptions.configWarnings`. */
   readonly configWarnings?: readonly string[];
   /** See `WriteOptions.warn`. Default: prints the warning. */
@@ -97,7 +97,7 @@ export async function openConnected(
   });
   // Called when the user confirms that a different ensemble now answers at the same addresses. Rebuilds the dashboard
   // with fresh state, because the old jobs, undo steps and safe mode apply only to the old ensemble.
-  const separate: Separate = async (tree) => {
+  const separate: StateSeparator = async (tree) => {
     const next = await openSeparateState(opened, clients.addresses, tree);
     return () =>
       void server.replace(name, pageOf(next)).then(
