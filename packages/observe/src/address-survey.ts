@@ -21,7 +21,7 @@ export interface PollResult {
 /** The state of the monitoring session at an address: `held` if it has answered without a break since the last poll. */
 export type SessionSign = 'held' | 'broken' | 'none';
 
-interface Served extends PollResult {
+interface ServingPoll extends PollResult {
   readonly status: MemberStatus;
 }
 
@@ -136,7 +136,7 @@ export class AddressSurvey {
   }
 }
 
-function servedOf(polled: PollResult): Served | null {
+function servedOf(polled: PollResult): ServingPoll | null {
   const parsed = polled.answer.outcome === 'text' ? parseSrvr(polled.answer.text) : null;
   return parsed?.ok === true ? { ...polled, status: parsed.value } : null;
 }
@@ -164,7 +164,7 @@ function bestOf(answers: readonly PollResult[]): PollResult {
   const [first] = served;
   if (first === undefined)
     return answers.find(({ answer }) => answer.outcome === 'not-serving') ?? (answers[0] as PollResult);
-  const rankOf = ({ status }: Served): number => (status.mode === 'read-only' ? -1 : status.zxid);
+  const rankOf = ({ status }: ServingPoll): number => (status.mode === 'read-only' ? -1 : status.zxid);
   const { answer } = served.reduce((best, each) => (rankOf(each) > rankOf(best) ? each : best));
   return { answer, askedAtMs: first.askedAtMs, answeredAtMs: first.answeredAtMs };
 }

@@ -3,7 +3,7 @@ import { type FaultError, refuse } from '../base/faults.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
 /** The settings from which the server's address follows. */
-export interface Served {
+export interface AddressSettings {
   /** Team configuration; null for a single-user dashboard, whose printed sign-in URL grants all rights. */
   readonly team: TeamSettings | null;
   /** The port of the server; known once it listens. */
@@ -15,12 +15,12 @@ const LOOPBACK = /^(?:127\.0\.0\.1|localhost|\[::1\]):\d{1,5}$/i;
 const LOOPBACK_NAMES = ['127.0.0.1', 'localhost', '[::1]'];
 
 /** Returns the configured public URL of a team server; null with `vivarium up`, which listens only on loopback. */
-function publicUrlOf({ team }: Pick<Served, 'team'>): URL | null {
+function publicUrlOf({ team }: Pick<AddressSettings, 'team'>): URL | null {
   return team?.current().server.publicUrl ?? null;
 }
 
 /** Returns the server's base URL as browsers see it, without a trailing slash. */
-export function addressOf(served: Served): string {
+export function addressOf(served: AddressSettings): string {
   const url = new URL(publicUrlOf(served) ?? 'http://127.0.0.1:0/');
   // Port 0 lets the operating system choose, so substitute the actual port.
   if (url.port === '0') url.port = String(served.port());
@@ -28,7 +28,7 @@ export function addressOf(served: Served): string {
 }
 
 /** Returns the base path of the dashboard's URL, with a slash at both ends. */
-export function basePathOf(served: Pick<Served, 'team'>): string {
+export function basePathOf(served: Pick<AddressSettings, 'team'>): string {
   return publicUrlOf(served)?.pathname ?? '/';
 }
 
@@ -38,7 +38,7 @@ export function basePathOf(served: Pick<Served, 'team'>): string {
  * @returns the host
  * @throws BAD_HOST, or OTHER_HOST if a public URL is configured; OTHER_HOST includes that URL
  */
-export function checkedHost(served: Served, { host = '' }: IncomingHttpHeaders): string {
+export function checkedHost(served: AddressSettings, { host = '' }: IncomingHttpHeaders): string {
   const url = publicUrlOf(served);
   // A team's port may be published as 80, which browsers leave out.
   if (isLocal(url) && (LOOPBACK.test(host) || (url !== null && LOOPBACK_NAMES.includes(host)))) return host;
@@ -48,14 +48,14 @@ export function checkedHost(served: Served, { host = '' }: IncomingHttpHeaders):
 }
 
 /** Returns the origin of the server's own pages for a checked host. */
-export function ownOrigin(served: Served, host: string): string {
+export function ownOrigin(served: AddressSettings, host: string): string {
   const url = publicUrlOf(served);
   return url === null || isLocal(url) ? `${url?.protocol ?? 'http:'}//${host}` : url.origin;
 }
 
 /** Returns the error for a cross-origin request. `host` must have passed `checkedHost`. */
 export function originRefusal(
-  served: Served,
+  served: AddressSettings,
   host: string,
   { origin = '' }: IncomingHttpHeaders,
 ): FaultError {

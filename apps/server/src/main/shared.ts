@@ -5,7 +5,7 @@ import { mayByLines } from '../auth/access/lines.ts';
 import { People } from '../auth/access/people.ts';
 import { newUrlPrinter } from '../auth/entry-url.ts';
 import { openTeamLogin, type TeamLogin } from '../auth/login/team-login.ts';
-import { addressOf, type Served } from '../auth/public-address.ts';
+import { type AddressSettings, addressOf } from '../auth/public-address.ts';
 import { Secrets } from '../auth/secrets.ts';
 import type { EventLogger } from '../base/log-event.ts';
 import { type Authorizer, mayBySession } from '../base/principal.ts';
@@ -19,7 +19,7 @@ import type { Side } from '../writes/jobs/sides.ts';
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 
 /** Parts that all ensembles of a server share. */
-export interface Shared extends Served {
+export interface Shared extends AddressSettings {
   readonly wallMs: () => number;
   readonly secrets: Secrets;
   readonly may: Authorizer;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Served } from '../../src/auth/public-address.ts';
+import type { AddressSettings } from '../../src/auth/public-address.ts';
 import { addressOf, checkedHost, originRefusal, ownOrigin } from '../../src/auth/public-address.ts';
 import { FaultError } from '../../src/base/faults.ts';
 
-const at = (publicUrl: string | null): Pick<Served, 'team' | 'port'> => ({
+const at = (publicUrl: string | null): Pick<AddressSettings, 'team' | 'port'> => ({
   port: () => 8080,
   team:
     publicUrl === null
@@ -11,7 +11,7 @@ const at = (publicUrl: string | null): Pick<Served, 'team' | 'port'> => ({
       : ({
           current: () => ({ server: { publicUrl: new URL(publicUrl) } }),
           onChange: () => undefined,
-        } as unknown as Served['team']),
+        } as unknown as AddressSettings['team']),
 });
 
 /** Returns the code of the refusal; null if the host is accepted. */

@@ -1,7 +1,7 @@
 import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
 import type { ReachStep, StorageView } from '@vivarium/contract';
 import { isWithinNetworks } from '@vivarium/platform';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import { refuse } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { reachStranger } from '../../source/connection/reach-stranger.ts';
@@ -13,7 +13,7 @@ import { implement, type Routes } from './implement.ts';
 
 const HOSTS_MAX = 16;
 
-interface ConnectionRouteDeps extends Served {
+interface ConnectionRouteDeps extends AddressSettings {
   readonly status: Status;
   readonly words: FourLetterClient;
   readonly clients: EnsembleClients;

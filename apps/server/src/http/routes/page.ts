@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import fastifyStatic from '@fastify/static';
 import { FILES_CAPABILITIES, LIVE_CAPABILITIES, type Since } from '@vivarium/contract';
 import type { FastifyPluginAsync } from 'fastify';
-import { basePathOf, type Served } from '../../auth/public-address.ts';
+import { type AddressSettings, basePathOf } from '../../auth/public-address.ts';
 import type { Principal } from '../../base/principal.ts';
 import { contentPolicy } from '../session/policy.ts';
 
@@ -23,7 +23,7 @@ const PAGES = [
   '/settings',
 ] as const;
 
-interface PageRouteDeps extends Served {
+interface PageRouteDeps extends AddressSettings {
   /** Folder of the built web app; null if no web app is served, as in API tests. */
   readonly webRoot: string | null;
   /** Present if the server shows opened files. Returns the name of the copy that pages open by default. */

@@ -1,6 +1,6 @@
 import { KEY_HEADER } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import { isApiToken, type Secrets } from '../../auth/secrets.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
@@ -14,7 +14,7 @@ export interface Caller {
   readonly secret: string;
 }
 
-export interface CallerDeps extends Served {
+export interface CallerDeps extends AddressSettings {
   readonly secrets: Secrets;
 }
 

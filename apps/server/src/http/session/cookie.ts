@@ -1,4 +1,4 @@
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 
 /** The cookie settings that depend on the server's public URL. */
 export interface CookieScope {
@@ -22,7 +22,7 @@ export function cookieName(port: number): string {
  * Derives the cookie settings from the public URL. With https and the base path `/`, the session cookie gets the prefix
  * `__Host-`: browsers then accept it from this host alone, over https.
  */
-export function placeOf({ team, port }: Served): CookieScope {
+export function placeOf({ team, port }: AddressSettings): CookieScope {
   const url = team?.current().server.publicUrl;
   const [path, isSecure] = [url?.pathname ?? '/', url?.protocol === 'https:'];
   return { path, isSecure, cookie: isSecure && path === '/' ? '__Host-vivarium' : cookieName(port()) };

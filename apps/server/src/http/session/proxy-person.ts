@@ -3,7 +3,7 @@ import { isWithinNetworks } from '@vivarium/platform';
 import type { FastifyRequest } from 'fastify';
 import { digest } from '../../auth/draw.ts';
 import { isSame } from '../../auth/page-sessions.ts';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import type { Person } from '../../base/principal.ts';
 
 export const PROXY_SECRET_HEADER = 'x-vivarium-proxy-secret';
@@ -12,7 +12,7 @@ export const PROXY_SECRET_HEADER = 'x-vivarium-proxy-secret';
  * Returns the person that a trusted proxy names in its headers. Anybody can send such headers, so they are accepted
  * only if the connection comes from one of `trustedProxies` and the request carries the proxy's shared secret.
  */
-export function proxyPerson({ team }: Pick<Served, 'team'>, request: FastifyRequest): Person | null {
+export function proxyPerson({ team }: Pick<AddressSettings, 'team'>, request: FastifyRequest): Person | null {
   const { signIn, server } = team?.current() ?? {};
   if (signIn?.proxy == null || server === undefined) return null;
   const { user, groups, secret } = signIn.proxy;

@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import type { FaultError } from '../../base/faults.ts';
 import { sendOnward } from '../sign-in/entered.ts';
 import { usesProvider } from '../sign-in/return-cookie.ts';
@@ -9,7 +9,7 @@ import { showRefusal } from './refusal-page.ts';
 
 /** Shows an error as a page, or redirects to sign-in if the error is a missing session. */
 export function refuseVisit(
-  deps: Served & { readonly login: TeamLogin | null },
+  deps: AddressSettings & { readonly login: TeamLogin | null },
   request: FastifyRequest,
   reply: FastifyReply,
   error: FaultError,

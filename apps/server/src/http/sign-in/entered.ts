@@ -1,7 +1,7 @@
 import { KEY_STORED } from '@vivarium/contract';
 import type { FastifyReply } from 'fastify';
 import type { SessionSecrets } from '../../auth/page-sessions.ts';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import { placeOf, sessionCookie } from '../session/cookie.ts';
 import { inert } from './sign-in-document.ts';
 
@@ -23,7 +23,7 @@ location.replace(to);
  * @param to path to open, without the server's base path
  */
 export function enter(
-  deps: Served,
+  deps: AddressSettings,
   reply: FastifyReply,
   { secret, key }: SessionSecrets,
   to = '/',

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Served } from '../../auth/public-address.ts';
+import type { AddressSettings } from '../../auth/public-address.ts';
 import { placeOf } from '../session/cookie.ts';
 import { contentPolicy } from '../session/policy.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
@@ -28,7 +28,7 @@ const ENTER_SIGN =
 
 /** Shows the sign-in page with the configured sign-in methods. The page reveals nothing about the ensembles. */
 export function showSignIn(
-  deps: Served,
+  deps: AddressSettings,
   request: FastifyRequest,
   reply: FastifyReply,
   view: SignInView,
@@ -83,7 +83,7 @@ export function noteOf(note: SignInNote | null, say: SignInTranslator): string {
 
 /** Sends an HTML page in the layout of the sign-in page, with the HTML `content` inside its single box. */
 export function sendPage(
-  deps: Served,
+  deps: AddressSettings,
   request: FastifyRequest,
   reply: FastifyReply,
   status: number,
