@@ -9,7 +9,9 @@ import { conf } from './commands.ts';
 import { apacheRelease } from './releases.ts';
 import { isServing } from './status.ts';
 
-export type ServerLine = NonNullable<ReturnType<ReturnType<typeof readConfiguration>['members']['get']>>;
+export type ElectionServerLine = NonNullable<
+  ReturnType<ReturnType<typeof readConfiguration>['members']['get']>
+>;
 
 export interface ElectionPort {
   /** The member's address for clients. */
@@ -28,7 +30,7 @@ export const isWildcard = (host: string): boolean => /^[[\]0.:]+$/.test(host);
 export const isLoopback = (host: string): boolean => /^(?:localhost$|127\.|::1$|(?:0:){7}1$)/.test(host);
 
 /** Returns the server lines in a member's answer to `conf`. */
-export function serverLines(settings: ReadonlyMap<string, string>): ReadonlyMap<number, ServerLine> {
+export function serverLines(settings: ReadonlyMap<string, string>): ReadonlyMap<number, ElectionServerLine> {
   return readConfiguration([...settings].map((pair) => pair.join('=')).join('\n')).members;
 }
 
@@ -81,7 +83,7 @@ export const electionPorts: Collector<readonly ElectionPort[]> = {
 /** Connects only to a host that Vivarium polls anyway, and only if the member's peers dial the same machine. */
 async function tried(
   host: string,
-  line: ServerLine,
+  line: ElectionServerLine,
   clients: EnsembleClients,
 ): Promise<ElectionPort['state']> {
   if (clients.route.proxy !== undefined || !(await isSameMachine(host, line.host, clients)))

@@ -3,7 +3,7 @@ import { lookAt } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
-import { isWildcard, type ServerLine, serverLines } from '../../facts/election-ports.ts';
+import { type ElectionServerLine, isWildcard, serverLines } from '../../facts/election-ports.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { say } from './say.ts';
@@ -48,12 +48,12 @@ export const memberIdentity = defineRule({
 function wrongLine(
   { id, name, address }: MemberView,
   sid: number,
-  lines: readonly ServerLine[],
+  lines: readonly ElectionServerLine[],
   members: readonly MemberView[],
 ): FindingDraft['words'] | null {
   const own = lines.find((line) => line.sid === sid);
   if (own === undefined) return null;
-  const whereOf = ({ host, electionPort }: ServerLine): string => `${host}:${electionPort}`;
+  const whereOf = ({ host, electionPort }: ElectionServerLine): string => `${host}:${electionPort}`;
   for (const line of lines.filter((each) => each !== own)) {
     const twin = lines.find((each) => each !== line && whereOf(each) === whereOf(line));
     const values = { name, sid: line.sid, at: whereOf(line) };

@@ -1,12 +1,12 @@
 import { formatEndpoint } from '@vivarium/client';
 import { EVERYWHERE, type Where } from '@vivarium/observe';
-import { isLoopback, type ServerLine, type ServerLines } from './server-lines.ts';
+import { type ConfiguredServer, isLoopback, type ServerLines } from './server-lines.ts';
 
-const hostsOf = ({ host, client, secureClient }: ServerLine): string[] =>
+const hostsOf = ({ host, client, secureClient }: ConfiguredServer): string[] =>
   [host, client?.host ?? '', secureClient?.host ?? ''].filter((each) => !EVERYWHERE.has(each));
 
 /** Returns the server id of the only line that fits; among several on one host, the client port decides. */
-function onlyOf(fitting: readonly ServerLine[], port: number): number | null {
+function onlyOf(fitting: readonly ConfiguredServer[], port: number): number | null {
   const [line, other] =
     fitting.length > 1
       ? fitting.filter(({ client, secureClient }) => client?.port === port || secureClient?.port === port)

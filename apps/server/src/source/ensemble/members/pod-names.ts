@@ -2,12 +2,12 @@ import { formatEndpoint } from '@vivarium/client';
 import { hostOf } from '@vivarium/contract';
 import { EVERYWHERE } from '@vivarium/observe';
 import { isPodName, type MemberView } from '@vivarium/timeline';
-import { isLoopback, type ServerLine, type ServerLines } from './server-lines.ts';
+import { type ConfiguredServer, isLoopback, type ServerLines } from './server-lines.ts';
 
 const ORDINAL = /\d+(?=\.)/;
 
 /** Returns the name that a pod also has while it is not polled; null if its server line is not that of a pod. */
-export function podName(line: ServerLine, lines: ServerLines): string | null {
+export function podName(line: ConfiguredServer, lines: ServerLines): string | null {
   const host = EVERYWHERE.has(line.host) ? hostByOrdinal(line.sid, lines) : line.host;
   const isShared = [...lines.values()].some((other) => other.sid !== line.sid && other.host === host);
   if (host === null || isShared || !isPodName(host)) return null;

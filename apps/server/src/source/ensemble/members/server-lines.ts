@@ -4,20 +4,20 @@ import { atAddress } from '../../connection/member-resolver.ts';
 
 /** The server lines of a configuration, by server id. */
 export type ServerLines = Discovery['members'];
-export type ServerLine = NonNullable<ReturnType<ServerLines['get']>>;
+export type ConfiguredServer = NonNullable<ReturnType<ServerLines['get']>>;
 
 export function hasServerLines(config: string): boolean {
   return /^server\.\d+=/m.test(config);
 }
 
 /** Returns the client address of a line that is of the same kind as `given`: with TLS or without. */
-export function statedAddress({ client, secureClient }: ServerLine, { tls }: Where): Where | null {
+export function statedAddress({ client, secureClient }: ConfiguredServer, { tls }: Where): Where | null {
   if (tls === undefined) return client;
   return secureClient === undefined ? null : { ...secureClient, tls };
 }
 
 /** Returns the address at which to look for a member; null if its line gives none that can work from here. */
-export function lineAddress(line: ServerLine, lines: ServerLines, given: Where): Where | null {
+export function lineAddress(line: ConfiguredServer, lines: ServerLines, given: Where): Where | null {
   const client = statedAddress(line, given);
   const isStated = client !== null;
   const host = isStated && !EVERYWHERE.has(client.host) ? client.host : line.host;
