@@ -35,7 +35,7 @@ interface RunningEnsemble extends ServedEnsemble {
   close(): Promise<void>;
 }
 
-export interface ServerOptions extends Omit<SharedOptions, 'port'> {
+export interface DashboardServerOptions extends Omit<SharedOptions, 'port'> {
   /** Whether users may add ensembles on the page. Default: false. */
   readonly canAdd?: boolean;
   /** Alerts of the ensembles that users add. */
@@ -64,7 +64,7 @@ export class DashboardServer {
   readonly #turns = new Turns();
   #isClosed = false;
 
-  private constructor(options: ServerOptions, shared: Shared, front: Front, stack: CloseStack) {
+  private constructor(options: DashboardServerOptions, shared: Shared, front: Front, stack: CloseStack) {
     const { canAdd = false, alerts, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
     this.#front = front;
@@ -84,7 +84,7 @@ export class DashboardServer {
     });
   }
 
-  static open(options: ServerOptions): Promise<DashboardServer> {
+  static open(options: DashboardServerOptions): Promise<DashboardServer> {
     return CloseStack.open(async (stack) => {
       await mkdir(options.dataDir, { recursive: true });
       const shared = await openShared({ ...options, port: () => server.port }, stack);
