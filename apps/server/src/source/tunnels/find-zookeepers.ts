@@ -1,6 +1,6 @@
 import { isTunnelFailure, type TunnelFailure } from './faults.ts';
 import type { Kubectl } from './kubectl.ts';
-import { type Service, type StatefulSet, zooKeepersAmong } from './manifests.ts';
+import { type KubeService, type StatefulSet, zooKeepersAmong } from './manifests.ts';
 
 interface Listing<T> {
   readonly items: readonly T[];
@@ -11,7 +11,7 @@ interface Listing<T> {
 /** Lists the names of the Services and StatefulSets in a namespace that look like ZooKeeper. @throws TunnelError */
 export async function findZooKeepers(kubectl: Kubectl, namespace: string): Promise<Listing<string>> {
   // One request at a time, because a kubectl wrapper may have a login of its own.
-  const services = await listIfAllowed<Service>(kubectl, `/api/v1/namespaces/${namespace}/services`);
+  const services = await listIfAllowed<KubeService>(kubectl, `/api/v1/namespaces/${namespace}/services`);
   const sets = await listIfAllowed<StatefulSet>(
     kubectl,
     `/apis/apps/v1/namespaces/${namespace}/statefulsets`,

@@ -6,7 +6,7 @@ import { findZooKeepers, listIfAllowed } from './find-zookeepers.ts';
 import { findContext, type KubeContext, readKubeConfig } from './kube-config.ts';
 import { kubeLogins } from './kube-logins.ts';
 import { Kubectl } from './kubectl.ts';
-import type { Service } from './manifests.ts';
+import type { KubeService } from './manifests.ts';
 import { resetKubeTunnels } from './tunnels.ts';
 
 const ALL_MS = 45_000;
@@ -43,7 +43,7 @@ async function askCluster(context: KubeContext, namespace: string): Promise<Part
   const kubectl = new Kubectl({ context, at, signal: abort.signal, onLoginWait });
   try {
     const { items, denial } = await findZooKeepers(kubectl, namespace);
-    const namespaces = await listIfAllowed<Pick<Service, 'metadata'>>(kubectl, '/api/v1/namespaces');
+    const namespaces = await listIfAllowed<Pick<KubeService, 'metadata'>>(kubectl, '/api/v1/namespaces');
     return {
       names: [...items],
       namespaces: namespaces.items.map(({ metadata }) => metadata.name),

@@ -26,7 +26,7 @@ export interface Pod {
   };
 }
 
-export interface Service {
+export interface KubeService {
   readonly metadata: Metadata;
   readonly spec: {
     readonly selector?: Labels;
@@ -73,7 +73,7 @@ export function selectorText({ matchLabels = {}, matchExpressions = [] }: Select
 }
 
 /** Whether a Service leads to all pods of a StatefulSet. */
-export function selects({ spec: { selector = {} } }: Service, { spec }: StatefulSet): boolean {
+export function selects({ spec: { selector = {} } }: KubeService, { spec }: StatefulSet): boolean {
   const labels = Object.entries(selector);
   return labels.length > 0 && labels.every(([key, value]) => spec.template.metadata?.labels?.[key] === value);
 }
@@ -94,7 +94,7 @@ export function plannedPods({ metadata, spec }: StatefulSet): Pod[] {
 }
 
 /** Returns the port of the pod that clients use, judged by the names and numbers in the manifests. */
-export function clientPort(service: Service | null, { containers }: PodSpec, isTls: boolean): number {
+export function clientPort(service: KubeService | null, { containers }: PodSpec, isTls: boolean): number {
   const ofPod = containers.flatMap(({ ports = [] }) => ports);
   const ports = [
     ...(service?.spec.ports ?? []).flatMap(({ name = '', port, targetPort = port }) => {
@@ -116,7 +116,7 @@ export function clientPort(service: Service | null, { containers }: PodSpec, isT
 }
 
 /** Returns the names of the ZooKeepers in a namespace. A StatefulSet stands for the Services that lead to it. */
-export function zooKeepersAmong(services: readonly Service[], sets: readonly StatefulSet[]): string[] {
+export function zooKeepersAmong(services: readonly KubeService[], sets: readonly StatefulSet[]): string[] {
   const isClientPort = (port: number): boolean => [...PORTS.plain, ...PORTS.tls].includes(port);
   const likely = services.filter(
     ({ spec }) => spec.selector && spec.ports?.some(({ port }) => isClientPort(port)),

@@ -5,10 +5,10 @@ import { findZooKeepers } from './find-zookeepers.ts';
 import type { Kubectl } from './kubectl.ts';
 import {
   clientPort,
+  type KubeService,
   ownerOf,
   type Pod,
   plannedPods,
-  type Service,
   type StatefulSet,
   selectorText,
   selects,
@@ -44,7 +44,7 @@ export class Workload {
       this.#readIfAllowed<StatefulSet>(`/apis/apps/v1/namespaces/${namespace}/statefulsets/${set}`);
     const service = this.#target.isStatefulSet
       ? null
-      : await this.#readIfAllowed<Service>(`/api/v1/namespaces/${namespace}/services/${name}`);
+      : await this.#readIfAllowed<KubeService>(`/api/v1/namespaces/${namespace}/services/${name}`);
     let set = service?.spec.selector === undefined ? await readSet(name) : null;
     if (service === null && set === null) throw await this.#notFound();
     this.#selector = selectorText(set?.spec.selector ?? { matchLabels: service?.spec.selector });

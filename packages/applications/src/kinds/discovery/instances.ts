@@ -34,12 +34,12 @@ function instanceOf(service: string, { name, path, node }: Child): Instance {
   return { service, path, node, address, by, isEnabled: json.enabled !== false, metadata };
 }
 
-export interface Service {
+export interface DiscoveryService {
   /** Null if they could not be listed. */
   readonly instances: readonly Instance[] | null;
 }
 
-export const SERVICE: PartReader<Service> = {
+export const SERVICE: PartReader<DiscoveryService> = {
   async read(path, tree) {
     const children = await childrenOf(tree, path);
     return { instances: children?.map((child) => instanceOf(nameOf(path), child)) ?? null };

@@ -3,7 +3,7 @@ import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { decoded, namesBelow } from '../../model/reading.ts';
 import { MANY_NAMES } from '../../model/tree-sample.ts';
-import { SERVICE, type Service } from '../discovery/instances.ts';
+import { type DiscoveryService, SERVICE } from '../discovery/instances.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
 import { type DubboUrl, isAddressed, isDisabledBy, listed, urlIn } from './urls.ts';
 
@@ -67,7 +67,7 @@ function offerOf(url: DubboUrl, rules: readonly DubboUrl[]): Offer {
 }
 
 /** Reads a child of the root: an interface, or an application if the registry has a `group` (CuratorFrameworkUtils.java). */
-export const ENTRY: PartReader<RegisteredInterface | Service> = {
+export const ENTRY: PartReader<RegisteredInterface | DiscoveryService> = {
   async read(path, tree) {
     const [offered, asked, ruled] = [`${path}/providers`, `${path}/consumers`, `${path}/configurators`];
     const lists = await Promise.all([tree.names(offered, MANY_NAMES), tree.names(asked, MANY_NAMES)]);

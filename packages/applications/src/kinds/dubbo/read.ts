@@ -3,7 +3,7 @@ import { joinPath, nameOf, parentOf } from '@vivarium/jute';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree } from '../../model/model-tree.ts';
 import { decoded, namesBelow, processAt } from '../../model/reading.ts';
-import { type Instance, SERVICE, type Service } from '../discovery/instances.ts';
+import { type DiscoveryService, type Instance, SERVICE } from '../discovery/instances.ts';
 import { withInstances } from './application-level.ts';
 import { type DubboRegistration, ENTRY, type RegisteredInterface } from './interfaces.ts';
 import { disabledAddresses } from './rules.ts';
@@ -17,7 +17,7 @@ const READS_IN_FLIGHT = 64;
 export const FOLDERS: ReadonlySet<string> = new Set(['config', 'mapping', 'metadata']);
 
 /** Reads the applications in `services`, where Dubbo 3 registers unless the registry has a group of its own. */
-async function applicationsBeside(tree: ModelTree, root: string): Promise<(Service | null)[]> {
+async function applicationsBeside(tree: ModelTree, root: string): Promise<(DiscoveryService | null)[]> {
   if (nameOf(root) !== 'dubbo') return [];
   const folder = joinPath(parentOf(root), 'services');
   const names = await namesBelow(tree, folder);
