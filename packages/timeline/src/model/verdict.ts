@@ -18,7 +18,7 @@ export interface Count {
   readonly silent: readonly SilentMember[];
 }
 
-interface Serving {
+interface ServingCount {
   readonly inStep: number;
   /** Read it with `marginOf`. Present only if it may differ from `inStep - needed`. */
   readonly margin?: number | null;
@@ -48,10 +48,10 @@ export type Verdict =
       readonly leaderName: string;
       /** Set if voters have fallen silent without which nothing can be committed. The others notice that later. */
       readonly doubt?: 'leaderSilent' | 'followersSilent';
-    } & Serving &
+    } & ServingCount &
       Count)
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
-  | ({ readonly kind: 'leaderUnseen' } & Serving & LeaderlessVerdict & Count)
+  | ({ readonly kind: 'leaderUnseen' } & ServingCount & LeaderlessVerdict & Count)
   /** Enough voters answer and reach each other, but there is no leader. */
   | ({ readonly kind: 'electing' } & ResponderCount & LeaderlessVerdict & Count)
   /** Too few voters answer or reach each other to elect a leader. */
