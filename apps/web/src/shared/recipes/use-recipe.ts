@@ -3,7 +3,7 @@ import type { Fault, FollowedRecipe, RecipeKind, RecipeView } from '@vivarium/co
 import { useEffect, useState } from 'react';
 import { shownRecipeQuery } from '../api/recipes.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
-import type { Session } from '../stores/session.ts';
+import type { StreamSession } from '../stores/session.ts';
 import { useTree } from '../stores/tree-context.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import { faultOf } from '../wire/fault.ts';
@@ -19,7 +19,7 @@ export interface RecipeQueryState {
 const followed = new Map<symbol, FollowedRecipe>();
 
 /** Subscribes to live updates of a recipe. Returns a function that unsubscribes. */
-function follow(session: Session, recipe: FollowedRecipe): () => void {
+function follow(session: StreamSession, recipe: FollowedRecipe): () => void {
   const own = Symbol(recipe.path);
   const tell = () => session.look({ recipes: [...followed.values()] });
   followed.set(own, recipe);

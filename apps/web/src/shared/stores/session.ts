@@ -30,7 +30,7 @@ type Topics = Pick<Subscription, 'recipes' | 'outline'>;
  * A message may have waited in the server, the network or the browser. So the page counts as current only up to the
  * time at which it sent its last answered ping.
  */
-export class Session {
+export class StreamSession {
   #socket: WebSocket | null = null;
   #since: Since | null = null;
   /** A position that precedes all reads of the page. Only the first attempt uses it: reads may have failed with that. */

@@ -5,7 +5,7 @@ import { compareNames, isWithin, lineageOf, parentOf } from '../path.ts';
 import { createStore } from '../store.ts';
 import { faultOf } from '../wire/fault.ts';
 import { statOf } from './loaded-node.ts';
-import { Session } from './session.ts';
+import { StreamSession } from './session.ts';
 import { type ChildrenOrder, TreeModel } from './tree-model.ts';
 import { type ZnodeNews, ZnodeView } from './znode-view.ts';
 import { ZnodeStore, znodes } from './znodes.ts';
@@ -47,7 +47,7 @@ interface Load {
  */
 export class TreeStore {
   readonly model: TreeModel;
-  readonly session = new Session();
+  readonly session = new StreamSession();
   /** True while the server can sort a large folder only by name, because it has no replica of the tree. */
   readonly unsorted = createStore(false);
   /** Time at which a list of children was last read, by the server's clock. */

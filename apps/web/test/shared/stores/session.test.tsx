@@ -2,7 +2,7 @@
 import { HEARTBEAT_MS, type PageMessage, type ServerMessage } from '@vivarium/contract';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { live } from '../../../src/shared/stores/live.ts';
-import { Session } from '../../../src/shared/stores/session.ts';
+import { StreamSession } from '../../../src/shared/stores/session.ts';
 import { ZnodeView } from '../../../src/shared/stores/znode-view.ts';
 import { get } from '../../../src/shared/wire/call.ts';
 import { ensemble } from '../../pages/ensemble/members.ts';
@@ -47,7 +47,7 @@ beforeEach(async () => {
   vi.stubGlobal('WebSocket', FakeSocket);
   vi.stubGlobal('BroadcastChannel', MuteChannel);
   vi.stubGlobal('fetch', async () => Response.json({ ticket: 't' }));
-  const session = new Session();
+  const session = new StreamSession();
   session.start();
   await vi.advanceTimersByTimeAsync(0);
   receive(RESET);

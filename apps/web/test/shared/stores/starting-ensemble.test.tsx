@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import * as signInApi from '../../../src/shared/api/sign-in.ts';
 import { live } from '../../../src/shared/stores/live.ts';
-import { Session } from '../../../src/shared/stores/session.ts';
+import { StreamSession } from '../../../src/shared/stores/session.ts';
 import { ApiFault, callFault } from '../../../src/shared/wire/fault.ts';
 
 class Mute {
@@ -27,7 +27,7 @@ it.each([
       throw new ApiFault({ ...callFault('INTERNAL'), code: given.code }, given.status);
     return 'ticket';
   });
-  const session = new Session();
+  const session = new StreamSession();
   onTestFinished(() => {
     session.stop();
     live.set(before);
