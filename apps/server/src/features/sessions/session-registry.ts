@@ -18,7 +18,7 @@ import { refuse } from '../../base/faults.ts';
 import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
 import { parseWchs } from '../../source/four-letter/parse-watches.ts';
 import { ConnectionLimits } from '../../source/sessions/connection-limits.ts';
-import type { SessionFacts, SessionSources, SessionsFound } from '../../source/sessions/session-sources.ts';
+import type { MergedSession, SessionSources, SessionsFound } from '../../source/sessions/session-sources.ts';
 import type { Source } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -178,7 +178,7 @@ export class SessionRegistry {
   }
 
   async #find(
-    sessions: ReadonlyMap<bigint, SessionFacts>,
+    sessions: ReadonlyMap<bigint, MergedSession>,
     { id, path }: FindSessionsBody,
   ): Promise<FoundSessions> {
     const { aliases, ownIds, ownerOf } = this.#options;
@@ -298,7 +298,7 @@ export class SessionRegistry {
     return [...ids].filter((id) => !except.has(id) && !observing.has(id)).map((id) => aliases.of(id));
   }
 
-  #view(facts: SessionFacts, withIds: boolean): SessionView {
+  #view(facts: MergedSession, withIds: boolean): SessionView {
     const { id, connection, timeoutMs, expiresMs, ephemerals, watches } = facts;
     const [holds] = ephemerals ?? [];
     return {

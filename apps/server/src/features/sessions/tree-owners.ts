@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { OwnerSearch } from '@vivarium/contract';
 import { compareNames, joinPath } from '@vivarium/jute';
-import type { SessionFacts } from '../../source/sessions/session-sources.ts';
+import type { MergedSession } from '../../source/sessions/session-sources.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { View } from '../../tree/index/view.ts';
 import { isSession } from '../../tree/node-kind.ts';
@@ -97,15 +97,15 @@ export async function searchOwners(tree: TreeReader, znodesMax = ZNODES_MAX): Pr
 const isSearched = (path: string): boolean => path !== '/zookeeper';
 
 /** Returns the facts of a session of which only the id is known. */
-export function unseen(id: bigint): SessionFacts {
+export function unseen(id: bigint): MergedSession {
   return { id, connection: null, timeoutMs: null, expiresMs: null, ephemerals: null, watches: null };
 }
 
 /** Adds the owners to the sessions that the members have listed. Only a whole search proves that one owns nothing. */
 export function withOwners(
-  listed: ReadonlyMap<bigint, SessionFacts>,
+  listed: ReadonlyMap<bigint, MergedSession>,
   { search, paths }: EphemeralOwners,
-): Map<bigint, SessionFacts> {
+): Map<bigint, MergedSession> {
   const none = search.isPartial ? null : [];
   return new Map(
     [...new Set([...listed.keys(), ...paths.keys()])].map((id) => [

@@ -50,7 +50,7 @@ export type ConnectionsListener = (
 ) => void;
 
 /** Facts about one session from all sources. */
-export interface SessionFacts {
+export interface MergedSession {
   readonly id: bigint;
   readonly connection: (ConnectionLine & { readonly member: number }) | null;
   readonly timeoutMs: number | null;
@@ -63,7 +63,7 @@ export interface SessionFacts {
 }
 
 export interface SessionsFound {
-  readonly sessions: ReadonlyMap<bigint, SessionFacts>;
+  readonly sessions: ReadonlyMap<bigint, MergedSession>;
   /**
    * Index for finding the sessions that a change notifies. Null if watches were not requested, or if no member reports
    * them.
@@ -164,7 +164,7 @@ export class SessionSources {
       ...merged.ephemerals.keys(),
       ...tapped.keys(),
     ]);
-    const sessions = new Map<bigint, SessionFacts>();
+    const sessions = new Map<bigint, MergedSession>();
     for (const id of ids) {
       const seen = tapped.get(id);
       const ofTap = seen === undefined || seen.hidden > 0 ? null : seen.ephemerals;
