@@ -1,6 +1,6 @@
 import type { SessionView } from '@vivarium/contract';
 import { hostOf } from '@vivarium/contract';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { parentOf, readable, shortPath, visible } from '../../shared/path.ts';
 
 const PATH_CHARS = 30;
@@ -24,7 +24,7 @@ export interface ClientName {
  */
 export function clientName(
   { holds, address }: Pick<SessionView, 'holds' | 'address'>,
-  role: SessionRole | undefined,
+  role: ProductSessionRole | undefined,
 ): ClientName | null {
   if (role !== undefined) return { text: role.text, whole: role.text, isCode: false };
   if (holds !== undefined) {

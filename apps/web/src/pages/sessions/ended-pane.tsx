@@ -1,5 +1,5 @@
 import type { EndedSession, EndedSessions } from '@vivarium/contract';
-import { roleText, type SessionRole, useRoleWords } from '../../shared/applications/session-roles.ts';
+import { type ProductSessionRole, roleText, useRoleWords } from '../../shared/applications/session-roles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -12,7 +12,7 @@ const ROWS_MAX = 8;
 
 export interface EndedPaneProps {
   readonly ended: EndedSessions;
-  readonly roles: ReadonlyMap<string, SessionRole>;
+  readonly roles: ReadonlyMap<string, ProductSessionRole>;
 }
 
 /** Lists the sessions that ended today, the latest first. */

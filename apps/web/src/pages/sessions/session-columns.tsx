@@ -1,5 +1,5 @@
 import { isSessionLate, type SessionPage, type SessionView } from '@vivarium/contract';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
@@ -13,7 +13,7 @@ import css from './session-table.module.css';
 /** Returns the columns of the session list, without those that would be empty. Phones show only name, id and expiry. */
 export function useSessionColumns(
   { hasIds, readAtMs, counts, timeoutsCount }: SessionPage,
-  roles: ReadonlyMap<string, SessionRole>,
+  roles: ReadonlyMap<string, ProductSessionRole>,
 ): (Column<SessionView> | false)[] {
   const st = useSessionTexts();
   const nameOfMember = useMemberName();

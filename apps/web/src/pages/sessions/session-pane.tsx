@@ -1,6 +1,6 @@
 import type { BlastRadius, Fault } from '@vivarium/contract';
 import { Copy, RefreshCw } from 'lucide-react';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
@@ -21,7 +21,7 @@ export interface SessionPaneProps {
   /** Name of the client; null if nothing is known about it. */
   readonly name: string | null;
   /** The client's role in a recognised product such as Kafka, for example "broker 3". */
-  readonly role: SessionRole | undefined;
+  readonly role: ProductSessionRole | undefined;
   readonly blast: BlastRadius | undefined;
   readonly fault: Fault | null;
   /** Whether a session that the server does not find has ended, and is not merely unlisted. */

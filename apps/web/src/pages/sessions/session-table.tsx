@@ -1,5 +1,5 @@
 import type { SessionPage } from '@vivarium/contract';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -17,7 +17,7 @@ export interface SessionTableProps {
   readonly list: SessionPage;
   /** True if all members listed their sessions. */
   readonly isWhole: boolean;
-  readonly roles: ReadonlyMap<string, SessionRole>;
+  readonly roles: ReadonlyMap<string, ProductSessionRole>;
   /** Message to show when the list is empty. */
   readonly none: string;
   readonly open: OpenGroups;

@@ -1,5 +1,5 @@
 import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from '@vivarium/contract';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
 import { clientName, shownId } from './client-name.ts';
@@ -13,7 +13,7 @@ const FEW_SESSIONS = 100;
 
 export interface SummaryProps {
   readonly list: SessionPage;
-  readonly roles: ReadonlyMap<string, SessionRole>;
+  readonly roles: ReadonlyMap<string, ProductSessionRole>;
   readonly onChoose: (alias: string) => void;
   readonly onSearch: (text: string) => void;
 }

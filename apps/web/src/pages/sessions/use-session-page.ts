@@ -1,7 +1,7 @@
 import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { readSessionSearch, type SessionPageBody, type SessionView } from '@vivarium/contract';
 import { sessionPageQuery } from '../../shared/api/sessions.ts';
-import type { SessionRole } from '../../shared/applications/session-roles.ts';
+import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { useSettled } from '../../shared/ui/use-settled.ts';
 
 const TEXT_MAX = 4_096;
@@ -17,7 +17,7 @@ const isWholeId = (q: string): boolean => readSessionSearch(q).isWholeId;
 export function useSessionPage(
   text: string,
   wanted: WantedSessions,
-  roles: ReadonlyMap<string, SessionRole>,
+  roles: ReadonlyMap<string, ProductSessionRole>,
   isEnabled = true,
 ) {
   const typed = text.trim().slice(0, TEXT_MAX);
@@ -48,7 +48,7 @@ export function useSessionPage(
 /** Returns the roles that contain a word of the search. The server does not have them in the user's language. */
 function labelsFor(
   q: string,
-  roles: ReadonlyMap<string, SessionRole>,
+  roles: ReadonlyMap<string, ProductSessionRole>,
 ): NonNullable<SessionPageBody['labels']> {
   const words = q.toLowerCase().match(/\S+/g) ?? [];
   return [...roles]

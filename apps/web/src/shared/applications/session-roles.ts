@@ -5,7 +5,7 @@ import { visible } from '../path.ts';
 import { useApplications, useRoleNames } from './use-applications.ts';
 
 /** Role of a session in a product that was recognised from its znodes, such as a broker in Kafka. */
-export interface SessionRole {
+export interface ProductSessionRole {
   /** For example "broker 3", or "probably broker 3" if the product (here Kafka) was not recognised with certainty. */
   readonly text: string;
   readonly role: ApplicationClient['role'];
@@ -29,7 +29,10 @@ export function useRoleWords(): RoleLabels {
  * Returns each session's role in a recognised product such as Kafka, keyed by session alias. Other sessions have no
  * entry. `isLive` refetches the roles every 10 s. Set it only once per page, because each caller has its own timer.
  */
-export function useSessionRoles({ isLive = false, isEnabled = true } = {}): ReadonlyMap<string, SessionRole> {
+export function useSessionRoles({
+  isLive = false,
+  isEnabled = true,
+} = {}): ReadonlyMap<string, ProductSessionRole> {
   const t = useTranslate();
   const language = useLanguage();
   const data = useApplications(isLive, isEnabled);
@@ -43,8 +46,8 @@ export function rolesIn(
   list: RecognisedApplications | undefined,
   language: UiLanguage,
   t: Translate,
-): ReadonlyMap<string, SessionRole> {
-  const roles = new Map<string, SessionRole>();
+): ReadonlyMap<string, ProductSessionRole> {
+  const roles = new Map<string, ProductSessionRole>();
   const applications = list?.applications ?? [];
   for (const wanted of ['certain', 'probable'])
     for (const { certainty, clients } of applications.filter((each) => each.certainty === wanted))
