@@ -1,4 +1,4 @@
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 import { readTlsKeys } from './tls-settings.ts';
 import type { TlsKeys } from './zoo-config.ts';
 
@@ -31,7 +31,7 @@ export interface AdminTls {
  *
  * @param byDefault default of `admin.enableServer`
  */
-export function readAdminConfig(settings: Settings, byDefault: boolean): AdminConfig | null {
+export function readAdminConfig(settings: SettingsReader, byDefault: boolean): AdminConfig | null {
   const enabled = settings.boolean('admin.enableServer', byDefault);
   const config = {
     ...(settings.text('admin.enableServer') === null && { isUnasked: true as const }),

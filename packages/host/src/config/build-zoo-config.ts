@@ -11,7 +11,7 @@ import { readMemberConfig } from './member-settings.ts';
 import { readMyid } from './myid.ts';
 import { SAVE_PLAIN } from './plain-text.ts';
 import { readServerList, type ServerList } from './server-list.ts';
-import { HIDDEN, type Setting, type Settings } from './settings.ts';
+import { HIDDEN, type Setting, type SettingsReader } from './settings.ts';
 import { readTlsConfig } from './tls-settings.ts';
 import type { ListenAddress, MetricsConfig, StorageConfig, ZooConfig } from './zoo-config.ts';
 
@@ -26,7 +26,7 @@ type ReadSettings = (file: string) => Map<string, Setting>;
  * @param knownMyid server id to use instead of reading the file `myid` in the data folder
  */
 export function buildZooConfig(
-  settings: Settings,
+  settings: SettingsReader,
   file: string | null,
   readSettings: ReadSettings,
   knownMyid?: number,
@@ -83,7 +83,7 @@ export function buildZooConfig(
 }
 
 /** Reads the server lines. They are either all in the main file or all in dynamicConfigFile. */
-function readServers(settings: Settings, readSettings: ReadSettings): ServerList {
+function readServers(settings: SettingsReader, readSettings: ReadSettings): ServerList {
   const standaloneEnabled = settings.boolean('standaloneEnabled', true);
   const multiAddress = settings.boolean('multiAddress.enabled', false);
   const own = ['server.', 'group.', 'weight.'].flatMap((prefix) => settings.withPrefix(prefix));
@@ -118,7 +118,7 @@ function* readDynamic(found: Map<string, Setting>, file: string): Generator<[str
 }
 
 function readClientPort(
-  settings: Settings,
+  settings: SettingsReader,
   key: 'clientPort' | 'secureClientPort',
   fromServerLine: { host: string; port: number } | null,
 ): ListenAddress | null {
@@ -132,7 +132,7 @@ function readClientPort(
   return listed;
 }
 
-function readPortUnification(settings: Settings): boolean {
+function readPortUnification(settings: SettingsReader): boolean {
   const key = 'client.portUnification';
   if (!settings.boolean(key, false)) return false;
   if (settings.text('ssl.keyStore.location') !== null) return true;
@@ -155,7 +155,10 @@ function canonical(address: string): string {
   return isIP(address) === 6 ? new SocketAddress({ address, family: 'ipv6' }).address : address;
 }
 
-function readListenAddress(settings: Settings, key: 'clientPort' | 'secureClientPort'): ListenAddress | null {
+function readListenAddress(
+  settings: SettingsReader,
+  key: 'clientPort' | 'secureClientPort',
+): ListenAddress | null {
   const port = settings.port(key);
   const address = settings.text(`${key}Address`);
   if (port === null && address !== null) throw settings.wrong(`${key}Address`, `it needs ${key} to be set`);
@@ -166,7 +169,7 @@ function readListenAddress(settings: Settings, key: 'clientPort' | 'secureClient
  * Returns the allowed four-letter commands, by Apache's rules: those in the whitelist, or all if it has `*`. `srvr` is
  * always allowed, because zkServer.sh status needs it. `isro` is allowed if read-only mode is enabled.
  */
-function readWhitelist(settings: Settings): ReadonlySet<string> {
+function readWhitelist(settings: SettingsReader): ReadonlySet<string> {
   const listed = settings.list('4lw.commands.whitelist') ?? [];
   const words = new Set<string>(listed.includes('*') ? FOUR_LETTER_COMMANDS : listed);
   if (settings.boolean('readonlymode.enabled', false)) words.add('isro');
@@ -175,7 +178,7 @@ function readWhitelist(settings: Settings): ReadonlySet<string> {
 
 const PROMETHEUS = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
 
-function readMetrics(settings: Settings): MetricsConfig | null {
+function readMetrics(settings: SettingsReader): MetricsConfig | null {
   const provider = settings.text('metricsProvider.className');
   const host = settings.text('metricsProvider.httpHost') ?? '0.0.0.0';
   const port = settings.integer('metricsProvider.httpPort', 7000, { max: 65_535, unit: 'a port' });
@@ -187,7 +190,7 @@ function readMetrics(settings: Settings): MetricsConfig | null {
   return { host, port };
 }
 
-function readStorage(settings: Settings): StorageConfig {
+function readStorage(settings: SettingsReader): StorageConfig {
   let snapRetainCount = settings.integer('autopurge.snapRetainCount', 3, { min: -(2 ** 31) });
   if (snapRetainCount < MIN_SNAP_RETAIN_COUNT) {
     settings.warnings.push(`autopurge.snapRetainCount=${snapRetainCount} is too few: 3 are kept`);
@@ -218,7 +221,7 @@ function readStorage(settings: Settings): StorageConfig {
  * Returns `autopurge.purgeInterval` in ms; 0 turns purging off. A number without a unit means hours. Apache accepts
  * units from version 3.10 on.
  */
-function readPurgeInterval(settings: Settings): number {
+function readPurgeInterval(settings: SettingsReader): number {
   const key = 'autopurge.purgeInterval';
   if (!settings.has(key)) return 0;
   const [, digits, unit = 'h'] = /^([+-]?[0-9]+)(ms|[smhd])?$/i.exec(settings.text(key) ?? '') ?? [];
@@ -227,7 +230,7 @@ function readPurgeInterval(settings: Settings): number {
   return Math.max(0, Number(digits) * UNIT_MS[unit.toLowerCase()]!);
 }
 
-function warnAboutOthers(settings: Settings, hasSecurePort: boolean): void {
+function warnAboutOthers(settings: SettingsReader, hasSecurePort: boolean): void {
   for (const prefix of ['ssl.quorum.', 'observer.', 'nio.', 'netty.', 'pathStats.'])
     settings.withPrefix(prefix);
   settings.passOver(IGNORED_KEYS);

@@ -11,14 +11,14 @@ import {
   parseClientText,
   type StoreContents,
 } from '@vivarium/config';
-import { Settings } from './settings.ts';
+import { SettingsReader } from './settings.ts';
 import { readVersions, storePassword } from './tls-settings.ts';
 
 /** `ssl.key` is a private key in a file of its own, as ClickHouse has it. */
 const STORES = ['ssl.keyStore', 'ssl.key', 'ssl.trustStore'] as const;
 type Store = (typeof STORES)[number];
 /** Reads a key store or trust store. Returns null if that store is not configured. */
-type ReadStore = (settings: Settings, store: Store) => StoreContents | null;
+type ReadStore = (settings: SettingsReader, store: Store) => StoreContents | null;
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -58,7 +58,7 @@ export async function loadClientTls(env: Environment): Promise<ConnectionOptions
   return tlsOf(settings, await openStores(settings));
 }
 
-async function openStores(settings: Settings): Promise<ReadStore> {
+async function openStores(settings: SettingsReader): Promise<ReadStore> {
   const locationOf = (store: Store) => settings.text(`${store}.location`);
   const paths = STORES.map(locationOf).filter((path) => path !== null);
   const stores = await KeyStores.open(paths);
@@ -96,15 +96,15 @@ function textsOf(env: Environment, file: string | null): ClientText[] {
   return [...flagTexts(env), ...(file === null ? [] : [parseClientText(...clientFile(file))])];
 }
 
-function settingsIn(texts: readonly ClientText[]): Settings {
-  return new Settings(new Map(texts.flatMap(({ settings }) => settings)));
+function settingsIn(texts: readonly ClientText[]): SettingsReader {
+  return new SettingsReader(new Map(texts.flatMap(({ settings }) => settings)));
 }
 
-function settingsOf(env: Environment, file: string | null): Settings {
+function settingsOf(env: Environment, file: string | null): SettingsReader {
   return settingsIn(textsOf(env, file));
 }
 
-function configOf(settings: Settings, read: ReadStore): ClientConfig {
+function configOf(settings: SettingsReader, read: ReadStore): ClientConfig {
   return {
     tls: settings.boolean('client.secure', false) ? tlsOf(settings, read) : null,
     requestTimeoutMs: settings.optionalInteger('request.timeout', { unit: 'ms' }) || null,
@@ -112,7 +112,7 @@ function configOf(settings: Settings, read: ReadStore): ClientConfig {
   };
 }
 
-function kerberosServiceOf(settings: Settings): Pick<ClientConfig, 'kerberosService'> {
+function kerberosServiceOf(settings: SettingsReader): Pick<ClientConfig, 'kerberosService'> {
   const given = Object.entries({
     serviceName: settings.text('sasl.client.username'),
     servicePrincipal: settings.text('server.principal'),
@@ -123,7 +123,7 @@ function kerberosServiceOf(settings: Settings): Pick<ClientConfig, 'kerberosServ
   return given.length === 0 ? {} : { kerberosService: Object.fromEntries(given) };
 }
 
-function pemStore(settings: Settings, store: Store): StoreContents | null {
+function pemStore(settings: SettingsReader, store: Store): StoreContents | null {
   const key = `${store}.location`;
   const location = settings.text(key);
   if (location === null) return null;
@@ -143,7 +143,7 @@ function pemStore(settings: Settings, store: Store): StoreContents | null {
   return { certificates: pem, privateKey: pem };
 }
 
-function tlsOf(settings: Settings, read: ReadStore): ConnectionOptions {
+function tlsOf(settings: SettingsReader, read: ReadStore): ConnectionOptions {
   const own = read(settings, 'ssl.keyStore');
   const trusted = read(settings, 'ssl.trustStore');
   const password = storePassword(settings, 'ssl.keyStore');

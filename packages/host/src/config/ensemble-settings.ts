@@ -4,7 +4,7 @@ import type { MemberAddress, Membership, QuorumTimes } from '@vivarium/engine';
 import { readQuorumSaslConfig } from './login-settings.ts';
 import { type MemberTls, readMemberTls } from './member-tls-settings.ts';
 import type { ServerLine, ServerList } from './server-list.ts';
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 import type { QuorumSaslConfig } from './zoo-config.ts';
 
 /** Apache's default for `electionPortBindRetry`. */
@@ -38,7 +38,7 @@ export interface EnsembleConfig {
  * @throws ConfigError
  */
 export function readEnsembleConfig(
-  settings: Settings,
+  settings: SettingsReader,
   list: ServerList,
   myid: number | null,
   dataDir: string,
@@ -71,7 +71,7 @@ export function readEnsembleConfig(
 }
 
 /** As in Apache's QuorumCnxManager, an invalid value means the default. */
-function readBindAttempts(settings: Settings): number {
+function readBindAttempts(settings: SettingsReader): number {
   const written = settings.text('electionPortBindRetry') ?? '';
   return /^\d+$/.test(written) ? Number(written) : DEFAULT_BIND_ATTEMPTS;
 }
@@ -116,7 +116,7 @@ function membershipOf({ servers, groups, version }: ServerList): Membership {
   return { members, version: version ?? 0, groups };
 }
 
-function readTimes(settings: Settings): QuorumTimes {
+function readTimes(settings: SettingsReader): QuorumTimes {
   return {
     tickTimeMs: settings.integer('tickTime', 3000, { min: 1, unit: 'ms' }),
     initLimitTicks: readLimit(settings, 'initLimit', 'to join its leader'),
@@ -124,7 +124,7 @@ function readTimes(settings: Settings): QuorumTimes {
   };
 }
 
-function readLimit(settings: Settings, key: 'initLimit' | 'syncLimit', what: string): number {
+function readLimit(settings: SettingsReader, key: 'initLimit' | 'syncLimit', what: string): number {
   const ticks = settings.optionalInteger(key, { min: 1, unit: 'ticks' });
   if (ticks === null)
     throw settings.missing(key, `an ensemble needs it, the number of ticks a member has ${what}`);

@@ -1,5 +1,5 @@
 import { ConfigError, type JaasModule, readJaasFile } from '@vivarium/config';
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 import type { QuorumSaslConfig, SaslConfig } from './zoo-config.ts';
 
 export const JAAS_FILE = 'java.security.auth.login.config';
@@ -15,7 +15,7 @@ const SUPER_PASSWORD = 'SASLAuthenticationProvider.superPassword';
  *
  * @throws ConfigError
  */
-export function readSaslConfig(settings: Settings): SaslConfig | null {
+export function readSaslConfig(settings: SettingsReader): SaslConfig | null {
   const file = settings.text(JAAS_FILE);
   const section = settings.text('sasl.serverconfig');
   const superPassword = settings.text(SUPER_PASSWORD);
@@ -51,7 +51,7 @@ export function readSaslConfig(settings: Settings): SaslConfig | null {
  *
  * @throws ConfigError
  */
-export function readQuorumSaslConfig(settings: Settings): QuorumSaslConfig | null {
+export function readQuorumSaslConfig(settings: SettingsReader): QuorumSaslConfig | null {
   const isEnabled = settings.boolean('quorum.auth.enableSasl', false);
   const logsIn = settings.boolean('quorum.auth.learnerRequireSasl', false);
   const isRequired = settings.boolean('quorum.auth.serverRequireSasl', false);
@@ -92,7 +92,7 @@ export function usersOf(modules: readonly JaasModule[]): Map<string, string> | n
 }
 
 /** Reads which of Apache's providers `authProvider.*` turns on. Warns about other JVM plug-ins. */
-export function readAuthProviders(settings: Settings): {
+export function readAuthProviders(settings: SettingsReader): {
   readonly saslAclsEnabled: boolean;
   readonly ensembleNames: readonly string[] | null;
 } {
@@ -109,7 +109,7 @@ export function readAuthProviders(settings: Settings): {
 
 /** Reads whether clients must authenticate before their first request, and with which schemes. */
 export function readEnforcedAuth(
-  settings: Settings,
+  settings: SettingsReader,
   hasSaslProvider: boolean,
 ): { readonly enforceAuthEnabled: boolean; readonly enforceAuthSchemes: readonly string[] } {
   if (settings.boolean('sessionRequireClientSASLAuth', false)) {

@@ -1,7 +1,7 @@
 import { ConfigError } from '@vivarium/config';
 import { type MemberConfig, SESSIONLESS_TIMEOUT_MS } from '@vivarium/engine';
 import { readAuthProviders, readEnforcedAuth } from './login-settings.ts';
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 
 /** Server id of a standalone server, whatever its myid says. Source: Apache's ZooKeeperServer. */
 const STANDALONE_SID = 1;
@@ -10,7 +10,7 @@ const SUPER_DIGEST = 'DigestAuthenticationProvider.superDigest';
 /**
  * Reads the settings of a member's engine. Units and defaults follow Apache's ZooKeeperServer and PrepRequestProcessor.
  */
-export function readMemberConfig(settings: Settings): MemberConfig {
+export function readMemberConfig(settings: SettingsReader): MemberConfig {
   const ms = { unit: 'ms' };
   const tickTimeMs = settings.integer('tickTime', 3000, { min: 1, unit: 'ms' });
   const minSessionTimeoutMs = sessionTimeout(settings, 'minSessionTimeout', tickTimeMs * 2);
@@ -71,12 +71,12 @@ export function readMemberConfig(settings: Settings): MemberConfig {
 }
 
 /** Reads a session timeout. -1 means "not set", as in Apache. */
-function sessionTimeout(settings: Settings, key: string, fallbackMs: number): number {
+function sessionTimeout(settings: SettingsReader, key: string, fallbackMs: number): number {
   const value = settings.integer(key, -1, { min: -1, unit: 'ms' });
   return value === -1 ? fallbackMs : value;
 }
 
-function readSuperDigest(settings: Settings): string | null {
+function readSuperDigest(settings: SettingsReader): string | null {
   const digest = settings.text(SUPER_DIGEST);
   if (digest === null) return null;
   if (!/^[^:]+:[^:]+$/.test(digest))

@@ -1,4 +1,4 @@
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 import { readTlsKeys } from './tls-settings.ts';
 import type { TlsKeys } from './zoo-config.ts';
 
@@ -18,7 +18,7 @@ export interface MemberTls {
 }
 
 /** Returns null for members that connect without TLS. Source: Apache's QuorumPeerConfig and QuorumX509Util. */
-export function readMemberTls(settings: Settings): MemberTls | null {
+export function readMemberTls(settings: SettingsReader): MemberTls | null {
   const dials = settings.boolean('sslQuorum', false);
   const acceptsPlain = settings.boolean('portUnification', false);
   const reload = settings.boolean('sslQuorumReloadCertFiles', false);

@@ -10,7 +10,7 @@ import { buildZooConfig } from './build-zoo-config.ts';
 import { folderWarnings } from './data-folders.ts';
 import { JAAS_FILE } from './login-settings.ts';
 import { type PlainText, readPlainText } from './plain-text.ts';
-import { HIDDEN, type Setting, Settings } from './settings.ts';
+import { HIDDEN, type Setting, SettingsReader } from './settings.ts';
 import { blameComment, type TrailingComment, trailingComments } from './trailing-comments.ts';
 import type { ZooConfig } from './zoo-config.ts';
 
@@ -57,7 +57,7 @@ export function readZooConfig(
       warnings.push(`${setting.place}: ${plain} is set by ${flag.place} too, which takes precedence`);
     else settings.set(plain, setting);
   }
-  const reader = new Settings(settings);
+  const reader = new SettingsReader(settings);
   reader.warnings.push(...warnings);
   try {
     return buildZooConfig(reader, path, (file) => readPropertiesFile(file, reader.warnings, comments));
@@ -75,7 +75,7 @@ export function zooConfigFrom(keys: Readonly<Record<string, string>>): ZooConfig
   const settings = new Map<string, Setting>();
   for (const [key, value] of Object.entries(keys))
     settings.set(withoutPrefix(key), { value, place: 'the configuration' });
-  const reader = new Settings(settings);
+  const reader = new SettingsReader(settings);
   return buildZooConfig(reader, null, (file) => readPropertiesFile(file, reader.warnings));
 }
 

@@ -31,7 +31,7 @@ export const SECRET = /password|passwd|superDigest|secret/i;
  * Typed access to settings. Keys that are never read are reported as unknown. Every method throws ConfigError
  * for a value that is not allowed.
  */
-export class Settings {
+export class SettingsReader {
   readonly warnings: string[] = [];
   /** The warnings about unknown keys, each with the place where the key was set. Filled by `warnUnknown`. */
   readonly unknownKeys: { readonly place: string; readonly warning: string }[] = [];

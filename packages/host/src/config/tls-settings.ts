@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { ConfigError } from '@vivarium/config';
-import type { Settings } from './settings.ts';
+import type { SettingsReader } from './settings.ts';
 import type { TlsConfig, TlsKeys } from './zoo-config.ts';
 
 type Version = TlsConfig['minVersion'];
@@ -13,7 +13,7 @@ const MAX_HANDSHAKES = 250;
 const STORE_TYPES = { jks: 'JKS', pem: 'PEM', pkcs12: 'PKCS12' };
 
 /** Reads the zoo.cfg settings of the TLS client port. */
-export function readTlsConfig(settings: Settings, hasSecurePort: boolean): TlsConfig {
+export function readTlsConfig(settings: SettingsReader, hasSecurePort: boolean): TlsConfig {
   const reload = settings.boolean('client.certReload', false);
   const tls = readTlsKeys(
     settings,
@@ -33,7 +33,7 @@ export function readTlsConfig(settings: Settings, hasSecurePort: boolean): TlsCo
 
 /** Reads the TLS settings under `prefix`: `ssl` for the client port, `ssl.quorum` for members and the AdminServer. */
 export function readTlsKeys(
-  settings: Settings,
+  settings: SettingsReader,
   prefix: TlsKeys['prefix'],
   needs: string,
   reload: boolean,
@@ -82,7 +82,11 @@ export function readTlsKeys(
  * From Apache 3.10 on, the side that dials can have its own key store, and the side that accepts its own trust store.
  * Source: X509Util.
  */
-function storesOfSide(settings: Settings, prefix: string, side: 'server' | 'client'): TlsKeys['storeNames'] {
+function storesOfSide(
+  settings: SettingsReader,
+  prefix: string,
+  side: 'server' | 'client',
+): TlsKeys['storeNames'] {
   for (const store of ['trustStore', 'client.keyStore', 'server.trustStore'])
     settings.passOver(
       ['location', 'password', 'passwordPath', 'type'].map((part) => `${prefix}.${store}.${part}`),
@@ -92,7 +96,7 @@ function storesOfSide(settings: Settings, prefix: string, side: 'server' | 'clie
   return settings.text(`${name}.location`) === null ? undefined : { [store]: name };
 }
 
-function storePath(settings: Settings, store: string): string | null {
+function storePath(settings: SettingsReader, store: string): string | null {
   // The `type` key is validated but not used. The store's format is detected from the file's content, as Java does for
   // JKS and PKCS#12.
   settings.choice(`${store}.type`, STORE_TYPES, null);
@@ -100,7 +104,7 @@ function storePath(settings: Settings, store: string): string | null {
   return location === null ? null : resolve(location);
 }
 
-export function storePassword(settings: Settings, store: string): string | null {
+export function storePassword(settings: SettingsReader, store: string): string | null {
   const direct = settings.text(`${store}.password`);
   const file = settings.text(`${store}.passwordPath`);
   return file === null ? direct : passwordIn(file, store);
@@ -125,7 +129,7 @@ export function passwordIn(file: string, store: string): string {
  * TLS 1.2 to the version in the key `protocol`.
  */
 export function readVersions(
-  settings: Settings,
+  settings: SettingsReader,
   prefix: TlsKeys['prefix'] = 'ssl',
 ): { minVersion: Version; maxVersion: Version } {
   const newest = settings.choice(`${prefix}.protocol`, VERSIONS, 'TLSv1.3');

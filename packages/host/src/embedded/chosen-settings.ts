@@ -2,7 +2,7 @@ import { ConfigError } from '@vivarium/config';
 import { buildZooConfig } from '../config/build-zoo-config.ts';
 import { readMemberConfig } from '../config/member-settings.ts';
 import { withoutPrefix } from '../config/read-zoo-config.ts';
-import { type Setting, Settings } from '../config/settings.ts';
+import { type Setting, SettingsReader } from '../config/settings.ts';
 
 /**
  * zoo.cfg keys that users may not set, because Vivarium sets them itself. `remedy` is a hint for the error message,
@@ -42,7 +42,7 @@ export function checkChosenSettings(chosen: Readonly<Record<string, string>>): v
     if (decided !== undefined) throw new ConfigError(`${PLACE}: ${key} cannot be set: ${decided[1]}`);
     settings.set(key, { value: value.trim(), place: PLACE });
   }
-  const checked = new Settings(settings);
+  const checked = new SettingsReader(settings);
   buildZooConfig(checked, null, () => new Map(), 1);
   const unknown = checked.unknownKeys.find(({ place }) => place === PLACE);
   if (unknown !== undefined) throw new ConfigError(unknown.warning);
@@ -55,7 +55,7 @@ export function maxBufferBytesOf(chosen: Readonly<Record<string, string>>): numb
     const key = withoutPrefix(written);
     if (key === 'jute.maxbuffer') settings.set(key, { value: value.trim(), place: PLACE });
   }
-  return readMemberConfig(new Settings(settings)).maxBufferBytes;
+  return readMemberConfig(new SettingsReader(settings)).maxBufferBytes;
 }
 
 /**

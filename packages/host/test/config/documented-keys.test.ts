@@ -5,7 +5,7 @@ import { ConfigError } from '@vivarium/config';
 import { afterAll, describe, expect, it } from 'vitest';
 import { buildZooConfig } from '../../src/config/build-zoo-config.ts';
 import { zooConfigFrom } from '../../src/config/read-zoo-config.ts';
-import { type Setting, Settings } from '../../src/config/settings.ts';
+import { type Setting, SettingsReader } from '../../src/config/settings.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'documented-keys-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -30,7 +30,7 @@ const complete: Readonly<Record<string, string>> = {
 };
 
 /** Records the keys that the code reads, the keys that it recognises but does not read, and the default values. */
-class RecordingSettings extends Settings {
+class RecordingSettings extends SettingsReader {
   readonly read = new Set<string>();
   readonly known = new Set<string>();
   readonly defaults = new Map<string, string>();
@@ -40,12 +40,15 @@ class RecordingSettings extends Settings {
     return super.text(key);
   }
 
-  override integer(key: string, fallback: number, range?: Parameters<Settings['integer']>[2]): number {
+  override integer(key: string, fallback: number, range?: Parameters<SettingsReader['integer']>[2]): number {
     this.defaults.set(key, String(fallback));
     return super.integer(key, fallback, range);
   }
 
-  override optionalInteger(key: string, range?: Parameters<Settings['optionalInteger']>[1]): number | null {
+  override optionalInteger(
+    key: string,
+    range?: Parameters<SettingsReader['optionalInteger']>[1],
+  ): number | null {
     this.read.add(key);
     return super.optionalInteger(key, range);
   }
