@@ -28,7 +28,7 @@ export { matchZnode } from './meanings/znode-pattern.ts';
 export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';
 export type { ModelTree, PartReader } from './model/model-tree.ts';
 export type { Situation } from './model/problem.ts';
-export { type RecipeMatch, recognise, type Shape } from './model/recipe-shape.ts';
+export { type NodeShape, type RecipeMatch, recognise } from './model/recipe-shape.ts';
 export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
 export { isWorking, livesOf, stateOfCopy, statusOfUnit, workingCopies } from './model/unit-status.ts';

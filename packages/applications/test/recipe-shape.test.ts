@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { recognise, type Shape } from '../src/index.ts';
+import { type NodeShape, recognise } from '../src/index.ts';
 
 const UUID = '0b5f3a52-6f1c-4d7e-9f0a-111111111111';
 const number = (at: number) => String(at).padStart(10, '0');
 
-function shape(path: string, names: readonly string[], ephemeral: boolean | null, more: Partial<Shape> = {}) {
+function shape(
+  path: string,
+  names: readonly string[],
+  ephemeral: boolean | null,
+  more: Partial<NodeShape> = {},
+) {
   const known = new Map(names.map((name) => [name, ephemeral ?? false]));
   // `cversion` counts child creates plus deletes. This value means 100 creates, of which only `names` remain.
   const counted = { cversion: 200 - names.length, numChildren: names.length };
@@ -70,7 +75,7 @@ describe('recipe recognition', () => {
   });
 
   it('recognizes a node without children as a configuration by its name or its changes', () => {
-    const leaf = (path: string, more: Partial<Shape>) => recognise(shape(path, [], null, more));
+    const leaf = (path: string, more: Partial<NodeShape>) => recognise(shape(path, [], null, more));
     expect(leaf('/config/app', { dataLength: 3 })).toMatchObject({
       kind: 'configuration',
       confidence: 'likely',

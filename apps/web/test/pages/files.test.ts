@@ -2,10 +2,10 @@ import type { CopyView, DataFileView, ZxidPoint } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import {
   damageRange,
+  type FileShape,
   logShapes,
   missingPart,
   newestEnd,
-  type Shape,
   scaleOf,
   snapshotShapes,
   tearOf,
@@ -35,7 +35,7 @@ const copy = (name: string, ...files: DataFileView[]): CopyView => ({
   files,
 });
 const onePxEach = (position: number): number => position;
-const edges = (shapes: Shape[]) => shapes.map(({ left, right }) => [left, right]);
+const edges = (shapes: FileShape[]) => shapes.map(({ left, right }) => [left, right]);
 
 describe('the drawing of files by zxid', () => {
   it('spans the files of all copies, and centres a single snapshot', () => {
@@ -88,7 +88,7 @@ describe('the drawing of files by zxid', () => {
   });
 
   it('tears a log where reading stops, also if records follow', () => {
-    const [shape] = logShapes([torn(log(10, 99))], onePxEach, 200) as [Shape];
+    const [shape] = logShapes([torn(log(10, 99))], onePxEach, 200) as [FileShape];
     expect([39, 99, 3].map((last) => tearOf(shape, point(last), onePxEach))).toEqual([40, 100, 100]);
   });
 

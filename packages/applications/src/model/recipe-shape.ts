@@ -15,7 +15,7 @@ interface Family {
   readonly counted?: Counted;
 }
 
-export interface Shape extends Family {
+export interface NodeShape extends Family {
   readonly dataLength: number;
   readonly version: number;
   /** Whether the znode itself is ephemeral. */
@@ -66,7 +66,7 @@ const CLAIMS = new Set(['qn-', 'queue-']);
 const SHARD_CANDIDATES = /\/collections\/[^/]+\/leader_elect\/[^/]+\/election$/;
 
 /** Returns the recipe that fits the node and its children; null if none does. */
-export function recognise(shape: Shape): RecipeMatch | null {
+export function recognise(shape: NodeShape): RecipeMatch | null {
   if (shape.isEphemeral || SHARD_CANDIDATES.test(shape.path)) return null;
   return shape.names.length === 0 ? configurationAt(shape) : recogniseFamily(shape);
 }
@@ -136,7 +136,7 @@ function groupAt(path: string): RecipeMatch {
   return { kind: 'group', confidence: 'likely', evidence: ['namedEphemerals', 'usualName'] };
 }
 
-function configurationAt({ path, dataLength, version }: Shape): RecipeMatch | null {
+function configurationAt({ path, dataLength, version }: NodeShape): RecipeMatch | null {
   if (dataLength === 0) return null;
   const isChanged = version > 0;
   if (usualKind(path, ['configuration']) !== null) {

@@ -3,11 +3,11 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useFilesTexts } from './en.ts';
 import {
+  type FileShape,
   isDamaged,
   logShapes,
   missingPart,
   type PositionScale,
-  type Shape,
   snapshotShapes,
   tearOf,
   textWidth,
@@ -62,7 +62,7 @@ export function LaneDrawing({ copy, axis }: { readonly copy: CopyView; readonly 
   const logs = logShapes(copy.files, x, width);
   const snapshots = snapshotShapes(copy.files, x, width);
   const missing = copy.behind === 0 ? null : missingPart(copy.files, end, x, width);
-  const titleOf = ({ files: [first, ...more] }: Shape): string =>
+  const titleOf = ({ files: [first, ...more] }: FileShape): string =>
     more.length > 0
       ? t('merged', { name: first.name, n: more.length })
       : [first.name, first.damage && local(first.damage.label)].filter(Boolean).join(': ');
@@ -134,7 +134,7 @@ function Log({
   title,
   tearX,
 }: {
-  readonly shape: Shape;
+  readonly shape: FileShape;
   readonly title: string;
   readonly tearX: number;
 }) {

@@ -51,17 +51,17 @@ export function scaleOf({ from, to }: AxisRange, width: number): PositionScale {
 }
 
 /** One file, or several neighbours that are too small to draw apart. `left` and `right` are in px. */
-export interface Shape {
+export interface FileShape {
   readonly files: [DataFileView, ...DataFileView[]];
   left: number;
   right: number;
 }
 
-export const isDamaged = ({ files }: Shape): boolean => files[0].damage !== null;
+export const isDamaged = ({ files }: FileShape): boolean => files[0].damage !== null;
 
 /** Returns the visible logs, cut at the edges. A damaged log is never merged, and comes last so that it is on top. */
-export function logShapes(files: readonly DataFileView[], x: PositionScale, width: number): Shape[] {
-  const shapes: Shape[] = [];
+export function logShapes(files: readonly DataFileView[], x: PositionScale, width: number): FileShape[] {
+  const shapes: FileShape[] = [];
   for (const file of files) {
     const [start, end] = [x(file.from.position), x(endOf(file))];
     if (file.kind !== 'log' || end < 0 || start > width) continue;
@@ -85,8 +85,8 @@ export function logShapes(files: readonly DataFileView[], x: PositionScale, widt
 }
 
 /** Returns the visible snapshots. Of those that would overlap, only the first and the damaged ones get a marker. */
-export function snapshotShapes(files: readonly DataFileView[], x: PositionScale, width: number): Shape[] {
-  const shapes: Shape[] = [];
+export function snapshotShapes(files: readonly DataFileView[], x: PositionScale, width: number): FileShape[] {
+  const shapes: FileShape[] = [];
   for (const file of files) {
     const at = x(file.from.position);
     if (file.kind !== 'snapshot' || at < 0 || at > width) continue;
@@ -98,11 +98,11 @@ export function snapshotShapes(files: readonly DataFileView[], x: PositionScale,
   return damagedLast(shapes);
 }
 
-const damagedLast = (shapes: Shape[]): Shape[] =>
+const damagedLast = (shapes: FileShape[]): FileShape[] =>
   shapes.toSorted((a, b) => Number(isDamaged(a)) - Number(isDamaged(b)));
 
 /** Returns the px at which a damaged shape breaks: after the copy's last readable transaction if that is in it. */
-export function tearOf({ left, right }: Shape, last: ZxidPoint | null, x: PositionScale): number {
+export function tearOf({ left, right }: FileShape, last: ZxidPoint | null, x: PositionScale): number {
   const at = last === null ? right : x(last.position + 1);
   return at >= left && at < right ? at : right;
 }
