@@ -27,7 +27,7 @@ import type { EnsembleContext } from './context.ts';
 import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openClientViews, openOverview, openReaders, openSessions } from './read-services.ts';
-import type { Shared } from './shared.ts';
+import type { SharedServices } from './shared.ts';
 import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
 
 /**
@@ -51,7 +51,7 @@ export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOpt
 export type Services = Awaited<ReturnType<typeof assemble>>;
 
 /** Creates all services of one ensemble's dashboard, and adds those that must be closed to `stack`. */
-export async function assemble(options: AssembleOptions, shared: Shared, stack: CloseStack) {
+export async function assemble(options: AssembleOptions, shared: SharedServices, stack: CloseStack) {
   const { port, wallMs, aliases } = shared;
   const { dataDir, state, watched, log, name = state.name, title = watched.label, tag = null } = options;
   const connection = watched.label;
@@ -150,7 +150,7 @@ function applicationsIn({ applications = [] }: AssembleOptions) {
 }
 
 /** Sends pages each new notice about a stored file. Returns a function that lists those of this ensemble. */
-function followFileProblems({ stack, hub, state }: EnsembleContext, { fileNotices }: Shared) {
+function followFileProblems({ stack, hub, state }: EnsembleContext, { fileNotices }: SharedServices) {
   const list = () => fileNotices.shownAt(state.dir);
   stack.defer(fileNotices.follow(() => hub.publish({ kind: 'fileProblems', fileProblems: list() })));
   return list;

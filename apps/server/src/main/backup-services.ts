@@ -16,7 +16,7 @@ import type { LiveSource } from '../source/source.ts';
 import { KeyFile } from '../storage/files/key-file.ts';
 import type { EnsembleContext } from './context.ts';
 import type { BackupFlags } from './dashboard-options.ts';
-import type { Shared } from './shared.ts';
+import type { SharedServices } from './shared.ts';
 
 export const NO_BACKUPS: DeclaredBackups = {
   to: null,
@@ -83,7 +83,7 @@ export function sourcesOf(
 export async function openBackups(
   { stack, source, state, audit, connection, wallMs, log }: EnsembleContext,
   { watched, backups: declared = NO_BACKUPS, backupName }: BackupOptions,
-  { team, port }: Shared,
+  { team, port }: SharedServices,
 ): Promise<BackupService> {
   const { clients } = source.writer;
   const { to, s3, encryptTo = [], isKeyMissing } = declared;

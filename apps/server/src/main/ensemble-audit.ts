@@ -1,10 +1,10 @@
 import { labelOf } from '../source/connection/connected-ensemble.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
-import type { Shared } from './shared.ts';
+import type { SharedServices } from './shared.ts';
 
 /** Returns the audit log of one ensemble, after storing the labels by which its older records are found. */
 export async function ensembleAudit(
-  { audit, team }: Pick<Shared, 'audit' | 'team'>,
+  { audit, team }: Pick<SharedServices, 'audit' | 'team'>,
   name: string,
   label: string,
   tag: string | null,

@@ -25,7 +25,7 @@ import { replicaTree } from '../tree/replica-tree.ts';
 import { fixedTools } from '../writes/jobs/job-moment.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import { readingWorks } from '../writes/works/all-works.ts';
-import type { Shared } from './shared.ts';
+import type { SharedServices } from './shared.ts';
 
 export interface CopyOptions {
   readonly copy: OpenedCopy;
@@ -35,7 +35,11 @@ export interface CopyOptions {
 }
 
 /** Creates the services that show one member's files. They are those of a live ensemble that only read. */
-export async function assembleCopy({ copy, copies, dir }: CopyOptions, shared: Shared, stack: CloseStack) {
+export async function assembleCopy(
+  { copy, copies, dir }: CopyOptions,
+  shared: SharedServices,
+  stack: CloseStack,
+) {
   const { wallMs, aliases, audit, log } = shared;
   const { name } = copy.files;
   await mkdir(dir, { mode: 0o700 });
@@ -90,7 +94,7 @@ export async function assembleCopy({ copy, copies, dir }: CopyOptions, shared: S
 /** Creates the readers of the last tree and of earlier ones. Each waits until the last tree is loaded. */
 function openTreeServices(
   copy: OpenedCopy,
-  { hub, masks, shared: { wallMs, aliases } }: { hub: Hub; masks: Masks; shared: Shared },
+  { hub, masks, shared: { wallMs, aliases } }: { hub: Hub; masks: Masks; shared: SharedServices },
   stack: CloseStack,
 ) {
   const { hides } = masks;

@@ -17,7 +17,7 @@ import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
 import { type AssembleOptions, assemble, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';
-import { openShared, type Shared, type SharedOptions } from './shared.ts';
+import { openShared, type SharedOptions, type SharedServices } from './shared.ts';
 import type { GuardFlags } from './write-services.ts';
 
 export interface EnsembleOptions extends AssembleOptions {
@@ -49,7 +49,7 @@ export interface DashboardServerOptions extends Omit<SharedOptions, 'port'> {
 
 /** Serves the pages of one or more ensembles at one address. */
 export class DashboardServer {
-  readonly shared: Shared;
+  readonly shared: SharedServices;
   /** Manages the ensembles that users add in the web UI; null if adding is not allowed. */
   readonly added: AddedEnsembles | null;
   readonly #front: Front;
@@ -64,7 +64,12 @@ export class DashboardServer {
   readonly #turns = new Turns();
   #isClosed = false;
 
-  private constructor(options: DashboardServerOptions, shared: Shared, front: Front, stack: CloseStack) {
+  private constructor(
+    options: DashboardServerOptions,
+    shared: SharedServices,
+    front: Front,
+    stack: CloseStack,
+  ) {
     const { canAdd = false, alerts, dataDir, log, print = () => undefined } = options;
     this.shared = shared;
     this.#front = front;
@@ -243,7 +248,10 @@ export class DashboardServer {
 }
 
 /** Creates a Fastify app that is ready for requests but does not listen on a port. */
-async function appOf(plugin: FastifyPluginAsync, { trustedProxies }: Shared): Promise<FastifyInstance> {
+async function appOf(
+  plugin: FastifyPluginAsync,
+  { trustedProxies }: SharedServices,
+): Promise<FastifyInstance> {
   const app = Fastify({
     trustProxy: trustedProxies.length === 0 ? false : [...trustedProxies],
     schemaController: { compilersFactory: lazyCompilers },

@@ -19,7 +19,7 @@ import type { Side } from '../writes/jobs/sides.ts';
 const WEB_ROOT = fileURLToPath(new URL('../../../web/dist', import.meta.url));
 
 /** Parts that all ensembles of a server share. */
-export interface Shared extends AddressSettings {
+export interface SharedServices extends AddressSettings {
   readonly wallMs: () => number;
   readonly secrets: Secrets;
   readonly may: Authorizer;
@@ -58,7 +58,7 @@ export interface SharedOptions {
 export async function openShared(
   { dataDir, port, log, print, team, logEvent }: SharedOptions,
   stack: CloseStack,
-): Promise<Shared> {
+): Promise<SharedServices> {
   const wallMs = Date.now;
   const fileNotices = stack.use(new FileNotices(dataDir, wallMs));
   fileNotices.follow(({ file, problem, message }) =>
