@@ -84,7 +84,7 @@ export interface QuorumCounts {
 }
 
 /** The fields of `Peer` from which a `QuorumView` is built. */
-interface Shown {
+interface PeerFields {
   readonly election: { readonly state: PeerState; readonly round: number };
   readonly leader: { readonly phase: LeaderPhase; view(): LeadingView } | null;
   readonly learner: { readonly phase: LearnerPhase } | null;
@@ -97,7 +97,7 @@ interface Shown {
   readonly epochs: { readonly current: number; readonly accepted: number };
 }
 
-export function quorumViewOf(peer: Shown): QuorumView {
+export function quorumViewOf(peer: PeerFields): QuorumView {
   const { election, leader, learner, serving, reason, counts, configuration, epochs } = peer;
   const { state, round } = election;
   return {

@@ -10,7 +10,7 @@ export interface WholeNameProps {
   readonly rows: readonly Row[];
 }
 
-interface Shown {
+interface NameOverlay {
   readonly text: string;
   readonly left: number;
   readonly top: number;
@@ -20,7 +20,7 @@ interface Shown {
 /** Lays the whole name over a row whose name is cut: the row under the mouse, or the keyboard's. Esc hides it. */
 export function WholeName({ list, cursor, rows }: WholeNameProps) {
   const [row, setRow] = useState<Element | 'cursor' | null>(null);
-  const [shown, setShown] = useState<Shown | null>(null);
+  const [shown, setShown] = useState<NameOverlay | null>(null);
   const [scrolls, setScrolls] = useState(0);
   useEffect(() => {
     const element = list.current;
@@ -52,7 +52,7 @@ export function WholeName({ list, cursor, rows }: WholeNameProps) {
   );
 }
 
-function cutName(row: Element | null, list: Element | null): Shown | null {
+function cutName(row: Element | null, list: Element | null): NameOverlay | null {
   const name = row?.querySelector('[data-label]');
   if (!name || list === null) return null;
   const { left, top } = name.getBoundingClientRect();

@@ -1,15 +1,15 @@
 import { MESSAGE_BYTES_MAX, OPEN_PATHS_MAX, type PageMessage, SHOWN_PATHS_MAX } from '@vivarium/contract';
 import { parentOf } from '../path.ts';
-import type { Shown } from './znode-view.ts';
+import type { VisibleZnodes } from './znode-view.ts';
 
 export type Subscription = Extract<PageMessage, { type: 'look' }>;
 
 /** Joins what all views show into the fields of a `look` message. `seq` is that of `inView`. */
 export function lookOf(
-  views: readonly Shown[],
+  views: readonly VisibleZnodes[],
   seq: number | undefined,
 ): Pick<Subscription, 'open' | 'focus' | 'inView'> {
-  const all = (kind: Exclude<keyof Shown, 'focus'>): string[] => [
+  const all = (kind: Exclude<keyof VisibleZnodes, 'focus'>): string[] => [
     ...new Set(views.flatMap((view) => view[kind] ?? [])),
   ];
   let room = 0.75 * MESSAGE_BYTES_MAX;

@@ -7,7 +7,7 @@ import { ReloadQueue } from './reload-queue.ts';
 export type ZnodeNews = Extract<Change, { kind: 'znode' }>;
 
 /** The znodes that a view shows, most important first. The fields are those of the stream's `look` message. */
-export interface Shown {
+export interface VisibleZnodes {
   /** The znode whose whole value is shown. */
   readonly focus?: string;
   readonly stats?: readonly string[];
@@ -27,7 +27,7 @@ export interface ViewHandlers {
 }
 
 /** What each view shows at present. `Session` reports it to the server. */
-export const shownByView = createStore<ReadonlyMap<ZnodeView, Shown>>(new Map());
+export const shownByView = createStore<ReadonlyMap<ZnodeView, VisibleZnodes>>(new Map());
 
 /**
  * Keeps a view of znodes current. The view says what it shows. The stream then sends the present state of those znodes
@@ -42,7 +42,7 @@ export class ZnodeView {
     this.#handlers = handlers;
   }
 
-  show(shown: Shown): void {
+  show(shown: VisibleZnodes): void {
     const before = shownByView.get().get(this);
     if (before === undefined)
       this.#unsubscribe = [
@@ -82,7 +82,7 @@ export class ZnodeView {
 }
 
 /** Keeps the znodes of a component current while it is mounted. */
-export function useZnodeView(shown: Shown, handlers: ViewHandlers): ZnodeView {
+export function useZnodeView(shown: VisibleZnodes, handlers: ViewHandlers): ZnodeView {
   const latest = useRef(handlers);
   const [view] = useState(() => new ZnodeView(() => latest.current));
   useLayoutEffect(() => {
