@@ -1,13 +1,13 @@
 import type { LinkId, LinkOrder, Outbox } from '@vivarium/engine';
 import type { Network } from '../links/network.ts';
-import type { Side, Wire, WireEndpoint } from '../links/wire.ts';
+import type { Wire, WireEndpoint, WireSide } from '../links/wire.ts';
 import type { Unstamped } from './member-host.ts';
 
 const ELECTION_PORT = 3888;
 
 interface Link {
   readonly wire: Wire;
-  readonly side: Side;
+  readonly side: WireSide;
 }
 
 /** The connections of one running member to the others. */

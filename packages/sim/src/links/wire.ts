@@ -35,12 +35,12 @@ export interface Medium {
   forget(wire: Wire): void;
 }
 
-export type Side = 0 | 1;
+export type WireSide = 0 | 1;
 
 /** Observes the traffic on a simulated connection; `side` is the sender. */
 export interface Tap {
-  sent(side: Side, bytes: Uint8Array): void;
-  arrived(side: Side, bytes: number): void;
+  sent(side: WireSide, bytes: Uint8Array): void;
+  arrived(side: WireSide, bytes: number): void;
 }
 
 /** A simulated TCP connection: it delivers bytes in order, and loses data only when it closes. */
@@ -72,17 +72,17 @@ export class Wire {
     );
   }
 
-  send(side: Side, bytes: Uint8Array): void {
+  send(side: WireSide, bytes: Uint8Array): void {
     if (this.ends[side] !== null && bytes.length > 0) this.push(side, bytes);
   }
 
   /** Like `send`, but the bytes arrive in one piece. */
-  sendWhole(side: Side, bytes: Uint8Array): void {
+  sendWhole(side: WireSide, bytes: Uint8Array): void {
     if (this.ends[side] !== null) this.push(side, bytes, true);
   }
 
   /** Closes this end. The other end learns of it after all sent bytes. */
-  close(side: Side): void {
+  close(side: WireSide): void {
     if (this.ends[side] === null) return;
     this.ends[side] = null;
     this.push(side, null);
@@ -92,7 +92,7 @@ export class Wire {
    * Ends this side abruptly. If `losesTail`, the bytes that it sent and that are still in transit are lost. If
    * `isSilent`, the other side is not notified.
    */
-  vanish(side: Side, losesTail: boolean, isSilent: boolean): void {
+  vanish(side: WireSide, losesTail: boolean, isSilent: boolean): void {
     if (this.ends[side] === null) return;
     this.ends[side] = null;
     if (losesTail) this.directions[side].items.length = 0;
@@ -124,7 +124,7 @@ export class Wire {
     this.deliver(1);
   }
 
-  private push(side: Side, bytes: Uint8Array | null, isWhole = false): void {
+  private push(side: WireSide, bytes: Uint8Array | null, isWhole = false): void {
     const direction = this.directions[side];
     const { schedule } = this.medium;
     if (bytes !== null) this.tap?.sent(side, bytes);
@@ -134,11 +134,11 @@ export class Wire {
     schedule.at(direction.lastDueUs, () => this.deliver(side));
   }
 
-  private deliver(side: Side): void {
+  private deliver(side: WireSide): void {
     const direction = this.directions[side];
     const { items } = direction;
     const { schedule, prng } = this.medium;
-    const receiver: Side = side === 0 ? 1 : 0;
+    const receiver: WireSide = side === 0 ? 1 : 0;
     for (let item = items[0]; item !== undefined && item.dueUs <= schedule.nowUs; item = items[0]) {
       if (this.medium.isBlocked(direction.from, direction.to)) return;
       items.shift();
