@@ -1,7 +1,7 @@
 import { type AuthId, type DataTree, NO_NODE, type TxnEntry } from '@vivarium/engine';
 import type { Acl, Zxid } from '@vivarium/jute';
+import { isReadable } from '../replica/acl-visibility.ts';
 import { ReplicaReader } from '../replica/replica-reader.ts';
-import { isReadable } from '../replica/sight.ts';
 import { inSlices } from '../replica/slices.ts';
 import { SubtreeCounts } from '../replica/subtree-counts.ts';
 import { TreeReplica, type TxnListener } from '../replica/tree-replica.ts';

@@ -10,10 +10,10 @@ import {
   ttlMsOf,
 } from '@vivarium/engine';
 import { type Acl, ErrorCode, Perms, type SessionId, type Stat, sortByName } from '@vivarium/jute';
+import { AclVisibility, isOnOpenWay, isReadable } from './acl-visibility.ts';
 import { type ChildrenAsked, SortedChildren } from './child-lists.ts';
 import { type ReplicaSession, sessionsOf } from './replica-sessions.ts';
 import { look, type WalkedNode, walkTree } from './replica-walk.ts';
-import { isOnOpenWay, isReadable, Sight } from './sight.ts';
 import { inSlices } from './slices.ts';
 import type { TreeReplica } from './tree-replica.ts';
 
@@ -130,7 +130,7 @@ export class ReplicaReader {
   async subtreeSize(path: string, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
-    const sight = new Sight(tree, top, this.ids());
+    const sight = new AclVisibility(tree, top, this.ids());
     const tally: Tally = { nodes: 0, ephemerals: 0, dataBytes: 0, nameBytes: 0, closed: 0 };
     let left = COUNTED_AT_ONCE;
     let node = top;
@@ -162,7 +162,7 @@ export class ReplicaReader {
   ) {
     const top = this.readableAt(wanted.under);
     const { tree } = this;
-    const sight = new Sight(tree, top, this.ids());
+    const sight = new AclVisibility(tree, top, this.ids());
     const pattern = new BytePattern(wanted.text, wanted.isCaseSensitive);
     const { names } = wanted;
     const clues = names?.clues.map((clue) => new BytePattern(clue, false)) ?? [pattern];
@@ -224,7 +224,7 @@ export class ReplicaReader {
   async biggest(path: string, most: number, signal?: AbortSignal) {
     const top = this.readableAt(path);
     const { tree } = this;
-    const sight = new Sight(tree, top, this.ids());
+    const sight = new AclVisibility(tree, top, this.ids());
     const found: { readonly path: string; readonly dataBytes: number }[] = [];
     await inSlices(
       () => tree.slotLimit,
@@ -335,7 +335,7 @@ export class ReplicaReader {
   }
 }
 
-function count(tree: DataTree, node: NodeId, sight: Sight, tally: Tally): void {
+function count(tree: DataTree, node: NodeId, sight: AclVisibility, tally: Tally): void {
   if (!sight.sees(node)) return;
   tally.nodes += 1;
   tally.nameBytes += tree.nameLength(node);

@@ -1,6 +1,6 @@
 import { type AuthId, NO_NODE } from '@vivarium/engine';
 import type { SessionId } from '@vivarium/jute';
-import { isOnOpenWay } from './sight.ts';
+import { isOnOpenWay } from './acl-visibility.ts';
 import type { TreeReplica } from './tree-replica.ts';
 
 /** A session, as known from transactions. */

@@ -1,7 +1,7 @@
 import { type AuthId, type DataTree, NO_NODE } from '@vivarium/engine';
 import type { Stat } from '@vivarium/jute';
 import { sortByName } from '@vivarium/jute';
-import { isReadable } from './sight.ts';
+import { isReadable } from './acl-visibility.ts';
 
 /** Number of znodes to visit before yielding to the event loop. */
 const CHUNK = 256;

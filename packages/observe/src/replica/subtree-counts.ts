@@ -9,7 +9,7 @@ import {
 } from '@vivarium/engine';
 import { OpCode } from '@vivarium/jute';
 import { operationsOf } from '../history/txn-facts.ts';
-import { isOnOpenWay, isReadable } from './sight.ts';
+import { isOnOpenWay, isReadable } from './acl-visibility.ts';
 import { inSlices } from './slices.ts';
 import type { TreeReplica, TxnListener } from './tree-replica.ts';
 

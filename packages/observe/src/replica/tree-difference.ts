@@ -1,6 +1,6 @@
 import { type AuthId, type DataTree, NO_NODE, type NodeId, ownerKind } from '@vivarium/engine';
 import { type Stat, sortByName } from '@vivarium/jute';
-import { isReadable, Sight } from './sight.ts';
+import { AclVisibility, isReadable } from './acl-visibility.ts';
 import { inSlices } from './slices.ts';
 
 /** Maximum number of differences to list. The comparison stops there. */
@@ -84,7 +84,7 @@ export class TreeDifference {
     isMasked: IsMasked,
   ): Promise<TreeDifference> {
     const difference = new TreeDifference(then, null, now, ids, isMasked);
-    const sight = new Sight(now, 0, ids);
+    const sight = new AclVisibility(now, 0, ids);
     const step = (node: NodeId): boolean => {
       if (!now.isLive(node) || !sight.sees(node) || !sight.confirms(node)) return true;
       // An added subtree is counted once, at its top.

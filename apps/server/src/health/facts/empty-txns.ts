@@ -34,7 +34,7 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
     const samples = new Samples<Counts['value']>({ windowMs: WINDOW_MS });
     // At rest, the walk of the other rules can be half an hour older than the storm.
     let walker: FactReader<TreeWalk> | undefined;
-    let walked: { readonly atMs: number; readonly sight: Sight } | null = null;
+    let walked: { readonly atMs: number; readonly sight: TreeVisibility } | null = null;
     let changes = 0;
     const stopEvents = hub.followEach((change) => {
       if (change.kind === 'reread') samples.forget();
@@ -76,10 +76,13 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
   },
 };
 
-type Sight = 'whole' | 'sampled' | 'refused';
+type TreeVisibility = 'whole' | 'sampled' | 'refused';
 
 /** Returns how much of the tree may be read; null if that is not known. */
-async function sightOf(walker: FactReader<TreeWalk>, { nowMs }: CollectionRound): Promise<Sight | null> {
+async function sightOf(
+  walker: FactReader<TreeWalk>,
+  { nowMs }: CollectionRound,
+): Promise<TreeVisibility | null> {
   const known = await walker.read({ nowMs, pace: 'watched' });
   if (!('is' in known) || !isRead(known)) return null;
   const walk = known.value.value;

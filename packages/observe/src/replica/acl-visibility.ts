@@ -14,7 +14,7 @@ export function isReadable(tree: DataTree, node: NodeId, ids: readonly AuthId[])
  * Determines which nodes of a subtree a client with the given auth ids could find by listing children from the root.
  * ACLs are not inherited, but a node's name is visible only if its parent may be read.
  */
-export class Sight {
+export class AclVisibility {
   private readonly tree: DataTree;
   private readonly top: NodeId;
   private readonly ids: readonly AuthId[];
