@@ -9,7 +9,7 @@ import { checkSessionOrder } from './sessions/session-order.ts';
 import { checkRealTime } from './witness/real-time.ts';
 import { checkSyncedReads, syncedReads } from './witness/synced-reads.ts';
 import { checkWatches } from './witness/watches.ts';
-import { type Sighting, witness } from './witness/witness.ts';
+import { type TreeHashSample, witness } from './witness/witness.ts';
 
 const SEARCH_STEPS_MAX = 400_000;
 
@@ -17,7 +17,7 @@ export interface RunEvidence {
   readonly history: RunHistory;
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
-  readonly sightings: readonly Sighting[];
+  readonly sightings: readonly TreeHashSample[];
   /**
    * True for a standalone member, whose reads are all linearizable. In an ensemble, a read is linearizable only after a
    * sync.

@@ -7,7 +7,7 @@ import { InvariantChecker } from '../checkers/invariant-checker.ts';
 import { checkRecovery } from '../checkers/recovery.ts';
 import { hashOf } from '../checkers/reference/engine-hash.ts';
 import { SentTrees } from '../checkers/sent-trees.ts';
-import type { Sighting } from '../checkers/witness/witness.ts';
+import type { TreeHashSample } from '../checkers/witness/witness.ts';
 import type { RecoveredDisk } from '../disk/recover.ts';
 import type { SessionRecord } from '../history/history.ts';
 import type { HostObserver, MemberHost } from '../host/member-host.ts';
@@ -31,7 +31,7 @@ const BACKLOG_MAX = 100_000;
 
 /** Checks that have to run during the simulation, because the state that they examine is gone afterwards. */
 export class OnlineChecks implements HostObserver {
-  readonly sightings: Sighting[] = [];
+  readonly sightings: TreeHashSample[] = [];
   readonly judge = new InvariantChecker((invariant, message) => this.world?.protest(invariant, message));
   readonly ensemble: EnsembleChecks;
   private readonly sentTrees = new SentTrees(this.judge);

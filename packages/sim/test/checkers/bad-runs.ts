@@ -27,7 +27,7 @@ import { Effects } from '../../src/checkers/witness/effects.ts';
 import { checkRealTime } from '../../src/checkers/witness/real-time.ts';
 import { checkSyncedReads } from '../../src/checkers/witness/synced-reads.ts';
 import { checkWatches } from '../../src/checkers/witness/watches.ts';
-import { type Sighting, witness } from '../../src/checkers/witness/witness.ts';
+import { type TreeHashSample, witness } from '../../src/checkers/witness/witness.ts';
 import { SimDirectory } from '../../src/disk/sim-directory.ts';
 import { type CreateCall, NONE, type Result, type SimCall } from '../../src/history/call.ts';
 import type { Operation, SessionRecord, StreamItem } from '../../src/history/history.ts';
@@ -144,7 +144,7 @@ function testify(
   judge: InvariantChecker,
   seen: readonly Operation[],
   entries: readonly TxnEntry[],
-  sightings: readonly Sighting[] = [],
+  sightings: readonly TreeHashSample[] = [],
 ) {
   witness({ operations: seen, entries: [OPENED, ...entries], sightings, judge });
 }

@@ -36,7 +36,7 @@ export function ensembleFile(dir: string): JsonFile<typeof knownShape> {
 }
 
 /** Observed properties of an ensemble that runs elsewhere. */
-export interface Sighting {
+export interface EnsembleObservation {
   /** `host:port` of each server, in any order. */
   readonly hosts: readonly string[];
   /** The chroot of the connection; `/` if there is no chroot. */
@@ -91,7 +91,7 @@ export class KnownEnsembles {
    * address with the connection matches, unless its tree is clearly a different one. If no address is shared, both the
    * tree and the configured members must match, so that a copy of a production tree counts as another ensemble.
    */
-  async recognise({ hosts, root, tree, name: given, savedAs }: Sighting): Promise<EnsembleMatch> {
+  async recognise({ hosts, root, tree, name: given, savedAs }: EnsembleObservation): Promise<EnsembleMatch> {
     const addresses = hosts.map(addressKey);
     const others = [...this.#known.values()].filter((known) => known.name !== EMBEDDED_NAME);
     const candidates = others.map((known) => {
@@ -144,7 +144,7 @@ export class KnownEnsembles {
    * Registers the observed ensemble under a new name, even if its servers are already known. It inherits the write
    * protections of the known ensembles that share those servers.
    */
-  async separate(sighting: Omit<Sighting, 'name'>): Promise<EnsembleStorage> {
+  async separate(sighting: Omit<EnsembleObservation, 'name'>): Promise<EnsembleStorage> {
     return (await this.recognise({ ...sighting, name: this.#freeName() })).state;
   }
 

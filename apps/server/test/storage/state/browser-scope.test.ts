@@ -3,7 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ensembleFolder } from '@vivarium/platform';
 import { expect, it, onTestFinished } from 'vitest';
-import { ensembleFile, KnownEnsembles, type Sighting } from '../../../src/storage/state/known-ensembles.ts';
+import {
+  type EnsembleObservation,
+  ensembleFile,
+  KnownEnsembles,
+} from '../../../src/storage/state/known-ensembles.ts';
 
 const hosts = ['zk1:2181'];
 
@@ -13,7 +17,7 @@ async function dataFolder(): Promise<string> {
   return folder;
 }
 
-async function scopeIn(dataDir: string, sighting: Partial<Sighting> = {}): Promise<string> {
+async function scopeIn(dataDir: string, sighting: Partial<EnsembleObservation> = {}): Promise<string> {
   const known = await KnownEnsembles.open(dataDir, Date.now);
   return (await known.recognise({ hosts, root: '/', tree: null, ...sighting })).state.browserScope;
 }

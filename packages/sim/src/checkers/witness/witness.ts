@@ -19,7 +19,7 @@ import { outcomeDifference } from './outcome-difference.ts';
 import { name } from './real-time.ts';
 
 /** Hash of the tree that a member had, or recovered, at a zxid. */
-export interface Sighting {
+export interface TreeHashSample {
   readonly zxid: Zxid;
   readonly hash: string;
   readonly sid: number;
@@ -30,7 +30,7 @@ export interface Testimony {
   readonly operations: readonly Operation[];
   /** The committed transaction log at the end of the run, in zxid order. */
   readonly entries: readonly TxnEntry[];
-  readonly sightings: readonly Sighting[];
+  readonly sightings: readonly TreeHashSample[];
   readonly judge: InvariantChecker;
 }
 
@@ -58,7 +58,7 @@ class Witness {
   private readonly requests = new Map<string, Operation>();
   private readonly applied = new Set<Operation>();
   private readonly reads: Operation[];
-  private readonly sightings: Sighting[];
+  private readonly sightings: TreeHashSample[];
   private nextRead = 0;
   private nextSighting = 0;
   private last: Zxid = ZERO_ZXID;
