@@ -9,7 +9,7 @@ const MISMATCHES_MIN = 3;
 const WINDOW_MS = 90_000;
 
 /** A cheap sign that members hold different data. `odd` is empty if there is no majority. */
-export type Sign = { readonly odd: readonly MemberIdentity[] } & (
+export type DivergenceSign = { readonly odd: readonly MemberIdentity[] } & (
   | { readonly kind: 'hash'; readonly zxid: string }
   | { readonly kind: 'mismatches'; readonly n: number }
   | { readonly kind: 'counts'; readonly zxid: string; readonly counts: string }
@@ -18,7 +18,10 @@ export type Sign = { readonly odd: readonly MemberIdentity[] } & (
 type Digests = MemberAnswer<ReadonlyMap<string, string>>;
 
 /** Compares the digests at the latest zxids that all members list. `names` are the members that were compared. */
-export function compareDigests(answers: readonly Digests[]): { sign: Sign | null; names: string[] } {
+export function compareDigests(answers: readonly Digests[]): {
+  sign: DivergenceSign | null;
+  names: string[];
+} {
   const listing = answers.filter(({ value }) => value.size > 0);
   const shared = [...(listing[0]?.value.keys() ?? [])].filter((zxid) =>
     listing.every(({ value }) => value.has(zxid)),
@@ -38,7 +41,7 @@ export function compareDigests(answers: readonly Digests[]): { sign: Sign | null
 export function mismatchSign(
   answers: readonly MemberAnswer<Metrics>[],
   serving: readonly MemberView[],
-): Sign | null {
+): DivergenceSign | null {
   const rising = answers.flatMap((answer) => {
     const n = rise(answer, (each) => metric(each, 'digest_mismatches_count'), WINDOW_MS)?.by ?? 0;
     return n < MISMATCHES_MIN ? [] : [{ name: answer.member.name, n }];
@@ -53,7 +56,7 @@ export class CountWatch {
   #seen: { readonly figures: string; readonly sinceMs: number } | null = null;
 
   /** `srvr` does not read zxid and count at the same moment, so a second poll must show the same figures. */
-  sign(serving: readonly MemberView[]): Sign | null {
+  sign(serving: readonly MemberView[]): DivergenceSign | null {
     const figures = serving.map(({ zxid, nodeCount }) => `${zxid} ${nodeCount}`).join();
     const polledMs = serving.map(({ polledAtMs }) => polledAtMs ?? 0);
     if (this.#seen?.figures !== figures) this.#seen = { figures, sinceMs: Math.max(...polledMs) };

@@ -8,7 +8,7 @@ import type { CollectionPace, Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { hash } from './commands.ts';
 import { compareMembers, type MemberComparison } from './compare-members.ts';
-import { CountWatch, compareDigests, mismatchSign, type Sign } from './data-signs.ts';
+import { CountWatch, compareDigests, type DivergenceSign, mismatchSign } from './data-signs.ts';
 import { mntr } from './mntr.ts';
 import { isAwaited, isServing } from './status.ts';
 
@@ -26,7 +26,7 @@ const REQUEST_MS = 10_000;
 
 export interface Differences {
   /** Strongest first. */
-  readonly signs: readonly Sign[];
+  readonly signs: readonly DivergenceSign[];
   /** Names of the members whose digests are equal. */
   readonly agreeing: readonly string[];
   readonly comparison: MemberComparison | null;

@@ -1,15 +1,15 @@
 import { type Box, between, distance, type Point } from './geometry.ts';
-import type { Particle, Sign } from './particle-field.ts';
+import type { Particle, ParticleKind } from './particle-field.ts';
 import { type Body, linkLine } from './ring-layout.ts';
 
 /** Colours of the current theme, resolved by the browser. */
-export type Palette = Readonly<Record<Sign | 'pane' | 'ink', string>>;
+export type Palette = Readonly<Record<ParticleKind | 'pane' | 'ink', string>>;
 
 /**
  * Sideways offset of each kind of message from the line between two members, px. Messages are drawn as particles that
  * move along that line, one direction on each side. Commits are further out, so that they do not cover proposals.
  */
-const ASIDE_PX: Record<Sign, number> = { proposal: 4, ack: 4, commit: 12, inform: 4, vote: 9 };
+const ASIDE_PX: Record<ParticleKind, number> = { proposal: 4, ack: 4, commit: 12, inform: 4, vote: 9 };
 
 /** Clears `box`, the area of the diagram that the canvas covers, and draws the particles. Coordinates are in CSS px. */
 export function drawParticles(
@@ -45,7 +45,7 @@ export function drawParticles(
 }
 
 const SHAPES: Record<
-  Exclude<Sign, 'vote'>,
+  Exclude<ParticleKind, 'vote'>,
   (pen: CanvasRenderingContext2D, at: Point, angle: number, palette: Palette) => void
 > = {
   proposal(pen, at, _angle, palette) {

@@ -1,9 +1,9 @@
 /** Kinds of messages between members. */
-export type Sign = 'proposal' | 'ack' | 'commit' | 'inform' | 'vote';
+export type ParticleKind = 'proposal' | 'ack' | 'commit' | 'inform' | 'vote';
 
 /** Several messages of one kind on one link in one direction. */
 export interface Flow {
-  readonly sign: Sign;
+  readonly sign: ParticleKind;
   readonly from: number;
   readonly to: number;
   readonly count: number;
@@ -12,7 +12,7 @@ export interface Flow {
 }
 
 export interface Particle {
-  readonly sign: Sign;
+  readonly sign: ParticleKind;
   readonly from: number;
   readonly to: number;
   readonly startMs: number;
@@ -24,7 +24,13 @@ export interface Particle {
 
 /** Maximum number of particles per second on one link in one direction. */
 export const SHOWN_PER_SECOND_MAX = 120;
-const FLIGHT_MS: Record<Sign, number> = { proposal: 300, ack: 240, commit: 300, inform: 360, vote: 420 };
+const FLIGHT_MS: Record<ParticleKind, number> = {
+  proposal: 300,
+  ack: 240,
+  commit: 300,
+  inform: 360,
+  vote: 420,
+};
 const VOTE_STAYS_MS = 2_400;
 /**
  * Each link has a token bucket that limits how many particles are drawn in a burst. This is its smallest

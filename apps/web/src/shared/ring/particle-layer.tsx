@@ -6,12 +6,12 @@ import type { Size } from '../ui/use-size.ts';
 import { drawParticles, type Palette } from './draw-particles.ts';
 import type { Box, Point } from './geometry.ts';
 import { LinkRates, type LinkRatesProps } from './link-rates.tsx';
-import { ParticleField, type Sign } from './particle-field.ts';
+import { ParticleField, type ParticleKind } from './particle-field.ts';
 import { drawWhileFlying } from './particle-frames.ts';
 import css from './ring.module.css';
 import type { Body, RingMember } from './ring-layout.ts';
 
-const SIGNS: readonly Sign[] = ['proposal', 'ack', 'commit', 'inform', 'vote'];
+const SIGNS: readonly ParticleKind[] = ['proposal', 'ack', 'commit', 'inform', 'vote'];
 
 export interface ParticleLayerProps extends LinkRatesProps {
   readonly isMoving: boolean;

@@ -1,11 +1,11 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import type { MemberComparison, MemberDifference } from '../../facts/compare-members.ts';
-import type { Sign } from '../../facts/data-signs.ts';
+import type { DivergenceSign } from '../../facts/data-signs.ts';
 
 type Differing = {
   /** Null if no majority shows which member is wrong. */
   readonly name: string | null;
-  readonly sign: Sign | undefined;
+  readonly sign: DivergenceSign | undefined;
   readonly named: readonly MemberDifference[];
   readonly n: number;
   readonly comparison: MemberComparison | null;
@@ -14,7 +14,7 @@ type Differing = {
 
 const WHAT = { existence: 'exists only on some members', data: 'different data', stat: 'different Stat' };
 
-function signText(sign: Sign): string {
+function signText(sign: DivergenceSign): string {
   if (sign.kind === 'hash') return `The digests of the trees differ at zxid 0x${sign.zxid}.`;
   if (sign.kind === 'counts') return `The znode counts differ at zxid ${sign.zxid}: ${sign.counts}.`;
   return `${many(sign.n, 'recent transaction')} did not match the leader’s digest.`;

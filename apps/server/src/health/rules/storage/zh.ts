@@ -1,10 +1,10 @@
 import { bytes, count, span } from '@vivarium/base';
-import type { Sign } from '../../facts/data-signs.ts';
+import type { DivergenceSign } from '../../facts/data-signs.ts';
 import type { en } from './en.ts';
 
 const WHAT = { existence: '只存在于部分成员', data: '数据不同', stat: 'Stat 不同' };
 
-function signText(sign: Sign): string {
+function signText(sign: DivergenceSign): string {
   if (sign.kind === 'hash') return `节点树在 zxid 0x${sign.zxid} 处的摘要不同。`;
   if (sign.kind === 'counts') return `在 zxid ${sign.zxid} 处 znode 数量不同：${sign.counts}。`;
   return `最近有 ${count(sign.n)} 个事务与 leader 的摘要不符。`;
