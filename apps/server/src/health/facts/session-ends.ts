@@ -24,7 +24,7 @@ const TIMEOUT_MIN_MS = 15_000;
  * A silent session's state in `cons`. `open`: its connection outlasted a missed heartbeat, as that of a paused
  * process does. `closed`: it had none, like a process that has ended.
  */
-export type Silence = 'open' | 'closed' | 'unknown';
+export type SilentSessionState = 'open' | 'closed' | 'unknown';
 
 /** A session that has left `dump` after the time at which it was due to expire. It may have been closed instead. */
 export interface SessionEnd extends Pick<SessionFact, 'id' | 'alias' | 'isOwn' | 'address' | 'timeoutMs'> {
@@ -34,7 +34,7 @@ export interface SessionEnd extends Pick<SessionFact, 'id' | 'alias' | 'isOwn' |
   readonly atMs: number;
   /** Whether it was overdue at `fromMs`. */
   readonly wasSilent: boolean;
-  readonly silence: Silence;
+  readonly silence: SilentSessionState;
 }
 
 type Period = Pick<SessionEnd, 'fromMs' | 'atMs'>;
@@ -155,7 +155,7 @@ function ended({ expiriesAtMs: fromMs, sessions: earlier }: SessionsFact, now: S
 }
 
 /** Returns the state of a session's connection after the last heartbeat that a `dump` of `dumpMs` shows. */
-export function silenceOf(session: SessionFact, dumpMs: number): Silence {
+export function silenceOf(session: SessionFact, dumpMs: number): SilentSessionState {
   const { connectedMs, isDisconnected, timeoutMs, expiresMs } = session;
   const otherwise = isDisconnected ? 'closed' : 'unknown';
   if (connectedMs === null || timeoutMs === null || expiresMs === null) return otherwise;

@@ -1,6 +1,6 @@
 import { bytes, count, many, span, type Wording } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
-import type { Silence } from '../../facts/session-ends.ts';
+import type { SilentSessionState } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
 import { listing } from './listing.ts';
 import type { Cuts } from './repeated-cuts.ts';
@@ -14,7 +14,7 @@ export interface Who {
 const who = ({ host, processes }: Who, the = 'The'): string =>
   `${processes.length === 0 ? `${the} client` : listing(processes, 'en')} at ${host}`;
 
-const SILENCE: Record<Silence, { evidence: string; fix: string }> = {
+const SILENCE: Record<SilentSessionState, { evidence: string; fix: string }> = {
   open: {
     evidence:
       ' Its connection stayed open while it was silent, so it had probably paused or lost its network.',
@@ -125,7 +125,7 @@ export const en = {
       host: string;
       processes: readonly LocalText[];
       n: number;
-      silence: Silence;
+      silence: SilentSessionState;
       timeoutMs: number | null;
       ephemerals: number;
     }): Wording => ({

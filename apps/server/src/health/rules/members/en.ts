@@ -11,10 +11,10 @@ const KEEP_DOWN =
   'If any member has lost its files, do not start any before you have compared their folders.';
 const SPLIT =
   'All members should have the same server lines, unless the connect string mixes two ensembles. Do not restart or join them yet: only one tree can stay.';
-const noAnswer = ({ silent, why }: Silence): string =>
+const noAnswer = ({ silent, why }: SilenceDetails): string =>
   `No answer from ${silent}${why.length === 0 ? '' : ` (${why.join('; ')})`}.`;
 
-export interface Silence {
+export interface SilenceDetails {
   readonly silent: string;
   readonly why: readonly string[];
 }
@@ -67,7 +67,7 @@ export const en = {
   noLeader: {
     title: 'A leader serves',
     giveOthers: 'Add the other members to the connect string, because they may still serve. ',
-    found: (v: Silence & { electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
+    found: (v: SilenceDetails & { electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
       text: v.isUncertain ? 'The observed members have no leader' : 'The ensemble has no leader',
       evidence: [v.electing && `Running but not serving: ${v.electing}.`, v.silent && noAnswer(v)]
         .filter(Boolean)
@@ -86,7 +86,12 @@ export const en = {
       fix: 'Read the end of its log. A server answers like this while it loads its data, and while its ensemble has no leader ("Cannot open channel").',
     }),
     unreachable: (
-      v: Silence & { isSingle: boolean; isUncertain: boolean; hasGoneDown: boolean; isUnresolved: boolean },
+      v: SilenceDetails & {
+        isSingle: boolean;
+        isUncertain: boolean;
+        hasGoneDown: boolean;
+        isUnresolved: boolean;
+      },
     ): Wording => ({
       text:
         v.isUncertain && !v.hasGoneDown

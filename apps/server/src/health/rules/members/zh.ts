@@ -1,6 +1,6 @@
 import { count, span } from '@vivarium/base';
 import { neededOf, stateClause, zhStates } from '@vivarium/timeline';
-import type { CauseTexts, en, Silence } from './en.ts';
+import type { CauseTexts, en, SilenceDetails } from './en.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
 import { proxyZh } from './proxy-zh.ts';
 
@@ -10,7 +10,7 @@ const CHECK_DNS =
 const KEEP_DOWN = '如果有成员丢过文件，在比较各成员的数据目录之前不要启动任何成员。';
 const SPLIT =
   '除非连接串混入了另一个集群，否则所有成员的 server 行都应一致。先不要重启或合并它们：最终只能保留一棵树。';
-const noAnswer = ({ silent, why }: Silence): string =>
+const noAnswer = ({ silent, why }: SilenceDetails): string =>
   `${silent} 无应答${why.length === 0 ? '' : `（${why.join('；')}）`}。`;
 const CHECK_DISK =
   '请检查 dataLogDir 是否与快照或其他程序共用磁盘；独占一块磁盘时最快。在该主机上运行以下命令可查看磁盘负载：';
