@@ -20,7 +20,7 @@ import {
 } from '../model/waiting-times.ts';
 
 type ContactedMember = MemberView & { readonly contact: Contact };
-type Silent = ContactedMember & { readonly failure: MemberFailure };
+type SilentMember = ContactedMember & { readonly failure: MemberFailure };
 
 /** The latest round of answers. Members that answer are the witnesses for those that do not. */
 export interface RoundAnswers {
@@ -28,7 +28,7 @@ export interface RoundAnswers {
   readonly quorum: Quorum;
   readonly answering: readonly ContactedMember[];
   readonly serving: readonly ContactedMember[];
-  readonly silent: readonly Silent[];
+  readonly silent: readonly SilentMember[];
   /** The member that answers as the leader of the latest epoch. */
   readonly leader: ContactedMember | undefined;
 }
@@ -41,7 +41,7 @@ export function answersOf(view: EnsembleView): RoundAnswers {
   const answering = asked.filter((each) => each.contact.said !== 'nothing' && !isUnanswered(each));
   const serving = answering.filter((each) => serves(each) && !isStray(each, view.members));
   const silent = asked.filter(
-    (each): each is Silent => each.contact.said === 'nothing' && isUnanswered(each),
+    (each): each is SilentMember => each.contact.said === 'nothing' && isUnanswered(each),
   );
   const leader = serving.find(({ mode, epoch }) => mode === 'leader' && epoch === view.epoch);
   return { view, quorum: new Quorum(view.members), answering, serving, silent, leader };
@@ -52,7 +52,7 @@ function serves({ mode, failure }: MemberView): boolean {
 }
 
 /** Makes a test that holds only for a member whose latest request failed. */
-function ofSilent(test: (member: Silent, answers: RoundAnswers) => boolean) {
+function ofSilent(test: (member: SilentMember, answers: RoundAnswers) => boolean) {
   return ({ id }: MemberView, answers: RoundAnswers): boolean =>
     answers.silent.some((each) => each.id === id && test(each, answers));
 }
@@ -152,7 +152,10 @@ export function isStalled(member: MemberView, { view }: RoundAnswers): boolean {
 }
 
 /** Whether the members that answer have waited in vain for the silent ones, without which they are no quorum. */
-function isStranded(member: Silent, { view, quorum, answering, serving, silent }: RoundAnswers): boolean {
+function isStranded(
+  member: SilentMember,
+  { view, quorum, answering, serving, silent }: RoundAnswers,
+): boolean {
   const { sinceMs, askedMs } = member.contact;
   // A route can drop connections for a moment.
   if (isDropped(member.failure) && askedMs - sinceMs < ELECTION_MS) return false;
@@ -164,7 +167,7 @@ function isStranded(member: Silent, { view, quorum, answering, serving, silent }
 }
 
 /** Whether the leader counts only followers that answer us (`zk_synced_followers`). */
-export function isUncounted({ contact }: Silent, { leader, serving }: RoundAnswers): boolean {
+export function isUncounted({ contact }: SilentMember, { leader, serving }: RoundAnswers): boolean {
   const count = leader?.figures?.followersInSync;
   const readMs = leader?.contact.countedMs ?? 0;
   if (count === undefined || readMs < contact.sinceMs) return false;
@@ -188,7 +191,7 @@ export const isCountedByLeader = ofSilent((member, { leader, quorum }) => {
 });
 
 /** Whether members go on serving that could not if all that seem to be down were. */
-function isNeededByOthers(member: Silent, { view, quorum, serving, silent }: RoundAnswers): boolean {
+function isNeededByOthers(member: SilentMember, { view, quorum, serving, silent }: RoundAnswers): boolean {
   // A closed port is the better evidence, so it is doubted last.
   const down = silent.filter(
     ({ condition, contact }) =>
@@ -207,7 +210,7 @@ function isNeededByOthers(member: Silent, { view, quorum, serving, silent }: Rou
 }
 
 /** Whether writes were made that the ensemble could not have made without this member. */
-function isNeededForWrites({ id }: Silent, view: EnsembleView): boolean {
+function isNeededForWrites({ id }: SilentMember, view: EnsembleView): boolean {
   const { evidence, verdict, epoch } = view;
   // Without epochs, the writes may be those of the next leader.
   if (evidence === undefined || epoch === null) return false;
