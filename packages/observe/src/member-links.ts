@@ -1,8 +1,8 @@
 import { type SessionFacts, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
 import type { Clock } from './clock.ts';
+import { between, type EstimatedStart } from './estimated-start.ts';
 import type { Where } from './four-letter-word.ts';
-import { between, type Since } from './since.ts';
 
 /**
  * Interval between reads sent to the leader. An outage begins between the leader's last answer and the end of the
@@ -37,7 +37,7 @@ export interface MemberLinksOptions {
    */
   readonly onAnswer: (id: number, zxid: number | null, askedAtMs: number) => void;
   /** Called when a member's connection closes or a read times out; not called again until the member answers. */
-  readonly onSilent: (id: number, since: Since, isClosed?: boolean) => void;
+  readonly onSilent: (id: number, since: EstimatedStart, isClosed?: boolean) => void;
   /**
    * Whether another server may have taken over the session at this address. Such a session is replaced after it
    * reconnects, because only a new one shows the server's id. Its creation also makes followers show a new epoch.

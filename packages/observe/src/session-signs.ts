@@ -1,5 +1,5 @@
 import type { SessionSign } from './address-survey.ts';
-import { between, type Since } from './since.ts';
+import { between, type EstimatedStart } from './estimated-start.ts';
 
 /** If a member answered a read within this time, assume that it serves clients even if `srvr` gets no answer. */
 const HEARD_MS = 2_000;
@@ -9,14 +9,14 @@ const STOPPING_MS = 2_000;
 /** Tracks what the monitoring session at one member (see MemberLinks) says about the time since its last status. */
 export class SessionSigns {
   /** When the connection closed or reads went unanswered; null while the member answers. */
-  silence: Since | null = null;
+  silence: EstimatedStart | null = null;
   /** When a break was noticed that no status has followed yet. A member may return from it in another role. */
   #brokenAtMs: number | null = null;
   #heardAtMs = Number.NEGATIVE_INFINITY;
   /** When the last answered read was sent. */
   #askedAtMs = Number.NEGATIVE_INFINITY;
 
-  silent(silence: Since, nowMs: number): void {
+  silent(silence: EstimatedStart, nowMs: number): void {
     this.silence ??= silence;
     this.#brokenAtMs = nowMs;
   }
@@ -28,7 +28,7 @@ export class SessionSigns {
   }
 
   /** Dates a refusal that arrives before the end of the connection; null if `polled` dates it at least as closely. */
-  refusedAt(nowMs: number, polled: Since): Since | null {
+  refusedAt(nowMs: number, polled: EstimatedStart): EstimatedStart | null {
     const read = between(this.#askedAtMs, nowMs);
     return this.signAt(nowMs) !== 'broken' && read.resolutionMs < polled.resolutionMs ? read : null;
   }

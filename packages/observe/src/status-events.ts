@@ -1,10 +1,10 @@
 import { epochOf, type Zxid } from '@vivarium/jute';
 import { because, type EventBody, type Mode, type TimelineEvent } from '@vivarium/timeline';
 import type { Clock } from './clock.ts';
+import type { EstimatedStart } from './estimated-start.ts';
 import type { Answer } from './four-letter-word.ts';
 import { parseFaults, parseFullDisk } from './parse-faults.ts';
 import { parseSrvr } from './parse-srvr.ts';
-import type { Since } from './since.ts';
 import type { Watched } from './watched-member.ts';
 
 /**
@@ -31,13 +31,13 @@ export class StatusEvents {
     this.options = options;
   }
 
-  emit(member: number, body: EventBody, since?: Since): void {
+  emit(member: number, body: EventBody, since?: EstimatedStart): void {
     const { clock, onEvent } = this.options;
     this.seq += 1;
     onEvent({ seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member, ...since, ...body });
   }
 
-  tell(each: Watched, answer: Answer, answerMs: number, seen: Since): void {
+  tell(each: Watched, answer: Answer, answerMs: number, seen: EstimatedStart): void {
     const { id } = each.member;
     const nowMs = this.options.clock.nowMs();
     // The session's silence dates the end of the member's role, but not a later restart or loss of sight.
@@ -90,7 +90,7 @@ export class StatusEvents {
   }
 
   /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
-  private tellFullDisk(each: Watched, rest: string, since: Since): boolean {
+  private tellFullDisk(each: Watched, rest: string, since: EstimatedStart): boolean {
     const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
     if (reason !== null && !each.isDiskFull)
       this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);
@@ -98,7 +98,7 @@ export class StatusEvents {
     return each.isDiskFull;
   }
 
-  private changeMode(each: Watched, mode: Mode, since: Since): void {
+  private changeMode(each: Watched, mode: Mode, since: EstimatedStart): void {
     if (each.mode === mode) return;
     each.mode = mode;
     this.emit(each.member.id, { type: 'modeChanged', mode, ...because({ code: 'statusPoll' }) }, since);

@@ -1,9 +1,9 @@
 import { because, type DataSourceState, type TimelineEvent } from '@vivarium/timeline';
 import type { AddressSurvey, PollResult, SessionSign } from './address-survey.ts';
 import type { Clock } from './clock.ts';
+import { between, type EstimatedStart } from './estimated-start.ts';
 import type { Answer, Ask } from './four-letter-word.ts';
 import { PollPace } from './poll-pace.ts';
-import { between, type Since } from './since.ts';
 import { isAbsent, StatusEvents } from './status-events.ts';
 import { type PolledMember, type Watched, watch } from './watched-member.ts';
 
@@ -146,7 +146,7 @@ export class StatusPoller {
    * Records when a member closed our monitoring connection or stopped answering reads on it. If `srvr` later confirms
    * an outage, this time is used as the start of the outage.
    */
-  silent(id: number, silence: Since): void {
+  silent(id: number, silence: EstimatedStart): void {
     const each = this.watched.find(({ member }) => member.id === id);
     if (each === undefined) return;
     each.session.silent(silence, this.options.clock.nowMs());

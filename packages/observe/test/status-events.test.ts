@@ -1,7 +1,7 @@
 import { because, type TimelineEvent } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import { systemClock } from '../src/clock.ts';
-import { between } from '../src/since.ts';
+import { between } from '../src/estimated-start.ts';
 import { StatusEvents } from '../src/status-events.ts';
 import { watch } from '../src/watched-member.ts';
 import { SRVR_LEADER } from './answers.ts';

@@ -11,10 +11,10 @@ import {
 } from '@vivarium/timeline';
 import { HandshakeBackOff } from '../back-off.ts';
 import { type Clock, systemClock } from '../clock.ts';
+import { between, type EstimatedStart } from '../estimated-start.ts';
 import { isRefused, proxyReason } from '../four-letter-word.ts';
 import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
-import { between, type Since } from '../since.ts';
 import { addressOf } from '../status-poller.ts';
 
 /** Poll intervals: `PROBE_BUSY_MS` during an election, `PROBE_IDLE_MS` at other times. */
@@ -266,7 +266,7 @@ export class ElectionProbe {
     this.emit(0, { type: 'meansChanged', means: 'election-probe', state });
   }
 
-  private emit(member: number, body: EventBody, since: Partial<Since> = {}): void {
+  private emit(member: number, body: EventBody, since: Partial<EstimatedStart> = {}): void {
     const { clock } = this;
     this.seq += 1;
     const stamp = { seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member };

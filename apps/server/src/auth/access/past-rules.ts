@@ -1,19 +1,24 @@
 import type { EnsembleRules } from './rules.ts';
 
 /** Selects the moves that can have taken a value away. By default, all can. */
-export interface Since {
+export interface MoveFilter {
   /** When the value was at its path. */
   readonly sinceMs?: number | undefined;
   readonly exceptJob?: string;
 }
 
 /** Returns the other paths to which moves may have taken a znode, or parts of a subtree; null if there are too many. */
-export type LaterPaths = (path: string, isSubtree: boolean, since: Since) => readonly string[] | null;
+export type LaterPaths = (path: string, isSubtree: boolean, since: MoveFilter) => readonly string[] | null;
 
 type Mask = 'hides' | 'hidesBelow' | 'hidesNamesBelow';
 
 /** Whether a move has taken values from `path` to a place for which `mask` holds. */
-export function isMovedUnder(rules: EnsembleRules, mask: Mask, path: string, since: Since = {}): boolean {
+export function isMovedUnder(
+  rules: EnsembleRules,
+  mask: Mask,
+  path: string,
+  since: MoveFilter = {},
+): boolean {
   return (
     rules.hidesBelow('/') && (rules.laterPaths(path, mask !== 'hides', since)?.some(rules[mask]) ?? true)
   );
@@ -23,7 +28,7 @@ export function isMovedUnder(rules: EnsembleRules, mask: Mask, path: string, sin
  * Returns the rules for values that were stored or read earlier. A mask follows a moved value: what a path held before
  * a move is masked if any path to which that move or later ones took it is masked.
  */
-export function pastRules(rules: EnsembleRules, since?: Since): EnsembleRules {
+export function pastRules(rules: EnsembleRules, since?: MoveFilter): EnsembleRules {
   const followed = (mask: Mask) => (path: string) =>
     rules[mask](path) || isMovedUnder(rules, mask, path, since);
   return {
@@ -37,7 +42,7 @@ export function pastRules(rules: EnsembleRules, since?: Since): EnsembleRules {
 /** Returns `deps` with the `pastRules`. */
 export function forPast<Deps extends { readonly rules: () => EnsembleRules }>(
   deps: Deps,
-  since?: Since,
+  since?: MoveFilter,
 ): Deps {
   return { ...deps, rules: () => pastRules(deps.rules(), since) };
 }

@@ -3,7 +3,7 @@ import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/c
 import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
-import { forPast, pastRules, type Since } from '../../auth/access/past-rules.ts';
+import { forPast, type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
@@ -137,7 +137,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
   });
 
-function sinceOf({ jobs }: JobReadingDeps, id: string): Since {
+function sinceOf({ jobs }: JobReadingDeps, id: string): MoveFilter {
   return { sinceMs: readSinceMs(id, jobs.spec(id)) };
 }
 

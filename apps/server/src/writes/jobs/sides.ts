@@ -1,6 +1,6 @@
 import { type CompareBody, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import type { MaskDeps } from '../../auth/access/masks.ts';
-import { pastRules, type Since } from '../../auth/access/past-rules.ts';
+import { type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
@@ -43,7 +43,7 @@ export class Sides {
   }
 
   /** Returns which values of a job's source are masked: all of them, if its ensemble is no longer served. */
-  masksOfSource(spec: JobSpec, since: Since): MaskPredicate {
+  masksOfSource(spec: JobSpec, since: MoveFilter): MaskPredicate {
     const ensemble = sourceEnsembleOf(spec);
     const side = ensemble === null ? this.here : this.#served.get(ensemble);
     return side === undefined ? () => true : pastRules(side.rules(), since).hides;
