@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import type { ActivityEntry, ActivityWrite } from '@vivarium/contract';
 import { History } from 'lucide-react';
 import { pathOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
-import { bareWriteLine, clientName, entryLine, type Single } from '../../shared/activity/entry-line.ts';
+import { bareWriteLine, clientName, entryLine, type SingleEntry } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
@@ -29,7 +29,7 @@ const NOBODY = { who: null, job: null };
 export interface DetailsPaneProps {
   readonly entry: ActivityEntry | undefined;
   /** The most serious entry. The pane summarises it while no entry is selected. */
-  readonly serious: Single | undefined;
+  readonly serious: SingleEntry | undefined;
   /** Whether earlier states of the tree are recorded. */
   readonly hasPast: boolean;
   readonly onClose: () => void;
@@ -69,7 +69,7 @@ export function DetailsPane({ entry, serious, hasPast, onClose, onFilter }: Deta
   );
 }
 
-function Headline({ entry }: { readonly entry: Single }) {
+function Headline({ entry }: { readonly entry: SingleEntry }) {
   const line = entryLine(entry, useEntryTexts());
   return (
     <>
@@ -82,7 +82,7 @@ function Headline({ entry }: { readonly entry: Single }) {
 }
 
 /** Summary of the most serious entry. It has no controls, because a live update may replace the entry. */
-function Summary({ entry }: { readonly entry: Single }) {
+function Summary({ entry }: { readonly entry: SingleEntry }) {
   const texts = useEntryTexts();
   const { at } = texts;
   return (
@@ -137,7 +137,7 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
   );
 }
 
-function EventFacts({ entry }: { readonly entry: Exclude<Single, { kind: 'write' }> }) {
+function EventFacts({ entry }: { readonly entry: Exclude<SingleEntry, { kind: 'write' }> }) {
   const { at } = useEntryTexts();
   const idOf = useSessionId();
   const { atMs } = entry;
@@ -210,7 +210,7 @@ function Acts({
   entry,
   hasPast,
   onFilter,
-}: Pick<DetailsPaneProps, 'hasPast' | 'onFilter'> & { readonly entry: Single }) {
+}: Pick<DetailsPaneProps, 'hasPast' | 'onFilter'> & { readonly entry: SingleEntry }) {
   const { at } = useEntryTexts();
   const tree = hasPast ? treeBefore(entry) : null;
   const failover =

@@ -6,7 +6,7 @@ import {
   type EntryTexts,
   entryLine,
   isLoss,
-  type Single,
+  type SingleEntry,
 } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
@@ -47,7 +47,7 @@ export function Heading({
   const { at } = texts;
   const serious = seriousFirst(page?.entries ?? []);
   // Deduplicate, because the same event can happen to the same client several times.
-  const said = new Map<string, { readonly entry: Single; readonly line: EntryLine }>();
+  const said = new Map<string, { readonly entry: SingleEntry; readonly line: EntryLine }>();
   for (const entry of serious) {
     if (said.size === SAID_MAX) break;
     const line = entryLine(entry, texts);
@@ -110,9 +110,9 @@ function quietText(
 }
 
 /** Returns the entries that the heading may mention, the most serious first. */
-export function seriousFirst(entries: readonly ActivityEntry[]): Single[] {
+export function seriousFirst(entries: readonly ActivityEntry[]): SingleEntry[] {
   return entries
-    .flatMap((entry) => (rankOf(entry) === null ? [] : [entry as Single]))
+    .flatMap((entry) => (rankOf(entry) === null ? [] : [entry as SingleEntry]))
     .sort((a, b) => (rankOf(a) ?? 0) - (rankOf(b) ?? 0) || timeOf(b) - timeOf(a));
 }
 

@@ -6,7 +6,7 @@ import {
   type LatestQuery,
 } from '@vivarium/contract';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
-import type { Single } from '../../shared/activity/entry-line.ts';
+import type { SingleEntry } from '../../shared/activity/entry-line.ts';
 import { isPreview } from '../../shared/jobs/plan-counts.ts';
 
 /** One action, or one event. A job lacks its record if that is another person's, and a record outlives its job. */
@@ -17,7 +17,7 @@ export interface ChangeRow {
   readonly record?: AuditRecord | undefined;
   readonly job?: JobView | undefined;
   /** Set for an event that no person has caused through Vivarium. */
-  readonly entry?: Single;
+  readonly entry?: SingleEntry;
 }
 
 /** Whether a query asks for single audit records, including each write of a job. */
@@ -50,7 +50,7 @@ export function eventsQueryOf({ kind, who, op, path, from, to }: AuditQuery): La
 /** Adds events to the actions, as far back as those have been read. */
 export function withEvents(
   rows: readonly ChangeRow[],
-  entries: readonly Single[],
+  entries: readonly SingleEntry[],
   readTo?: string,
 ): ChangeRow[] {
   const events = entries

@@ -1,7 +1,7 @@
 import { useMatch, useNavigate, useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
-import type { Single } from '../../shared/activity/entry-line.ts';
+import type { SingleEntry } from '../../shared/activity/entry-line.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
@@ -102,7 +102,7 @@ export function ChangesPage() {
 }
 
 /** An event opens in its time range, with what happened around it. */
-function linkToEvent(entry: Single) {
+function linkToEvent(entry: SingleEntry) {
   const path = entry.kind === 'znode' && entry.path !== '/' ? entry.path : null;
   const range = searchOfTime(timeOf(entry), timeOf(entry));
   const search = { ...range, ...(path === null ? {} : { path }), sel: keyOfEntry(entry) };

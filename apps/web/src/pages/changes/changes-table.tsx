@@ -1,7 +1,7 @@
 import { Link, type LinkProps } from '@tanstack/react-router';
 import type { JobView } from '@vivarium/contract';
 import { pathOfEntry } from '../../shared/activity/entry-key.ts';
-import { entryLine, type Single } from '../../shared/activity/entry-line.ts';
+import { entryLine, type SingleEntry } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { authorName } from '../../shared/i18n/author-name.ts';
@@ -83,7 +83,7 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
   );
 }
 
-function EventSentence({ entry }: { readonly entry: Single }) {
+function EventSentence({ entry }: { readonly entry: SingleEntry }) {
   const line = entryLine(entry, useEntryTexts());
   const notes = [entry.kind === 'alert' ? line.from : '', line.detail].filter((each) => each !== '');
   return (

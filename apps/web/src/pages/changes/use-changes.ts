@@ -1,7 +1,7 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AUDIT_PAGE, type AuditQuery } from '@vivarium/contract';
 import { useEffect } from 'react';
-import type { Single } from '../../shared/activity/entry-line.ts';
+import type { SingleEntry } from '../../shared/activity/entry-line.ts';
 import { useLatest } from '../../shared/activity/use-latest.ts';
 import { auditQuery, auditRecordQuery } from '../../shared/api/audit.ts';
 import { useJob } from '../../shared/jobs/use-job.ts';
@@ -47,7 +47,7 @@ export function useChanges(query: AuditQuery) {
   }, [isSearching, isFetching, isError, fetchNextPage]);
   const eventsQuery = sourceHas('writes') ? eventsQueryOf(query) : null;
   const events = useLatest(eventsQuery ?? { level: 'notable' }, eventsQuery !== null);
-  const entries = eventsQuery === null ? [] : ((events.data?.entries ?? []) as Single[]);
+  const entries = eventsQuery === null ? [] : ((events.data?.entries ?? []) as SingleEntry[]);
   const rows = withEvents(changeRows(records, jobs, query, readTo), entries, readTo);
   const isUnknown =
     isLoading || (rows.length === 0 && events.isLoading) || (rows.length === 0 && (isSearching || isError));

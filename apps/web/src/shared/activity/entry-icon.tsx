@@ -16,7 +16,7 @@ import {
 } from 'lucide-react';
 import { Glyph } from '../ui/glyph.tsx';
 import css from './entry.module.css';
-import { isLoss, type Single } from './entry-line.ts';
+import { isLoss, type SingleEntry } from './entry-line.ts';
 
 const OPS: Readonly<Record<string, LucideIcon>> = {
   create: Plus,
@@ -29,13 +29,13 @@ const OPS: Readonly<Record<string, LucideIcon>> = {
 };
 
 /** Icon of an entry: red for a failure, green for a recovery. Decorative, because the text says the same. */
-export function EntryIcon({ entry }: { readonly entry: Single }) {
+export function EntryIcon({ entry }: { readonly entry: SingleEntry }) {
   if (entry.kind === 'event' && entry.facts.what === 'elected') return <Glyph kind="leader" />;
   const [Icon, tone] = signOf(entry);
   return <Icon size={16} className={tone} />;
 }
 
-function signOf(entry: Single): [LucideIcon, string | undefined] {
+function signOf(entry: SingleEntry): [LucideIcon, string | undefined] {
   if (entry.kind === 'alert') return [Bell, entry.alert.endedMs === null ? css.warn : css.good];
   if (entry.kind === 'gap') return [EyeOff, undefined];
   if (entry.kind === 'znode') return [OPS[entry.op ?? ''] ?? Pencil, undefined];

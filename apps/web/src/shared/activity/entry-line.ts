@@ -34,7 +34,7 @@ const [NAME_CHARS, PATH_CHARS] = [34, 90];
 const QUOTA = /^\/zookeeper\/quota(\/.*)\/zookeeper_limits$/;
 
 /** An activity entry for one write, event, alert or change of an application, as opposed to a collapsed group of writes. */
-export type Single = Extract<
+export type SingleEntry = Extract<
   ActivityEntry,
   { kind: 'write' | 'event' | 'alert' | 'application' | 'znode' | 'gap' }
 >;
@@ -125,7 +125,7 @@ export function clientFrom({ address, session }: ActivityClient, at: ActivityTra
 }
 
 /** Returns the display texts for one write, event or alert. */
-export function entryLine(entry: Single, texts: EntryTexts): EntryLine {
+export function entryLine(entry: SingleEntry, texts: EntryTexts): EntryLine {
   const line = singleLine(entry, texts);
   if (entry.kind === 'write' || entry.kind === 'gap') return line;
   const { count = 1, atMs, firstAtMs = atMs } = entry;
@@ -138,7 +138,7 @@ export function entryLine(entry: Single, texts: EntryTexts): EntryLine {
   return { ...line, detail: [line.detail, often].filter((each) => each !== '').join(' · ') };
 }
 
-function singleLine(entry: Single, texts: EntryTexts): EntryLine {
+function singleLine(entry: SingleEntry, texts: EntryTexts): EntryLine {
   const { at } = texts;
   if (entry.kind === 'znode') return znodeLine(entry, at);
   if (entry.kind === 'gap')

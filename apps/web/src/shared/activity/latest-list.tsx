@@ -9,7 +9,7 @@ import { ZnodeLink } from '../ui/znode-link.tsx';
 import css from './entry.module.css';
 import { EntryIcon } from './entry-icon.tsx';
 import { keyOfEntry, pathOfEntry, timeOf } from './entry-key.ts';
-import { entryLine, type Single } from './entry-line.ts';
+import { entryLine, type SingleEntry } from './entry-line.ts';
 import { EntryText } from './entry-text.tsx';
 import { useEntryTexts } from './use-entry-texts.ts';
 import { useLatest } from './use-latest.ts';
@@ -28,10 +28,10 @@ export const LatestList = memo(function LatestList({
   const isWhole = useLive(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
   return (
-    <Table<Single>
+    <Table<SingleEntry>
       {...{ label, error }}
       isHeadUnseen
-      rows={(data?.entries as Single[] | undefined)?.slice(0, SHOWN_MAX)}
+      rows={(data?.entries as SingleEntry[] | undefined)?.slice(0, SHOWN_MAX)}
       rowKey={keyOfEntry}
       loading={at('reading')}
       empty={
@@ -59,7 +59,7 @@ export const Happening = memo(function Happening({
   entry,
   hasLink = false,
 }: {
-  readonly entry: Single;
+  readonly entry: SingleEntry;
   readonly hasLink?: boolean;
 }) {
   const texts = useEntryTexts();

@@ -2,7 +2,7 @@ import type { NoticeFacts } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { en as actions } from '../../../src/shared/actions/en.ts';
 import { en } from '../../../src/shared/activity/en.ts';
-import { type EntryTexts, entryLine, type Single } from '../../../src/shared/activity/entry-line.ts';
+import { type EntryTexts, entryLine, type SingleEntry } from '../../../src/shared/activity/entry-line.ts';
 import { en as demo } from '../../../src/shared/demo/en.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';
@@ -16,7 +16,7 @@ const texts = {
   shorten: (text) => text,
 } as EntryTexts;
 
-function wordsOf(entry: Single): [string, string] {
+function wordsOf(entry: SingleEntry): [string, string] {
   const { text, name, detail } = entryLine(entry, texts);
   return [text.split('\0').join(name), detail];
 }
