@@ -27,7 +27,7 @@ export { isSecret, secretsOf } from './meanings/secrets.ts';
 export { matchZnode } from './meanings/znode-pattern.ts';
 export type { Backlog, Cells, Leadership, Model, Process, Unit } from './model/model.ts';
 export type { ModelTree, PartReader } from './model/model-tree.ts';
-export type { Situation } from './model/problem.ts';
+export type { RuleInput } from './model/problem.ts';
 export { type NodeShape, type RecipeMatch, recognise } from './model/recipe-shape.ts';
 export { candidateName, inLine, mayLive } from './model/recipes.ts';
 export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';

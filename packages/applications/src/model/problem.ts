@@ -23,7 +23,7 @@ export interface Problems {
   readonly failoverOff: Record<never, never>;
 }
 
-export interface Situation {
+export interface RuleInput {
   readonly root: string;
   readonly model: Model;
   readonly lives: ProcessStates;
@@ -38,5 +38,5 @@ export type Advice = Pick<Wording, 'consequence' | 'fix'> &
 
 /** Advice for each problem that the application can have. */
 export type Adviser = {
-  readonly [Kind in keyof Problems]?: (problem: Problems[Kind] & Situation) => Advice;
+  readonly [Kind in keyof Problems]?: (problem: Problems[Kind] & RuleInput) => Advice;
 };

@@ -1,7 +1,7 @@
 import type { Trend } from '@vivarium/base';
 import type { FindingLevel, UnitStatus } from '@vivarium/contract';
 import type { Backlog, Leadership, OwnProblem, Unit } from '../model/model.ts';
-import type { Situation } from '../model/problem.ts';
+import type { RuleInput } from '../model/problem.ts';
 import { isWorking, stateOfCopy } from '../model/unit-status.ts';
 
 /** A failover may take this long, ms. */
@@ -57,7 +57,7 @@ export const levelOfLeader = ({ level }: Leadership): FindingLevel | null =>
  * @param isComplete false if parts are unread, which may hold live processes
  */
 export function failedChecksOf(
-  { model, lives }: Situation,
+  { model, lives }: RuleInput,
   statuses: readonly UnitStatus[],
   isComplete: boolean,
   sinceMs: number,

@@ -2,7 +2,7 @@ import { type ByLanguage, bytes, span, type TextLanguage, type Wording } from '@
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
-import type { Advice, Adviser, Problems, Situation } from '../model/problem.ts';
+import type { Advice, Adviser, Problems, RuleInput } from '../model/problem.ts';
 import { readCommand } from '../model/read-command.ts';
 import { type CheckKind, type FailedCheck, levelOfLeader, type UnitProblem } from './checks.ts';
 import type { en } from './en.ts';
@@ -26,7 +26,7 @@ export interface ApplicationFinding {
   readonly sinceMs: number;
 }
 
-export interface Subject extends Situation {
+export interface Subject extends RuleInput {
   readonly application: Application;
 }
 
@@ -160,7 +160,7 @@ const earliest = (checks: readonly FailedCheck[]): number =>
   checks.reduce((first, { sinceMs }) => Math.min(first, sinceMs), Number.POSITIVE_INFINITY);
 
 /** Returns the processes that are gone and hold copies of these units, most copies first. */
-function goneOf(all: readonly Unit[], { lives }: Situation): string[] {
+function goneOf(all: readonly Unit[], { lives }: RuleInput): string[] {
   const counts = new Map<string, number>();
   for (const { copies } of all)
     for (const { process } of copies)

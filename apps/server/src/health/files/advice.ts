@@ -35,7 +35,7 @@ interface Route {
   readonly needsRepair?: true;
 }
 
-interface Situation {
+interface RepairContext {
   readonly copies: readonly MemberData[];
   readonly fit: readonly MemberData[];
   readonly unfit: readonly MemberData[];
@@ -81,7 +81,7 @@ export function adviceOf(examined: Examination, commandOf: RepairCommand): Files
     fit,
   );
   const voters = source?.tree?.voters ?? Math.max(USUAL_VOTERS, copies.length);
-  const situation: Situation = {
+  const situation: RepairContext = {
     copies,
     fit,
     unfit: copies.filter((copy) => !fit.includes(copy)),
@@ -144,7 +144,7 @@ function lackCommitted(fit: readonly MemberData[], newest: MemberData | null): b
 }
 
 function routeOf(
-  situation: Situation,
+  situation: RepairContext,
   source: MemberData | null,
   repaired: MemberData | null,
   commandOf: RepairCommand,
@@ -188,22 +188,22 @@ function bufferFor(copies: readonly MemberData[]): number {
 }
 
 /** Advises a new data folder for all members, unless a member whose files were not opened may have newer data. */
-function replacing({ copies, hasUnopened }: Situation, notes: readonly AdviceStep[]): AdviceStep[] {
+function replacing({ copies, hasUnopened }: RepairContext, notes: readonly AdviceStep[]): AdviceStep[] {
   if (hasUnopened) return [note((t) => t.unopened, OPEN_FILES)];
   return [...notes, referenceTo('restore'), ...(copies.some(hasHoarded) ? [note((t) => t.client)] : [])];
 }
 
-function replacingBy(source: MemberData, situation: Situation, commandOf: RepairCommand): AdviceStep[] {
+function replacingBy(source: MemberData, situation: RepairContext, commandOf: RepairCommand): AdviceStep[] {
   const { command } = commandOf(source, withoutOf(source));
   return replacing(situation, [note((t) => t.repair, `${command} --dry-run`)]);
 }
 
 /** Files that load can still hold another history than those of the other members. */
-function beforeStart({ hasUnopened }: Situation): AdviceStep[] {
+function beforeStart({ hasUnopened }: RepairContext): AdviceStep[] {
   return hasUnopened ? [note((t) => t.history, OPEN_FILES)] : [];
 }
 
-function starting(situation: Situation, commandOf: RepairCommand): Route {
+function starting(situation: RepairContext, commandOf: RepairCommand): Route {
   const { copies } = situation;
   const problems = copies.flatMap(({ name, start }) =>
     start.problems.map((problem) => ({ name, ...problem })),
@@ -234,7 +234,7 @@ function starting(situation: Situation, commandOf: RepairCommand): Route {
   };
 }
 
-function correcting(situation: Situation): Route {
+function correcting(situation: RepairContext): Route {
   const { unfit } = situation;
   const faults = unfit.flatMap((copy) =>
     stopsOf(copy).map(({ kind }) => note((t) => (kind === 'myid' ? t.myid : t.misplaced)(copy.name))),
@@ -247,7 +247,7 @@ function correcting(situation: Situation): Route {
   };
 }
 
-function raising(situation: Situation): Route {
+function raising(situation: RepairContext): Route {
   const limit = note((t) => t.limit(bufferFor(situation.unfit)), 'grep -r jute.maxbuffer conf');
   return {
     loss: (t) => t.none,
@@ -257,7 +257,7 @@ function raising(situation: Situation): Route {
   };
 }
 
-function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
+function syncing({ copies, fit, unfit, hasQuorum }: RepairContext): Route {
   const names = namesOf(unfit);
   const sizes = copies.flatMap(({ scan }) => scan.snapshots.slice(-1).map(({ bytes }) => bytes));
   // The member stores the leader's snapshot, and sets aside 64 MiB for its first log.
@@ -275,7 +275,7 @@ function syncing({ copies, fit, unfit, hasQuorum }: Situation): Route {
   };
 }
 
-function seeding(situation: Situation, source: MemberData, commandOf: RepairCommand): Route {
+function seeding(situation: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
   const last = source.tree?.lastZxid ?? 0;
   return {
     loss: (t) => (situation.copies.some((copy) => mayHaveMore(copy.start, last)) ? t.after(last) : t.none),
@@ -285,7 +285,7 @@ function seeding(situation: Situation, source: MemberData, commandOf: RepairComm
   };
 }
 
-function repairing(situation: Situation, source: MemberData, commandOf: RepairCommand): Route {
+function repairing(situation: RepairContext, source: MemberData, commandOf: RepairCommand): Route {
   const { copies, isEnsemble } = situation;
   const last = source.tree?.lastZxid ?? 0;
   const endsSession = hasHoarded(source);
@@ -300,7 +300,7 @@ function repairing(situation: Situation, source: MemberData, commandOf: RepairCo
   };
 }
 
-function restoring(situation: Situation): Route {
+function restoring(situation: RepairContext): Route {
   return {
     loss: (t) => t.unknown,
     title: (t) => t.restore,
@@ -309,7 +309,7 @@ function restoring(situation: Situation): Route {
   };
 }
 
-function choosing(situation: Situation): Route {
+function choosing(situation: RepairContext): Route {
   const { copies } = situation;
   const choice = note((steps) =>
     steps.choose(

@@ -1,8 +1,8 @@
 import type { FixStep, LocalText, MembershipPlan } from '@vivarium/contract';
 import { isInDoubt } from '@vivarium/timeline';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
+import { isAlone, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
 import { say } from './say.ts';
-import { isAlone, isHead, isWorking, type Situation, votes } from './situation.ts';
 import {
   byHand,
   compareFiles,
@@ -30,7 +30,7 @@ const START_CLIENTS = byHand(
 );
 
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
-export function planMembership(wish: MembershipChange, situation: Situation): MembershipPlan {
+export function planMembership(wish: MembershipChange, situation: MembershipContext): MembershipPlan {
   const { members } = situation;
   if (!hasPlainLines(members)) return blocked(say((t) => t.unknownLines));
   const heads = members.filter(isHead);

@@ -2,8 +2,8 @@ import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
 import { neededOf } from '@vivarium/timeline';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { hasZooCfg } from '../facts/status.ts';
+import { inRestartOrder, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
 import { say } from './say.ts';
-import { inRestartOrder, isHead, isWorking, type Situation, votes } from './situation.ts';
 import { byHand, configure } from './steps.ts';
 
 /** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
@@ -40,7 +40,7 @@ export function hasPlainLines(members: readonly MemberView[]): boolean {
 /** During a change, the members may already have the new list. Then nobody is left to leave or join. */
 export function turnoverOf(
   { server, leaves, joinsAt }: MembershipChange,
-  { members, confs }: Situation,
+  { members, confs }: MembershipContext,
 ): Turnover {
   const listed = members.filter((each) => each.server !== null);
   const holders = listed.filter((each) => each.server === server);

@@ -1,7 +1,7 @@
 import type { HealthEngine } from '../../health/engine/engine.ts';
 import { explainLines } from '../../health/explain-lines.ts';
+import { situationOf } from '../../health/membership/membership-context.ts';
 import { planMembership } from '../../health/membership/plan.ts';
-import { situationOf } from '../../health/membership/situation.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
 import { implement, type Routes } from './implement.ts';

@@ -1,10 +1,10 @@
 import type { Words } from '../../application.ts';
-import type { Advice, Situation } from '../../model/problem.ts';
+import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { statesOf } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
-function nobodyActive({ model, root }: Situation): Advice {
+function nobodyActive({ model, root }: RuleInput): Advice {
   const { last, winner } = contendersIn(model);
   const advice = {
     text: 'no NameNode is active',

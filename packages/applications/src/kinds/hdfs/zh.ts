@@ -1,9 +1,9 @@
 import type { Words } from '../../application.ts';
-import type { Advice, Situation } from '../../model/problem.ts';
+import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import type { Znode } from './znodes.ts';
 
-function nobodyActive({ model }: Situation): Advice {
+function nobodyActive({ model }: RuleInput): Advice {
   const { last, winner } = contendersIn(model);
   const advice = {
     text: '没有 active NameNode',

@@ -1,6 +1,6 @@
 import { joinPath, shellWord } from '@vivarium/jute';
 import type { Model, Unit } from '../../model/model.ts';
-import type { Problems, Situation } from '../../model/problem.ts';
+import type { Problems, RuleInput } from '../../model/problem.ts';
 import { readCommand } from '../../model/read-command.ts';
 
 /** Stands in a command if no node is known. */
@@ -30,7 +30,7 @@ export const listCandidates = (root: string): string =>
 export const LIST_CONFIGS = adminCall('configs', { action: 'LIST' });
 
 /** Returns the stopped nodes that the shards wait for, and whether the terms show that they have the newest data. */
-export function neededNodes({ units, gone, lives }: Problems['unitsDown'] & Situation) {
+export function neededNodes({ units, gone, lives }: Problems['unitsDown'] & RuleInput) {
   const isGone = (node: string) => (lives?.get(node) ?? 'gone') === 'gone';
   const needed = new Set<string>();
   let areNewest = true;

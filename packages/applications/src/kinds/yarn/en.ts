@@ -1,5 +1,5 @@
 import type { Words } from '../../application.ts';
-import type { Advice, Situation } from '../../model/problem.ts';
+import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { STATES } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -7,7 +7,7 @@ import type { Znode } from './znodes.ts';
 const WHY_NOT_ACTIVE =
   'look in its log for "Exception handling the winning of election". A mistake in the queue configuration, or a stored application that cannot be recovered, keeps it from becoming active.';
 
-function nobodyActive({ model }: Situation): Advice {
+function nobodyActive({ model }: RuleInput): Advice {
   const { last } = contendersIn(model);
   return {
     text: 'no ResourceManager is active',

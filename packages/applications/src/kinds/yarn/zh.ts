@@ -1,12 +1,12 @@
 import type { Words } from '../../application.ts';
-import type { Advice, Situation } from '../../model/problem.ts';
+import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import type { Znode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
   '日志中查找“Exception handling the winning of election”。队列配置有误，或已保存的应用无法恢复，都会使它无法变为 active。';
 
-function nobodyActive({ model }: Situation): Advice {
+function nobodyActive({ model }: RuleInput): Advice {
   const { last } = contendersIn(model);
   return {
     text: '没有 active ResourceManager',

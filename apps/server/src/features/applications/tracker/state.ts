@@ -1,4 +1,4 @@
-import type { ApplicationInstance, FailedCheck, Process, Situation } from '@vivarium/applications';
+import type { ApplicationInstance, FailedCheck, Process, RuleInput } from '@vivarium/applications';
 import type { UnitStatus } from '@vivarium/contract';
 import type { Age } from '../../../tree/index/index-result.ts';
 
@@ -11,7 +11,7 @@ export interface Coverage {
 }
 
 /** One application at one time: its model, and what follows from it and from the earlier ones. */
-export interface ApplicationState extends ApplicationInstance, Situation {
+export interface ApplicationState extends ApplicationInstance, RuleInput {
   readonly id: string;
   readonly readAtMs: number;
   /** The status of each unit of the model, in order. */

@@ -8,14 +8,17 @@ import { isServing, status } from '../facts/status.ts';
 const OF_DATA = ['data-differs', 'files-missing'];
 
 /** What is known about an ensemble whose members are to change. */
-export interface Situation {
+export interface MembershipContext {
   readonly members: readonly MemberView[];
   readonly confs: readonly MemberAnswer<ReadonlyMap<string, string>>[];
   /** The addresses of the members whose tree differs, or is only in memory. */
   readonly unsafe: readonly string[];
 }
 
-export function situationOf({ latest, results }: Pick<HealthEngine, 'latest' | 'results'>): Situation {
+export function situationOf({
+  latest,
+  results,
+}: Pick<HealthEngine, 'latest' | 'results'>): MembershipContext {
   const unsafe = results
     .flatMap(({ rule, checks }) => (OF_DATA.includes(rule.id) ? checks : []))
     .flatMap(({ found: { level = 'now', subject } }) => (level === 'now' ? subject.name.split(',') : []));
