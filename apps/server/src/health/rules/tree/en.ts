@@ -2,17 +2,17 @@ import type { OwningApplication } from '@vivarium/applications';
 import { bytes, count, many, type Wording } from '@vivarium/base';
 import type { StatCounterName } from '../../facts/tree-trends.ts';
 
-export interface Size {
+export interface SizeDetails {
   readonly path: string;
   readonly size: number;
   readonly limit: number;
   readonly isAssumed: boolean;
 }
 
-const limitOf = ({ size, limit, isAssumed }: Size): string =>
+const limitOf = ({ size, limit, isAssumed }: SizeDetails): string =>
   `That is ${count((100 * size) / limit)} % of jute.maxbuffer, ${bytes(limit + 1)}${isAssumed ? ' unless it was changed' : ''}.`;
 
-const over = ({ size, limit }: Size): string => (size > limit ? ', over the limit' : '');
+const over = ({ size, limit }: SizeDetails): string => (size > limit ? ', over the limit' : '');
 
 const belongs = ({ name, isKnown }: OwningApplication): string =>
   `${isKnown ? 'belongs' : 'may belong'} to ${name ?? 'an application that Vivarium could not identify'}`;
@@ -44,14 +44,14 @@ export const en = {
   },
   largeZnode: {
     title: 'Largest values and lists of children',
-    data: (v: Size): Wording => ({
+    data: (v: SizeDetails): Wording => ({
       text: `Znode ${v.path} holds ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: 'Stat',
       consequence: 'ZooKeeper closes the connection of a client that writes more than the limit.',
       fix: 'Find the client that writes it, and check whether it can compress or split the value.',
     }),
-    children: (v: Size): Wording => ({
+    children: (v: SizeDetails): Wording => ({
       text: `The child names of ${v.path} total ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: 'list of children',

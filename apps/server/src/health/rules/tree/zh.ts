@@ -1,11 +1,11 @@
 import type { OwningApplication } from '@vivarium/applications';
 import { bytes, count } from '@vivarium/base';
-import type { en, Size } from './en.ts';
+import type { en, SizeDetails } from './en.ts';
 
-const limitOf = ({ size, limit, isAssumed }: Size): string =>
+const limitOf = ({ size, limit, isAssumed }: SizeDetails): string =>
   `达到 jute.maxbuffer（${isAssumed ? '若未修改则为 ' : ''}${bytes(limit + 1)}）的 ${count((100 * size) / limit)} %。`;
 
-const over = ({ size, limit }: Size): string => (size > limit ? '，已超过上限' : '');
+const over = ({ size, limit }: SizeDetails): string => (size > limit ? '，已超过上限' : '');
 
 const belongs = ({ name, isKnown }: OwningApplication): string =>
   `${isKnown ? '' : '可能'}属于${name === null ? '某个未能识别的应用' : ` ${name}`}`;
