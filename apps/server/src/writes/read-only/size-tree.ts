@@ -5,7 +5,7 @@ import type { ReadingTools } from '../jobs/tools.ts';
 
 const LISTED = 100;
 
-interface Sized {
+interface SubtreeSize {
   readonly path: string;
   readonly bytes: number;
   nodes: number;
@@ -41,9 +41,9 @@ export async function sizeTree(job: Job<'sizes'>, tools: ReadingTools): Promise<
     above.bytes += sum.bytes;
     above.nodes += sum.nodes;
   }
-  const subtrees = [...sums].map(([path, sum]): Sized => ({ path, ...sum }));
-  const nodes = own.map(({ path, bytes }): Sized => ({ path, bytes, nodes: 1 }));
-  const lists = own.map(({ path, bytes, children }): Sized => ({ path, bytes, nodes: children }));
+  const subtrees = [...sums].map(([path, sum]): SubtreeSize => ({ path, ...sum }));
+  const nodes = own.map(({ path, bytes }): SubtreeSize => ({ path, bytes, nodes: 1 }));
+  const lists = own.map(({ path, bytes, children }): SubtreeSize => ({ path, bytes, nodes: children }));
   list(
     job,
     'node',
@@ -61,11 +61,11 @@ export async function sizeTree(job: Job<'sizes'>, tools: ReadingTools): Promise<
   );
 }
 
-function list(job: Job<'sizes'>, what: string, sized: readonly Sized[]): void {
+function list(job: Job<'sizes'>, what: string, sized: readonly SubtreeSize[]): void {
   for (const { path, bytes, nodes } of sized) job.item(what, path, { bytes, nodes });
 }
 
-function largest(all: Sized[], by: (sized: Sized) => number): Sized[] {
+function largest(all: SubtreeSize[], by: (sized: SubtreeSize) => number): SubtreeSize[] {
   return all
     .filter((each) => by(each) > 0)
     .sort((a, b) => by(b) - by(a))
