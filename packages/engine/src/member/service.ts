@@ -19,7 +19,7 @@ import { ContainerSweep } from './container-sweep.ts';
 import { writeAccepted } from './handshake.ts';
 import { Intake, type IntakeOwner } from './intake.ts';
 import { ServiceViews } from './service-views.ts';
-import { Snapshotting } from './snapshotting.ts';
+import { SnapshotScheduler } from './snapshot-scheduler.ts';
 
 /** Inputs that are handled even after the disk failed. */
 const ABOUT_CLIENTS: ReadonlySet<MemberInput['type']> = new Set([
@@ -38,7 +38,7 @@ export class Service implements PipelineOwner, IntakeOwner {
   readonly tree: DataTree;
   readonly sessions: SessionTable;
   readonly pipeline: Pipeline;
-  readonly snapshotting: Snapshotting;
+  readonly snapshotting: SnapshotScheduler;
   readonly views: ServiceViews;
   /** Callback that asks the leader whether a session is still alive; set by `EnsembleMember`. */
   askLeader: ((id: SessionId, timeoutMs: number) => void) | null = null;
@@ -79,7 +79,7 @@ export class Service implements PipelineOwner, IntakeOwner {
     this.pipeline = new Pipeline(state, this, lastZxid);
     this.intake = new Intake(state, this.pipeline, this);
     this.sweep = new ContainerSweep(config, tree);
-    this.snapshotting = new Snapshotting(config, recovered, sessions, seed);
+    this.snapshotting = new SnapshotScheduler(config, recovered, sessions, seed);
     this.views = new ServiceViews(state, this.pipeline, this.connections);
   }
 

@@ -13,7 +13,7 @@ import type { DataTree } from '../tree/data-tree.ts';
  * Decides when to take a snapshot, using the rule of Apache's SyncRequestProcessor. Passes the snapshot in chunks to
  * the host (the code that does the I/O) as fast as the host accepts them, while the member keeps serving.
  */
-export class Snapshotting {
+export class SnapshotScheduler {
   private readonly config: MemberConfig;
   private readonly tree: DataTree;
   private readonly sessions: SessionTable;
