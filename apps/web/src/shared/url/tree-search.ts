@@ -25,7 +25,7 @@ const VIEWS: readonly string[] = [
 /** Decoding steps and a format, with commas between them, such as `base64,gzip,json`. */
 export type View = string;
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
-export type Sort = (typeof SORTS)[number];
+export type ChildSort = (typeof SORTS)[number];
 export const CHILD_COLUMNS = ['name', 'value', 'size', 'children', 'created', 'changed', 'owner'] as const;
 const PANES = ['tree', 'node'] as const;
 export type Pane = (typeof PANES)[number];
@@ -50,7 +50,7 @@ export const validateTreeSearch = parameters({
   find: text,
   /** Opens the znode at which the user left this ensemble. */
   resume: flag,
-  sort: oneOf<Sort>(...SORTS.filter((each) => each !== 'name')),
+  sort: oneOf<ChildSort>(...SORTS.filter((each) => each !== 'name')),
   /** When viewing a past tree: a later point in time to compare it with. Defaults to the present. */
   with: moment,
   /** When viewing a past tree: lists only the znodes that differ between the two points in time. */
