@@ -23,14 +23,14 @@ const FLOAT_BYTES = 4;
 const BEFORE_VALUES = 8;
 export const ROW_BYTES = BEFORE_VALUES + 3 * FLOAT_BYTES * SERIES.length;
 
-export interface Span {
+export interface ValueRange {
   readonly min: number;
   readonly avg: number;
   readonly max: number;
 }
 
 /** Minimum, average and maximum of each metric in one time slot. Unreported metrics are omitted. */
-export type Spans = Partial<Readonly<Record<SeriesName, Span>>>;
+export type Spans = Partial<Readonly<Record<SeriesName, ValueRange>>>;
 
 export function offsetOf(tier: Tier, slot: number): number {
   const before = TIERS.slice(0, TIERS.indexOf(tier)).reduce((sum, { slots }) => sum + slots, 0);
@@ -68,7 +68,7 @@ export function highestIn(row: Buffer, series: number): number {
 }
 
 export function decodeRow(row: Buffer): Spans {
-  const spans: Partial<Record<SeriesName, Span>> = {};
+  const spans: Partial<Record<SeriesName, ValueRange>> = {};
   for (const [at, name] of SERIES.entries()) {
     const avg = averageIn(row, at);
     if (Number.isNaN(avg)) continue;
@@ -85,7 +85,7 @@ export function spansOf(values: SampleValues): Spans {
 
 /** Aggregates the metrics of consecutive, equally long time slots into one slot. */
 export function joined(slots: readonly Spans[]): Spans {
-  const found: Partial<Record<SeriesName, Span>> = {};
+  const found: Partial<Record<SeriesName, ValueRange>> = {};
   for (const name of SERIES) {
     const spans = slots.flatMap((slot) => slot[name] ?? []);
     if (spans.length === 0) continue;
