@@ -11,7 +11,7 @@ import type { WriteStep } from '../plans/step.ts';
 import { storedParents } from '../undo/emptied-ancestors.ts';
 import { permitUndo } from '../undo/permit-undo.ts';
 import { rebased } from '../undo/rebase.ts';
-import { carryOut, type Spared } from '../writer/carry-out.ts';
+import { carryOut, type SparedPaths } from '../writer/carry-out.ts';
 
 /** Kinds of jobs that delete nothing. */
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
@@ -28,7 +28,7 @@ export async function undoAll(job: Job<'undo'>, tools: Tools, steps: JobSteps): 
   }
   // A lost step may be the one that brings back the source of a move.
   const sparesAll = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
-  const spared = async (unrestored: readonly string[]): Promise<Spared> =>
+  const spared = async (unrestored: readonly string[]): Promise<SparedPaths> =>
     sparesAll ? 'all' : copiesOf(unrestored, id, here.audit);
   const all = record.steps.filter((each) => each.op !== 'setQuota');
   const keys = (await rebased(tools.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
@@ -46,7 +46,7 @@ export async function undoAll(job: Job<'undo'>, tools: Tools, steps: JobSteps): 
 }
 
 /** Returns the copies that the move `id` has made of these znodes, with their ancestors. */
-async function copiesOf(originals: readonly string[], id: string, audit: AuditLog): Promise<Spared> {
+async function copiesOf(originals: readonly string[], id: string, audit: AuditLog): Promise<SparedPaths> {
   const copies = new Set<string>();
   if (originals.length === 0) return copies;
   // The job itself is kept for a shorter time than its undo record.

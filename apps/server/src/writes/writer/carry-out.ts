@@ -23,7 +23,7 @@ import { TreeMaker } from './tree-maker.ts';
 
 const READS_IN_FLIGHT = 256;
 
-export type Spared = ReadonlySet<string> | 'all';
+export type SparedPaths = ReadonlySet<string> | 'all';
 
 export interface PlanRunOptions {
   /** Most steps per second. Default: no limit. */
@@ -34,7 +34,7 @@ export interface PlanRunOptions {
    * Chooses the deletes to leave out, because they might remove the only copy of a znode. It gets the znodes that the
    * job has not created whole. Default: all deletes, once anything has been left undone.
    */
-  readonly spared?: (unfinished: readonly string[]) => Promise<Spared>;
+  readonly spared?: (unfinished: readonly string[]) => Promise<SparedPaths>;
   /** For an undo: the emptied parents, which it creates only if they are missing. */
   readonly parents?: readonly CreateStep[];
   /** Is told each step whose znode is now as planned. */
@@ -88,7 +88,7 @@ class Run {
   /** Number of a move's deletes; the summary of its plan counts the copies too. */
   #deleteCount: number | undefined;
   #prepared: Promise<void> | undefined;
-  #spared: Spared = new Set();
+  #spared: SparedPaths = new Set();
   #dueMs = 0;
 
   constructor(
@@ -191,7 +191,7 @@ class Run {
     }
   }
 
-  async #chooseSpared(): Promise<Spared> {
+  async #chooseSpared(): Promise<SparedPaths> {
     const { spared } = this.#options;
     if (spared !== undefined) return spared([...this.#runner.uncreated, ...this.#maker.refused]);
     return this.#hasCreates && this.#outcome.hasProblems ? 'all' : new Set();
