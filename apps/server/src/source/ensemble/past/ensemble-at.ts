@@ -1,6 +1,6 @@
 import { sayIn, span, type TextLanguage } from '@vivarium/base';
 import type { EnsembleAtChange, FailoverSummary } from '@vivarium/contract';
-import type { EnsemblePast, Spell } from './ensemble-past.ts';
+import type { DisruptedPeriod, EnsemblePast } from './ensemble-past.ts';
 
 /** The longest session timeout that members grant by default, ms. */
 export const USUAL_TIMEOUT_MS = 40_000;
@@ -24,12 +24,12 @@ export interface EnsembleAt extends Omit<EnsembleAtChange, 'text'> {
  */
 export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number | null = null): EnsembleAt {
   const fromMs = atMs - (timeoutMs ?? USUAL_TIMEOUT_MS) - EXPIRY_LATE_MS;
-  const overlaps = (each: Pick<Spell, 'fromMs' | 'toMs'>): boolean =>
+  const overlaps = (each: Pick<DisruptedPeriod, 'fromMs' | 'toMs'>): boolean =>
     each.fromMs <= atMs && (each.toMs ?? atMs) >= fromMs;
-  const lengthOf = (each: Pick<Spell, 'fromMs' | 'toMs'>): number =>
+  const lengthOf = (each: Pick<DisruptedPeriod, 'fromMs' | 'toMs'>): number =>
     Math.min(each.toMs ?? atMs, atMs) - each.fromMs;
   const spells = past.spells.filter((each) => overlaps(each) && !isOfStart(each, past));
-  const longest = (kind: Spell['kind']): Spell | undefined =>
+  const longest = (kind: DisruptedPeriod['kind']): DisruptedPeriod | undefined =>
     spells.filter((each) => each.kind === kind).sort((a, b) => lengthOf(b) - lengthOf(a))[0];
   // The first leader of an ensemble that starts replaces nobody.
   const recorded = past.elections
@@ -38,7 +38,7 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
     .filter(overlaps);
   const election = recorded.findLast((each) => !isStall(each) && !each.isUnobserved);
   const failover = (election ?? recorded.at(-1))?.id ?? null;
-  const found = (state: EnsembleAt['state'], spell: Omit<Spell, 'kind'>): EnsembleAt => ({
+  const found = (state: EnsembleAt['state'], spell: Omit<DisruptedPeriod, 'kind'>): EnsembleAt => ({
     state,
     failover,
     member: spell.member,
@@ -55,13 +55,13 @@ export function ensembleAt(past: EnsemblePast, atMs: number, timeoutMs: number |
   return { state: isSeen ? 'led' : 'unobserved', failover, member: null, forMs: atMs - fromMs, beforeMs: 0 };
 }
 
-function isOfStart({ fromMs }: Spell, { elections }: EnsemblePast): boolean {
+function isOfStart({ fromMs }: DisruptedPeriod, { elections }: EnsemblePast): boolean {
   return elections.some(
     ({ cause, startedAtMs, endedAtMs }) => cause.kind === 'started' && fromMs <= (endedAtMs ?? startedAtMs),
   );
 }
 
-function timeOf({ startedAtMs, gapSinceMs, endedAtMs }: FailoverSummary): Omit<Spell, 'kind'> {
+function timeOf({ startedAtMs, gapSinceMs, endedAtMs }: FailoverSummary): Omit<DisruptedPeriod, 'kind'> {
   return { member: null, fromMs: Math.min(startedAtMs, gapSinceMs ?? startedAtMs), toMs: endedAtMs };
 }
 

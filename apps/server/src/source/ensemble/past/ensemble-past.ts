@@ -14,7 +14,7 @@ import {
 import { failoverSummaryOf } from '../views/failover-views.ts';
 
 /** A time in which the ensemble did not serve as usual, or was not observed. */
-export interface Spell {
+export interface DisruptedPeriod {
   readonly kind: 'noQuorum' | 'pause' | 'unobserved';
   /** The name of the member that paused or was out of sight; null for the whole ensemble. */
   readonly member: string | null;
@@ -27,7 +27,7 @@ export interface Spell {
 export interface EnsemblePast {
   /** Nothing is known about earlier times. */
   readonly fromMs: number;
-  readonly spells: readonly Spell[];
+  readonly spells: readonly DisruptedPeriod[];
   readonly elections: readonly FailoverSummary[];
 }
 
@@ -54,29 +54,34 @@ export function pastOf(view: EnsembleView): EnsemblePast {
     ...members.flatMap((member) => spellsOf(member, view)),
     ...unwitnessedSpells(view),
     ...unseen.map(
-      ({ sinceMs, untilMs }): Spell => ({ kind: 'unobserved', member: null, fromMs: sinceMs, toMs: untilMs }),
+      ({ sinceMs, untilMs }): DisruptedPeriod => ({
+        kind: 'unobserved',
+        member: null,
+        fromMs: sinceMs,
+        toMs: untilMs,
+      }),
     ),
   ];
   return { fromMs, spells, elections: failovers.map(failoverSummaryOf) };
 }
 
-function lostQuorumOf({ cause, gapSinceMs: fromMs, gapMs, endedMs }: FailoverRecord): Spell[] {
+function lostQuorumOf({ cause, gapSinceMs: fromMs, gapMs, endedMs }: FailoverRecord): DisruptedPeriod[] {
   if (fromMs === null || cause.kind === 'silent' || cause.members === undefined) return [];
   return [{ kind: 'noQuorum', member: null, fromMs, toMs: gapMs === null ? endedMs : fromMs + gapMs }];
 }
 
 /** A single server has no witness, so a short silence does not change its state. */
-function unwitnessedSpells({ members: [only, other], round }: EnsembleView): Spell[] {
+function unwitnessedSpells({ members: [only, other], round }: EnsembleView): DisruptedPeriod[] {
   if (only === undefined || other !== undefined) return [];
   const { pause, broken } = round?.contacts[only.id] ?? {};
-  const spells: Spell[] = pause ? [{ kind: 'pause', member: only.name, ...pause }] : [];
+  const spells: DisruptedPeriod[] = pause ? [{ kind: 'pause', member: only.name, ...pause }] : [];
   // A break of our session may have been a pause too.
   if (broken) spells.push({ kind: 'unobserved', member: null, fromMs: broken.afterMs, toMs: broken.seenMs });
   return spells;
 }
 
-function spellsOf({ id, name: member }: MemberView, view: EnsembleView): Spell[] {
-  return changesOf(view, id).flatMap((change, at, changes): Spell[] => {
+function spellsOf({ id, name: member }: MemberView, view: EnsembleView): DisruptedPeriod[] {
+  return changesOf(view, id).flatMap((change, at, changes): DisruptedPeriod[] => {
     const kind = kindOf(change, view.members.length === 1);
     const [fromMs, toMs] = [change.sinceMs, changes[at + 1]?.sinceMs ?? null];
     return kind === null || (toMs !== null && toMs - fromMs < PAUSE_MS)
@@ -85,7 +90,7 @@ function spellsOf({ id, name: member }: MemberView, view: EnsembleView): Spell[]
   });
 }
 
-function kindOf(change: StateChange, isAlone: boolean): Spell['kind'] | null {
+function kindOf(change: StateChange, isAlone: boolean): DisruptedPeriod['kind'] | null {
   const name = stateName(change);
   // A paused process still accepts connections, and so holds its clients. Those of a host that is gone move on.
   const isHung = name === 'silent' && (change.failure?.reason.code ?? 'noAnswer') === 'noAnswer';
