@@ -6,7 +6,7 @@ import type { Blockades } from './blockades.ts';
 /**
  * Context of a scripted fault sequence. `later` runs a function after `ms`, unless all faults have been healed by then.
  */
-export interface Stage {
+export interface FaultContext {
   readonly world: World;
   readonly prng: SimPrng;
   readonly blockades: Blockades;
@@ -18,7 +18,7 @@ export interface Stage {
  * requests. It then crashes, and restarts when the others have a new leader but no new transactions. The new leader
  * must make the old one truncate its uncommitted entries.
  */
-export function lastWords({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
+export function lastWords({ world, prng, blockades, later }: FaultContext, leader: MemberHost): boolean {
   const { network, actors, hosts } = world;
   const others = hosts.filter((each) => each !== leader).map((each) => each.node);
   const clients = actors.map(({ client }) => `c${client.id}`);
@@ -37,7 +37,7 @@ export function lastWords({ world, prng, blockades, later }: Stage, leader: Memb
  * packets. That follower acknowledges proposals, loses its connection and is synchronized again. Its earlier
  * acknowledgements must not count when the leader's disk recovers.
  */
-export function staleAck({ world, prng, blockades, later }: Stage, leader: MemberHost): boolean {
+export function staleAck({ world, prng, blockades, later }: FaultContext, leader: MemberHost): boolean {
   const voters = world.hosts.slice(0, world.settings.members).filter((each) => each !== leader);
   if (voters.length === 0) return false;
   const [follower, ...deaf] = prng.shuffled(voters) as [MemberHost, ...MemberHost[]];
@@ -68,7 +68,7 @@ function losePowerAtAStep(prng: SimPrng, host: MemberHost): void {
  * follower then loses power in the middle of that synchronization.
  */
 export function leftBehind(
-  { world, prng, blockades, later }: Stage,
+  { world, prng, blockades, later }: FaultContext,
   leader: MemberHost,
   traps: Traps,
 ): boolean {
@@ -87,11 +87,11 @@ export function leftBehind(
 
 /** Cuts a member's power shortly after a chosen event of a leader change, such as accepting the new epoch. */
 export class Traps {
-  private readonly stage: Stage;
+  private readonly stage: FaultContext;
   private armed: 'learnerSyncing' | 'epochProposed' | 'epochAccepted' | 'elected' | null = null;
   private awaited: number | null = null;
 
-  constructor(stage: Stage) {
+  constructor(stage: FaultContext) {
     this.stage = stage;
   }
 

@@ -5,7 +5,7 @@ import type { FaultKind } from '../run/settings.ts';
 import type { World } from '../run/world.ts';
 import { flipAndLook } from './bit-flip.ts';
 import { Blockades } from './blockades.ts';
-import { lastWords, leftBehind, type Stage, staleAck, Traps } from './fault-sequences.ts';
+import { type FaultContext, lastWords, leftBehind, staleAck, Traps } from './fault-sequences.ts';
 import { mayForget, misdirect, wipe } from './loss.ts';
 
 const MS = 1000;
@@ -20,7 +20,7 @@ export class Nemesis {
   private readonly world: World;
   private readonly prng: SimPrng;
   private readonly blockades: Blockades;
-  private readonly stage: Stage;
+  private readonly stage: FaultContext;
   private readonly traps: Traps;
   private isOver = false;
   private keptDown: MemberHost | null = null;
