@@ -10,9 +10,9 @@ import {
 import type { MemberView } from '../model/ensemble-view.ts';
 import type { CutLink } from '../model/event.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
-import { isCut, largestGroup, marginOfNext, type Standing } from '../model/reach.ts';
+import { isCut, largestGroup, marginOfNext, type QuorumFields } from '../model/reach.ts';
 
-export interface JudgedMember extends Standing, Judged {}
+export interface JudgedMember extends QuorumFields, Judged {}
 
 /** The members with their states, and who leads them. */
 export interface JudgedEnsemble {
@@ -65,7 +65,7 @@ export function confirmedVoters(ensemble: JudgedEnsemble): JudgedMember[] {
 
 /** Whether there is one address and no list of members, as with ZooKeeper 3.4, and it is not known to be standalone. */
 export function isOneOfUnknown(
-  members: readonly (Standing & Partial<Pick<MemberView, 'version' | 'epoch'>>)[],
+  members: readonly (QuorumFields & Partial<Pick<MemberView, 'version' | 'epoch'>>)[],
 ): boolean {
   const [only] = members;
   if (only === undefined || members.length > 1) return false;

@@ -5,7 +5,7 @@ import { canLead, isVoter, type Quorum, type Seat } from './quorum.ts';
  * The fields of a member that decide whether it can be part of a quorum. Both this package's `MemberView` and the API's
  * `MemberView` have these fields.
  */
-export interface Standing extends Seat {
+export interface QuorumFields extends Seat {
   readonly mode: Mode | null;
   readonly thread: ThreadState | null;
 }
@@ -17,7 +17,7 @@ export function isCut(cuts: readonly CutLink[], one: number, other: number): boo
 }
 
 /** Returns the voters that could support `leader`: the leader itself and all voters with a direct link to it. */
-export function supportersOf<M extends Standing>(
+export function supportersOf<M extends QuorumFields>(
   leader: M,
   present: readonly M[],
   cuts: readonly CutLink[],
@@ -31,13 +31,17 @@ export function supportersOf<M extends Standing>(
  * Returns the largest number of voters in `present` that could support the same leader. A leader needs a direct link to
  * each member of its quorum.
  */
-export function largestGroup(present: readonly Standing[], cuts: readonly CutLink[]): number {
+export function largestGroup(present: readonly QuorumFields[], cuts: readonly CutLink[]): number {
   const sizes = present.filter(isVoter).map((member) => supportersOf(member, present, cuts).length);
   return Math.max(0, ...sizes);
 }
 
 /** Returns the margin of the best leader that `present` could elect; negative if they cannot elect one. */
-export function marginOfNext(quorum: Quorum, present: readonly Standing[], cuts: readonly CutLink[]): number {
+export function marginOfNext(
+  quorum: Quorum,
+  present: readonly QuorumFields[],
+  cuts: readonly CutLink[],
+): number {
   const margins = present.filter(canLead).map((each) => quorum.margin(supportersOf(each, present, cuts)));
   return Math.max(quorum.margin([]), ...margins);
 }

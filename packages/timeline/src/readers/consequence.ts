@@ -1,6 +1,6 @@
 import type { CutLink } from '../model/event.ts';
 import { Quorum } from '../model/quorum.ts';
-import { isCut, largestGroup, marginOfNext, type Standing, supportersOf } from '../model/reach.ts';
+import { isCut, largestGroup, marginOfNext, type QuorumFields, supportersOf } from '../model/reach.ts';
 
 /** Actions that the dashboard offers for members of an embedded ensemble. */
 export type Control =
@@ -29,7 +29,7 @@ export interface Consequence {
   readonly clientsMove: number;
 }
 
-export interface ControlledMember extends Standing {
+export interface ControlledMember extends QuorumFields {
   readonly connections: number | null;
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../judgement/stop-safety.ts';
 import { isAnswering, isMissing, isOut, isStale, type Judged, stateName } from '../model/condition.ts';
 import type { MemberView, Phase } from '../model/ensemble-view.ts';
-import type { Standing } from '../model/reach.ts';
+import type { QuorumFields } from '../model/reach.ts';
 
 /** Returns `up` if a member answers, `down` on evidence that it does not run or serve, and otherwise `unknown`. */
 export function stateOf(member: Judged): 'unknown' | 'up' | 'down' {
@@ -15,7 +15,7 @@ export function stateOf(member: Judged): 'unknown' | 'up' | 'down' {
 }
 
 /** The fields of a member that `stopSafetyOf` needs. */
-export interface StoppableMember extends Standing {
+export interface StoppableMember extends QuorumFields {
   readonly state: 'unknown' | 'up' | 'down';
   readonly phase: Phase | null;
   /** Set while the last answer does not prove that the member still serves in the current epoch. */

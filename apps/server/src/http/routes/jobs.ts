@@ -7,7 +7,7 @@ import { forPast, type MoveFilter, pastRules } from '../../auth/access/past-rule
 import { refuse } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { permits, proven, type Standing } from '../../writes/acl/lock-out.ts';
+import { permits, proven, type SessionIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
 import { exportFormatOf, wholeExport } from '../../writes/jobs/export-file.ts';
 import {
@@ -87,7 +87,7 @@ const jobReading = (deps: JobReadingDeps) =>
 
 export const jobReadingRoutes = (deps: JobReadingDeps): Routes => implementSome('jobs', jobReading(deps));
 
-const NO_LOGIN: Standing = { identities: [], digestIds: [] };
+const NO_LOGIN: SessionIdentities = { identities: [], digestIds: [] };
 
 interface JobRouteDeps extends JobReadingDeps {
   readonly approvals: Approvals;

@@ -1,5 +1,5 @@
 import { type AclView, comparableAcls, isOpenEntry, isSameAcl } from '@vivarium/contract';
-import { mayBeOurs, type Standing } from './lock-out.ts';
+import { mayBeOurs, type SessionIdentities } from './lock-out.ts';
 
 /**
  * Whether `acl` may permit somebody something that `than` does not. Only `world` is known to include other identities,
@@ -28,7 +28,11 @@ export function hasAuth(acl: readonly AclView[]): boolean {
 }
 
 /** Whether `stored` is what a server makes of the ACL `sent` by the session `us`. */
-export function isStoredAs(stored: readonly AclView[], sent: readonly AclView[], us: Standing): boolean {
+export function isStoredAs(
+  stored: readonly AclView[],
+  sent: readonly AclView[],
+  us: SessionIdentities,
+): boolean {
   const logins = stored.filter((entry) => !['world', 'ip'].includes(entry.scheme) && mayBeOurs(entry, us));
   const expanded = sent.flatMap((entry) => {
     const made = entry.scheme === 'auth' ? logins.filter(({ perms }) => perms === entry.perms) : [];

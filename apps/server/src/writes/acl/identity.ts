@@ -5,7 +5,7 @@ import type { Author } from '../../base/author.ts';
 import { isPassing, refuse } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
-import { type LockOut, lockOutOf, permsOf, proven, type Standing } from './lock-out.ts';
+import { type LockOut, lockOutOf, permsOf, proven, type SessionIdentities } from './lock-out.ts';
 
 const TRY_MS = 8_000;
 
@@ -59,7 +59,7 @@ export class SessionLogins {
     return lockOutOf(acl, await this.standing());
   }
 
-  async standing(): Promise<Standing> {
+  async standing(): Promise<SessionIdentities> {
     return { ...(await this.read()), digestIds: [...this.#options.clients.digestIds, ...this.#digestIds] };
   }
 

@@ -4,7 +4,7 @@ import { digestIdOf, Perms } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 
 /** The identities that a ZooKeeper session has authenticated with. */
-export interface Standing {
+export interface SessionIdentities {
   /** Answer of `whoAmI`; null if the servers do not support it. */
   readonly identities: readonly { readonly scheme: string; readonly id: string }[] | null;
   /** ACL ids of the session's digest logins, including the hash. */
@@ -24,7 +24,7 @@ export function withHashes(acl: readonly AclView[]): AclView[] {
  * Checks whether setting `acl` would prevent everybody, or just the dashboard, from changing the ACL again. Returns the
  * matching error code, or null if the dashboard could still change the ACL.
  */
-export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null {
+export function lockOutOf(acl: readonly AclView[], us: SessionIdentities): LockOut | null {
   // A superuser passes every ACL.
   if (us.identities?.some(({ scheme }) => scheme === 'super') === true) return null;
   const admins = acl.filter((entry) => (entry.perms & Perms.admin) !== 0 && canBeMatched(entry));
@@ -33,25 +33,25 @@ export function lockOutOf(acl: readonly AclView[], us: Standing): LockOut | null
 }
 
 /** Returns the permissions that an ACL may grant a session. What cannot be known counts as granted. */
-export function permsOf(acl: readonly AclView[], us: Standing): number {
+export function permsOf(acl: readonly AclView[], us: SessionIdentities): number {
   if (acl.length === 0 || us.identities?.some(({ scheme }) => scheme === 'super') === true) return Perms.all;
   return acl.filter((entry) => mayBeOurs(entry, us)).reduce((all, entry) => all | entry.perms, 0);
 }
 
 /** Whether an ACL may grant a session all of `perms`. */
-export function permits(acl: readonly AclView[], perms: number, us: Standing): boolean {
+export function permits(acl: readonly AclView[], perms: number, us: SessionIdentities): boolean {
   return (perms & ~permsOf(acl, us)) === 0;
 }
 
 /** Whether an entry that a server has shown may apply to a session. */
-export function mayBeOurs(entry: AclView, us: Standing): boolean {
+export function mayBeOurs(entry: AclView, us: SessionIdentities): boolean {
   // Servers may hide the hash of a digest id, so compare its user.
   const users = us.digestIds.map((id) => id.replace(/:.*/s, ':x'));
   return isOurs(entry, us) || (entry.scheme === 'digest' && users.includes(entry.id));
 }
 
 /** Returns a standing to which no entry applies merely because the servers cannot name the session's identities. */
-export function proven(us: Standing): Standing {
+export function proven(us: SessionIdentities): SessionIdentities {
   return { ...us, identities: us.identities ?? [] };
 }
 
@@ -67,7 +67,7 @@ function canBeMatched({ scheme, id }: AclView): boolean {
   return scheme !== 'digest' || isHashedDigest(id);
 }
 
-function isOurs({ scheme, id }: AclView, { identities, digestIds }: Standing): boolean {
+function isOurs({ scheme, id }: AclView, { identities, digestIds }: SessionIdentities): boolean {
   // An `auth` entry always matches: the server replaces it with the identities of the session that sets the ACL.
   if (scheme === 'world' || scheme === 'auth') return true;
   if (scheme === 'digest') return digestIds.includes(id);

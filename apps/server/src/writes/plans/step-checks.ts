@@ -11,7 +11,7 @@ import { isWithin, Perms } from '@vivarium/jute';
 import { fixAcl } from '@vivarium/observe';
 import { tooLarge } from '../../base/faults.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
-import { permits, proven, type Standing } from '../acl/lock-out.ts';
+import { permits, proven, type SessionIdentities } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
@@ -61,7 +61,7 @@ export class StepChecks {
   /** Whether the connection can send a request of this size. */
   readonly fits: (requestBytes: number) => Promise<boolean>;
   readonly #writes: GuardedWrites;
-  readonly #us: Standing;
+  readonly #us: SessionIdentities;
   readonly #quotas: QuotaForecast;
   readonly #roots: readonly string[];
   /** Schemes that the servers are known to accept. */
@@ -70,7 +70,7 @@ export class StepChecks {
   private constructor(
     job: Retrier,
     { writes, client }: CheckTools,
-    us: Standing,
+    us: SessionIdentities,
     quotas: QuotaView[],
     roots: readonly string[],
   ) {

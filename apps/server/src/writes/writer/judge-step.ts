@@ -1,7 +1,7 @@
 import type { AclView } from '@vivarium/contract';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { isStoredAs } from '../acl/acl-rules.ts';
-import { proven, type Standing } from '../acl/lock-out.ts';
+import { proven, type SessionIdentities } from '../acl/lock-out.ts';
 import { type CurrentNodeResult, isSameData, type LiveNode } from '../plans/live-node.ts';
 import {
   bytesOf,
@@ -41,7 +41,7 @@ export function judgeStep(
   step: WriteStep,
   now: CurrentNodeResult,
   mayCompare: boolean,
-  us: Standing,
+  us: SessionIdentities,
 ): Verdict {
   if (now === 'NOAUTH') return failed(now);
   if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare, us);
@@ -50,7 +50,7 @@ export function judgeStep(
 }
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
-export function hasAcl(now: LiveNode, acl: readonly AclView[], us: Standing): boolean {
+export function hasAcl(now: LiveNode, acl: readonly AclView[], us: SessionIdentities): boolean {
   return now.acl !== null && isStoredAs(now.acl, acl, proven(us));
 }
 
@@ -58,7 +58,7 @@ function hasData({ data }: LiveNode, stored: string | null, mayCompare: boolean)
   return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
 }
 
-function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us: Standing): Verdict {
+function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us: SessionIdentities): Verdict {
   if (now.stat.czxid === step.survivor) return { is: 'same' };
   const isSame =
     now.made.kind !== 'ephemeral' &&
@@ -67,7 +67,7 @@ function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us:
   return isSame ? { is: 'same' } : changed('NODEEXISTS');
 }
 
-function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: Standing): Verdict {
+function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: SessionIdentities): Verdict {
   const { stat } = now;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
   if (stat.czxid !== czxid) return changed('RECREATED');

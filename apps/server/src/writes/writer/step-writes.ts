@@ -5,7 +5,7 @@ import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { dataOrStat, orNull } from '../../tree/tree-reader.ts';
 import { isOpenAcl, isStoredAs, isWider, withoutSecrets } from '../acl/acl-rules.ts';
-import type { Standing } from '../acl/lock-out.ts';
+import type { SessionIdentities } from '../acl/lock-out.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import { NO_STAT } from '../jobs/read-subtree.ts';
 import { isSameData, type LiveNode } from '../plans/live-node.ts';
@@ -114,7 +114,7 @@ export interface AclTarget {
 export function aclWrite(
   { path, czxid, aversion, before }: AclTarget,
   acl: readonly AclView[],
-  us: Standing,
+  us: SessionIdentities,
 ): JobWrite<Stat> {
   const wanted = withoutMark(acl);
   const inverse: UndoStep | null =

@@ -6,7 +6,7 @@ import { nullIf } from '@vivarium/platform';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk, namesOf, orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { hasAuth } from '../acl/acl-rules.ts';
-import type { Standing } from '../acl/lock-out.ts';
+import type { SessionIdentities } from '../acl/lock-out.ts';
 import type { Job } from '../jobs/job.ts';
 import type { LookUp } from '../jobs/sequence-counters.ts';
 import type { Tools } from '../jobs/tools.ts';
@@ -54,7 +54,7 @@ export class TreeMaker {
    */
   #session: ZooKeeper | null = null;
   #identified: Promise<boolean> | null = null;
-  #us: Standing | null = null;
+  #us: SessionIdentities | null = null;
 
   constructor(job: Job<WritingJob>, tools: Tools, ledger: UndoLedger) {
     this.#job = job;
@@ -98,7 +98,7 @@ export class TreeMaker {
   }
 
   /** The dashboard's identities; none until `learnIdentities` has needed them. */
-  get us(): Standing {
+  get us(): SessionIdentities {
     return this.#us ?? { identities: [], digestIds: [] };
   }
 

@@ -2,7 +2,7 @@ import { EventType, hex64, type Zxid } from '@vivarium/jute';
 import type { AddWatchCall } from '../../history/call.ts';
 import type { Effects, Told } from './effects.ts';
 
-interface Standing {
+interface PersistentWatch {
   readonly path: string;
   readonly isRecursive: boolean;
   /** Zxid at which the watch was set or restored on the current connection; null while disconnected. */
@@ -19,7 +19,7 @@ export class StandingWatches {
   private readonly client: number;
   private readonly effects: Effects;
   private readonly report: (message: string) => void;
-  private readonly watches = new Map<string, Standing>();
+  private readonly watches = new Map<string, PersistentWatch>();
   /** Changes for which the client should still receive a watch event, oldest first. */
   private due: Told[] = [];
   /** Last zxid whose changes were processed. */
