@@ -4,7 +4,7 @@ import { ZooKeeperError } from './zookeeper-error.ts';
 
 const LONGEST_TIMER_MS = 0x7fff_ffff;
 
-interface Stateful {
+interface StateSource {
   readonly state: ClientState;
   subscribe(listener: (state: ClientState) => void): () => void;
 }
@@ -13,7 +13,7 @@ interface Stateful {
  * Resolves once a session is established; rejects at the deadline, when the signal aborts, and when the client ends.
  */
 export function untilConnected(
-  client: Stateful,
+  client: StateSource,
   signal: AbortSignal | undefined,
   deadlineMs: number,
 ): Promise<void> {
