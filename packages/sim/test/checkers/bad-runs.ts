@@ -18,7 +18,7 @@ import {
 } from '@vivarium/jute';
 import { checkLimits } from '../../src/checkers/bounds.ts';
 import { checkCycles } from '../../src/checkers/cycles/cycles.ts';
-import { EnsembleChecks, type Step } from '../../src/checkers/ensemble/ensemble-checks.ts';
+import { EnsembleChecks, type StepEffects } from '../../src/checkers/ensemble/ensemble-checks.ts';
 import type { InvariantChecker } from '../../src/checkers/invariant-checker.ts';
 import { checkDamaged, checkRecovery } from '../../src/checkers/recovery.ts';
 import { bare, statOf } from '../../src/checkers/reference/reference-tree.ts';
@@ -45,7 +45,7 @@ class Ensemble {
     this.checks = new EnsembleChecks(judge, [1, 2, 3]);
   }
 
-  step(sid: number, what: Partial<Omit<Step, 'sid'>>): void {
+  step(sid: number, what: Partial<Omit<StepEffects, 'sid'>>): void {
     const nothing = { view: null, appended: [], committed: [], storing: null, stored: null };
     this.checks.stepped({ ...nothing, applied: 0 as Zxid, flushed: 0 as Zxid, sid, ...what });
   }

@@ -9,7 +9,7 @@ import type { Tools } from '../jobs/tools.ts';
 import { type CurrentNodeResult, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
-import { isCheck, type LeftOut, type Step } from '../plans/step.ts';
+import { isCheck, type LeftOut, type PlannedStep } from '../plans/step.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
 
@@ -67,7 +67,7 @@ export async function planRestore({
 export async function countRestore(restore: Restore): Promise<RestorePlan> {
   const list: RestorePlan['list'] = [];
   const lostPaths: string[] = [];
-  const note = (step: Step): void => {
+  const note = (step: PlannedStep): void => {
     if (isCheck(step)) return;
     const { op, path } = step;
     const listed = op === 'none' ? LEFT_OUT[step.what] : op === 'create' || op === 'change' ? op : undefined;

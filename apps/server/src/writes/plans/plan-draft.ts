@@ -2,7 +2,7 @@ import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract'
 import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { limitHeapGrowth } from './heap-growth.ts';
-import type { ExpectedStat, LeftOut, Step } from './step.ts';
+import type { ExpectedStat, LeftOut, PlannedStep } from './step.ts';
 import { type ReplacedContent, UndoSize } from './undo-size.ts';
 
 /** Number of znodes from which the garbage of a job is worth more frequent collections. */
@@ -24,13 +24,13 @@ export type PlanReporter = Pick<Job<'importPlan'>, 'names' | 'add' | 'counted' |
 /** Collects the steps of a plan, and counts them. */
 export class PlanDraft {
   readonly report: PlanReporter;
-  readonly #store: (steps: readonly Step[]) => Promise<void> | void;
+  readonly #store: (steps: readonly PlannedStep[]) => Promise<void> | void;
   readonly #undoSize = new UndoSize();
-  #unstored: Step[] = [];
+  #unstored: PlannedStep[] = [];
   #znodes = 0;
   #checks = 0;
 
-  constructor(report: PlanReporter, store: (steps: readonly Step[]) => Promise<void> | void) {
+  constructor(report: PlanReporter, store: (steps: readonly PlannedStep[]) => Promise<void> | void) {
     this.report = report;
     this.#store = store;
   }
@@ -45,7 +45,7 @@ export class PlanDraft {
   }
 
   /** Adds a step and counts its warnings. The caller counts and lists the step itself. */
-  add(step: Step, replaced?: ReplacedContent): void {
+  add(step: PlannedStep, replaced?: ReplacedContent): void {
     if (step.op !== 'none' && step.op !== 'counter') this.#undoSize.add(step, replaced);
     this.#unstored.push(step);
     if (isAboutZnode(step)) this.#znodes += 1;
@@ -85,7 +85,7 @@ export class PlanDraft {
 }
 
 /** Whether a step counts towards a job's progress. */
-export function isAboutZnode(step: Step): boolean {
+export function isAboutZnode(step: PlannedStep): boolean {
   return step.op !== 'counter' && (step.op !== 'none' || step.what !== 'countersLost');
 }
 

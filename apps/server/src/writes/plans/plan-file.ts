@@ -9,7 +9,7 @@ import { refuse } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
-import type { Step } from './step.ts';
+import type { PlannedStep } from './step.ts';
 
 const STEPS_FILE = 'steps.jsonl';
 /** Most bytes that the steps of ended jobs may use together. */
@@ -49,7 +49,7 @@ export class PlanWriter {
     return new PlanWriter(dir, await open(join(dir, STEPS_FILE), 'wx', 0o600));
   }
 
-  async append(steps: readonly Step[]): Promise<void> {
+  async append(steps: readonly PlannedStep[]): Promise<void> {
     const bytes = Buffer.from(steps.map((step) => `${JSON.stringify(step)}\n`).join(''));
     this.#hash.update(bytes);
     await this.#file.appendFile(bytes);
@@ -110,7 +110,7 @@ export class StoredPlan {
   }
 
   /** @throws FILE_DAMAGED */
-  readonly parse = (line: string): Step => {
+  readonly parse = (line: string): PlannedStep => {
     try {
       return JSON.parse(line);
     } catch {
@@ -118,7 +118,7 @@ export class StoredPlan {
     }
   };
 
-  async *steps(): AsyncGenerator<Step> {
+  async *steps(): AsyncGenerator<PlannedStep> {
     for await (const lines of this.lines()) yield* lines.map(this.parse);
   }
 

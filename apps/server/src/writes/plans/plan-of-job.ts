@@ -9,7 +9,7 @@ import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
-import type { Step } from './step.ts';
+import type { PlannedStep } from './step.ts';
 import { StepSizes, withSizeWarnings } from './step-sizes.ts';
 import { storeTicked } from './ticked-plan.ts';
 
@@ -107,11 +107,11 @@ export function overwrites({ kind, body }: JobSpec): boolean {
 }
 
 /** Returns a step as a job takes it. */
-export function stepFor(spec: JobSpec, step: Step): Step {
+export function stepFor(spec: JobSpec, step: PlannedStep): PlannedStep {
   const isKept = step.op === 'change' && !step.isCheck && !overwrites(spec);
   return isKept ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
 }
 
-export async function* stepsOf({ plan, spec }: JobSteps): AsyncGenerator<Step> {
+export async function* stepsOf({ plan, spec }: JobSteps): AsyncGenerator<PlannedStep> {
   for await (const lines of plan.lines()) for (const line of lines) yield stepFor(spec, plan.parse(line));
 }

@@ -10,7 +10,7 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { withoutSecrets } from '../acl/acl-rules.ts';
 import { showNew, showOld, wholeOld } from './excerpt.ts';
 import { type JobSteps, stepFor } from './plan-of-job.ts';
-import type { ExpectedStat, Step } from './step.ts';
+import type { ExpectedStat, PlannedStep } from './step.ts';
 import { rowOf } from './ticked-plan.ts';
 
 /** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
@@ -52,13 +52,13 @@ export async function planRows(
   return { from, rows, more: false };
 }
 
-function valuesOf(step: Step): PlanRow['whole'] {
+function valuesOf(step: PlannedStep): PlanRow['whole'] {
   const data = step.op === 'change' ? step.data : undefined;
   const before = data?.before ? wholeOld(data.before) : null;
   return before === null ? undefined : { before, after: data?.after ?? '' };
 }
 
-function factsOf(step: Step, hides: MaskPredicate, hidesSource: MaskPredicate): Partial<PlanRow> {
+function factsOf(step: PlannedStep, hides: MaskPredicate, hidesSource: MaskPredicate): Partial<PlanRow> {
   switch (step.op) {
     case 'create': {
       const { path, from = path, kind, ttlMs, isMissingParent, inheritsAcl } = step;

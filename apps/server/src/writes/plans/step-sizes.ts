@@ -4,7 +4,7 @@ import type { Job } from '../jobs/job.ts';
 import type { Tools } from '../jobs/tools.ts';
 import { transactionBytes } from '../znodes/write-limits.ts';
 import type { PlanReporter } from './plan-draft.ts';
-import { isAtomic, type Step } from './step.ts';
+import { isAtomic, type PlannedStep } from './step.ts';
 
 /** Finds the steps of a plan whose request exceeds ZooKeeper's default limit. */
 export class StepSizes {
@@ -18,11 +18,11 @@ export class StepSizes {
   }
 
   /** Adds the next steps. Returns the request size of each large one; an atomic step has that of its transaction. */
-  add(steps: readonly Step[]): Map<Step, number> {
+  add(steps: readonly PlannedStep[]): Map<PlannedStep, number> {
     this.#atomicRequests.push(...steps.filter(isAtomic).map(requestBytesOf));
     const atomicBytes = transactionBytes(this.#atomicRequests, this.#chroot);
     const maxBytes = WRITE_BYTES_MAX - Buffer.byteLength(this.#chroot);
-    const found = new Map<Step, number>();
+    const found = new Map<PlannedStep, number>();
     for (const step of steps) {
       const bytes = isAtomic(step) ? atomicBytes : requestBytesOf(step);
       if (bytes <= maxBytes) continue;
@@ -43,8 +43,8 @@ interface SizeContext {
 /** Adds and counts the size warnings of the next steps, and gives the job the names of the unchecked members. */
 export async function withSizeWarnings(
   { job, tools, report, sizes }: SizeContext,
-  steps: readonly Step[],
-): Promise<Step[]> {
+  steps: readonly PlannedStep[],
+): Promise<PlannedStep[]> {
   const large = sizes.add(steps);
   const uncheckedSizes = new Set<number | undefined>();
   for (const bytes of new Set(large.values())) {
@@ -61,12 +61,12 @@ export async function withSizeWarnings(
   });
 }
 
-function valueBytesOf(step: Step): number {
+function valueBytesOf(step: PlannedStep): number {
   if (step.op === 'create') return Buffer.byteLength(step.data ?? '', 'base64');
   return step.op === 'change' ? Buffer.byteLength(step.data?.after ?? '', 'base64') : 0;
 }
 
-function requestBytesOf(step: Step): number {
+function requestBytesOf(step: PlannedStep): number {
   if (step.op === 'create') return createRequestBytes(step.path, valueBytesOf(step), step.acl, step.ttlMs);
   return step.op === 'change' ? setRequestBytes(step.path, valueBytesOf(step)) : 0;
 }

@@ -110,13 +110,13 @@ export interface LeftOut extends StepBase {
 }
 
 export type WriteStep = CreateStep | ChangeStep | DeleteStep;
-export type Step = WriteStep | CounterStep | LeftOut;
+export type PlannedStep = WriteStep | CounterStep | LeftOut;
 
-export function isAtomic(step: Step): boolean {
+export function isAtomic(step: PlannedStep): boolean {
   return step.op === 'change' && step.isAtomic === true;
 }
 
-export function isCheck(step: Step): boolean {
+export function isCheck(step: PlannedStep): boolean {
   return step.op === 'change' && step.isCheck === true;
 }
 

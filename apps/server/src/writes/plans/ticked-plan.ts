@@ -16,10 +16,10 @@ import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { type PlanSummary, PlanWriter, StoredPlan } from './plan-file.ts';
-import { type DeleteStep, isCheck, type Step } from './step.ts';
+import { type DeleteStep, isCheck, type PlannedStep } from './step.ts';
 
 /** Returns the part of a step's row that decides its tick. */
-export function rowOf({ path: from, target, body }: JobSpec, { op, path }: Step): TickableRow {
+export function rowOf({ path: from, target, body }: JobSpec, { op, path }: PlannedStep): TickableRow {
   const isMoved = op === 'delete' && target !== null && 'kind' in body && body.kind === 'move';
   return isMoved ? { op, path, movedTo: movedPath(path, from, target) } : { op, path };
 }
@@ -75,19 +75,19 @@ async function narrow(
   jobs: JobRunner,
   id: string,
   ticks: PlanTicks,
-  store: (steps: readonly Step[]) => Promise<void>,
+  store: (steps: readonly PlannedStep[]) => Promise<void>,
 ): Promise<Omit<PlanSummary, 'sha256'>> {
   const [spec, plan] = [jobs.spec(id), await StoredPlan.open(jobs.folder(id))];
   if (spec === null || plan === null) throw refuse('PLAN_NOT_READY');
   await plan.verify();
   const isTicked = tickedBy(ticks);
   const tally = new Tally(plan.summary);
-  const stays = (step: Step): boolean =>
+  const stays = (step: PlannedStep): boolean =>
     step.op === 'none' || isCheck(step) || tally.see(step, isTicked(rowOf(spec, step)));
   const staying = await stayingParents(plan, (step) => isTicked(rowOf(spec, step)));
   let subtree: DeleteStep[] = [];
   for await (const lines of plan.lines()) {
-    const groups: Step[][] = [];
+    const groups: PlannedStep[][] = [];
     for (const step of lines.map(plan.parse)) {
       if (step.op !== 'delete') groups.push([step].filter(stays));
       else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
@@ -101,7 +101,10 @@ async function narrow(
 }
 
 /** Returns the ancestors of the unticked deletes, if the plan warns of a lost parent. */
-async function stayingParents(plan: StoredPlan, isTicked: (step: Step) => boolean): Promise<Set<string>> {
+async function stayingParents(
+  plan: StoredPlan,
+  isTicked: (step: PlannedStep) => boolean,
+): Promise<Set<string>> {
   const staying = new Set<string>();
   if (!plan.counted('undoNeedsParent')) return staying;
   for await (const step of plan.steps())
@@ -130,7 +133,7 @@ class Tally {
   }
 
   /** Notes a step that writes, and returns `isTicked`. */
-  see(step: Step, isTicked: boolean): boolean {
+  see(step: PlannedStep, isTicked: boolean): boolean {
     if (!isTicked) this.#remove(step);
     else if (step.op === 'delete' && step.owner !== undefined) this.#owners.add(step.owner);
     return isTicked;
@@ -165,7 +168,7 @@ class Tally {
     return { ...this.#whole, counts: [...counts, ['unticked', this.#unticked]], znodes: this.#znodes };
   }
 
-  #remove(step: Step): void {
+  #remove(step: PlannedStep): void {
     this.#unticked += 1;
     if (step.op === 'counter') this.#subtract('countersDue');
     else this.#znodes -= 1;

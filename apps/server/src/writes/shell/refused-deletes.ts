@@ -4,7 +4,7 @@ import { ErrorCode, parentOf } from '@vivarium/jute';
 import { BATCHES_AT_ONCE } from '@vivarium/shell';
 import type { StepRange } from '../jobs/job-spec.ts';
 import { storedPlanOf } from '../plans/plan-of-job.ts';
-import type { Step } from '../plans/step.ts';
+import type { PlannedStep } from '../plans/step.ts';
 import { type LineContext, UNREACHED_VERSION } from './line-context.ts';
 
 /** The znodes that no server deletes. */
@@ -48,7 +48,7 @@ export async function stepsLeftByZkCli(
 async function refusalsOf(
   context: LineContext,
   { path: top, total }: JobView,
-): Promise<(step: Step) => Promise<boolean> | boolean> {
+): Promise<(step: PlannedStep) => Promise<boolean> | boolean> {
   const { chroot, tree } = context.session;
   // The permission to delete the top is in its parent's ACL, which is unreadable or outside the chroot.
   const isTopUnchecked = top === '/' || (await tree.acl(parentOf(top))) === 'NOAUTH';

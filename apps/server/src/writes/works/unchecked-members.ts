@@ -5,7 +5,7 @@ import type { Tools } from '../jobs/tools.ts';
 import { stepOf } from '../planners/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
-import type { Step } from '../plans/step.ts';
+import type { PlannedStep } from '../plans/step.ts';
 import { StepSizes } from '../plans/step-sizes.ts';
 import { rowOf } from '../plans/ticked-plan.ts';
 
@@ -35,7 +35,7 @@ async function* plannedSteps(
   { jobs, undo }: Tools,
   spec: JobSpec,
   resumedId?: string,
-): AsyncGenerator<Step[]> {
+): AsyncGenerator<PlannedStep[]> {
   if (spec.kind === 'undo') {
     const { steps } = await undo.record(spec.body.id);
     const parents = new Set<string>();

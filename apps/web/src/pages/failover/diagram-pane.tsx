@@ -13,7 +13,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { type ChartLane, type FailoverChartData, recordedChart } from './chart.ts';
 import { useFailoverTexts } from './en.ts';
-import type { Step } from './explanation.ts';
+import type { ElectionStep } from './explanation.ts';
 import css from './failover.module.css';
 import { ClockAxis, ElectionAxis } from './lane-axis.tsx';
 import lanesCss from './lanes.module.css';
@@ -32,7 +32,7 @@ interface DiagramPaneProps {
   readonly other: FailoverView | undefined;
   readonly chart: FailoverChartData;
   readonly axis: TimeAxis;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ElectionStep[];
 
   readonly replay: ReplayControls;
   readonly showsPhases: boolean;

@@ -5,13 +5,13 @@ import { startText } from '../../shared/failover/start-text.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
-import type { Step } from './explanation.ts';
+import type { ElectionStep } from './explanation.ts';
 import css from './failover.module.css';
 import lanesCss from './lanes.module.css';
 
 interface ExplanationPaneProps {
   readonly summary: FailoverSummary;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ElectionStep[];
   /** Position of the replay. Later steps are dimmed. */
   readonly tMs: number | null;
   readonly tools: ReactNode;

@@ -23,7 +23,7 @@ import type { FailoverTranslate } from './en.ts';
 import { winningField } from './votes.ts';
 
 /** One of the numbered sentences about an election. */
-export interface Step {
+export interface ElectionStep {
   readonly about: 'fault' | 'noticed' | 'winner' | 'writes' | 'clients';
   /** When it happened; undefined if that is unknown, or if it has not happened yet. */
   readonly tMs?: number | undefined;
@@ -43,17 +43,17 @@ interface Context {
 }
 
 /** Says who went, who noticed it, who won and why, and when writes worked again. It leaves out what was not seen. */
-export function explain(view: FailoverView, context: Context): Step[] {
+export function explain(view: FailoverView, context: Context): ElectionStep[] {
   const tellers = view.summary.isUnobserved ? [unobserved] : [fault, noticed, winner, writes];
   return [...tellers, clients].flatMap((tell) => tell(view, context) ?? []);
 }
 
-function unobserved(view: FailoverView, { t, ft }: Context): Step {
+function unobserved(view: FailoverView, { t, ft }: Context): ElectionStep {
   const what = causeSentence(view.summary, namesOf(view), t);
   return { about: 'winner', text: ft('step.unobserved', { what, when: startText(view.summary, t) }) };
 }
 
-function fault(view: FailoverView, { t, ft }: Context): Step {
+function fault(view: FailoverView, { t, ft }: Context): ElectionStep {
   const { cause, fromLeader } = view.summary;
   const tMs = Math.min(0, recordedLanes(view).writes[1]?.tMs ?? 0);
   if (cause.kind === 'started') return { about: 'fault', tMs, text: ft('step.started') };
@@ -72,7 +72,7 @@ function returnedAt({ bands }: RecordedLane): number {
   return electing?.fromTMs ?? Number.POSITIVE_INFINITY;
 }
 
-function noticed(view: FailoverView, { t, ft }: Context): Step | null {
+function noticed(view: FailoverView, { t, ft }: Context): ElectionStep | null {
   const { kind, member, members: gone = [member], absent = [] } = view.summary.cause;
   if (kind === 'beforeStart' || kind === 'silent') return null;
   const isPlanned = kind === 'started' || kind === 'handedOver';
@@ -98,7 +98,7 @@ function noticed(view: FailoverView, { t, ft }: Context): Step | null {
   return { about: 'noticed', tMs: Math.min(...voters.map(({ tMs }) => tMs)), text: ft(key, { names }) };
 }
 
-function winner(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
+function winner(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep | null {
   const { summary, lanes } = view;
   const { toLeader, toEpoch, cause } = summary;
   const nameOf = namesOf(view);
@@ -124,7 +124,7 @@ function winner(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
   return { about: 'winner', tMs, text: sentences.flat().join(t('between.sentences')) };
 }
 
-function writes(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
+function writes(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep | null {
   const { summary, marks } = view;
   if (summary.cause.kind === 'started') return null;
   const took = outageText(summary, t);
@@ -154,11 +154,15 @@ function writes(view: FailoverView, { t, ft, isStuck }: Context): Step | null {
   };
 }
 
-function clients({ summary }: FailoverView, { t, ft }: Context): Step | null {
+function clients({ summary }: FailoverView, { t, ft }: Context): ElectionStep | null {
   if (summary.clients === undefined) return null;
   const { before, after, afterTMs, untilTMs, isPartial } = summary.clients;
   if (after === null || afterTMs === null || (isPartial && summary.state === 'running')) return null;
-  const step = (text: string): Step => ({ about: 'clients', tMs: before === 0 ? undefined : afterTMs, text });
+  const step = (text: string): ElectionStep => ({
+    about: 'clients',
+    tMs: before === 0 ? undefined : afterTMs,
+    text,
+  });
   const counts = { before, after, missing: before - after };
   const isTimed = startBoundsOf(summary) === null;
   if (isPartial) return step(ft('step.clients.partial', counts));

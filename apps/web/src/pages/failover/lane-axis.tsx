@@ -7,7 +7,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { percent } from './chart.ts';
 import { linkTo } from './election-list.tsx';
 import { useFailoverTexts } from './en.ts';
-import type { Step } from './explanation.ts';
+import type { ElectionStep } from './explanation.ts';
 import css from './lanes.module.css';
 import type { LiveAxis } from './live-axis.ts';
 import { timeOf } from './mark-list.tsx';
@@ -22,7 +22,7 @@ const NUMBER_PX = 20;
 interface ElectionAxisProps {
   readonly axis: TimeAxis;
 
-  readonly steps: readonly Step[];
+  readonly steps: readonly ElectionStep[];
   readonly replay: ReplayControls;
 }
 

@@ -9,7 +9,7 @@ import { type MemberLogEntry, readRecords } from './member-log.ts';
 import { checkTypes, type RoleSnapshot } from './type-ok.ts';
 
 /** The effects of one simulation step, in which a member handled one input. */
-export interface Step {
+export interface StepEffects {
   readonly sid: number;
   /** The member's quorum state if its role may have changed in this step; null otherwise. */
   readonly view: QuorumView | null;
@@ -89,7 +89,7 @@ export class EnsembleChecks {
     return new LinkWatch(learner, leader, this.judge, this.around);
   }
 
-  stepped(step: Step): void {
+  stepped(step: StepEffects): void {
     const { sid, view, applied } = step;
     this.flushed.set(sid, Math.max(this.around.flushed(sid), step.flushed, step.stored ?? 0) as Zxid);
     const before = this.parts.get(sid);
@@ -170,7 +170,7 @@ export class EnsembleChecks {
    * Records the log entries that the member appended in this step. If one is its first proposal as the leader of an
    * epoch, returns that epoch; otherwise null.
    */
-  private append({ sid, appended }: Step, before: RoleSnapshot | undefined): number | null {
+  private append({ sid, appended }: StepEffects, before: RoleSnapshot | undefined): number | null {
     const part = this.parts.get(sid);
     const log = this.log.log(sid);
     let began: number | null = null;

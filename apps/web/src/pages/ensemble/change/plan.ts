@@ -32,7 +32,7 @@ export interface MemberSwap {
  * - `vote`: the new server gets a vote; the old one leaves with the same change.
  * - `leave`: the old server leaves.
  */
-export interface Step extends QuorumMargins {
+export interface ReconfigStep extends QuorumMargins {
   readonly kind: 'start' | 'join' | 'vote' | 'leave' | 'stop';
   readonly isDone: boolean;
   /** Arguments of `reconfig`; both are null for manual steps. */
@@ -81,13 +81,17 @@ export function planOf(
   { servers }: ServerConfiguration,
   { old, next }: MemberSwap,
   inSync: ReadonlySet<number>,
-): Step[] {
+): ReconfigStep[] {
   const now = votersOf(servers);
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
   const last = votersAfter(servers, { old, next });
   const up = new Set([...inSync, ...(next === null ? [] : [next.id])]);
-  const step = (kind: Step['kind'], isDone: boolean, change: Partial<Step> = {}): Step => {
+  const step = (
+    kind: ReconfigStep['kind'],
+    isDone: boolean,
+    change: Partial<ReconfigStep> = {},
+  ): ReconfigStep => {
     const before = kind === 'stop' ? last : now;
     const after = ['vote', 'leave', 'stop'].includes(kind) ? last : now;
     const margin = marginOf(after, up);
@@ -104,7 +108,7 @@ export function planOf(
     };
   };
   const leaving = leaver === undefined ? null : `${leaver.id}`;
-  const steps: Step[] = [];
+  const steps: ReconfigStep[] = [];
   if (next !== null) {
     const isIn = joined !== undefined;
     const votes = joined?.isVoter === true;

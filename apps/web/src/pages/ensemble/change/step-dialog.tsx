@@ -6,11 +6,11 @@ import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { useMembersTexts } from './en.ts';
 import { Margins } from './margins.tsx';
-import type { Step } from './plan.ts';
+import type { ReconfigStep } from './plan.ts';
 
 interface StepDialogProps {
   readonly title: string;
-  readonly step: Step;
+  readonly step: ReconfigStep;
   /** Version of the ensemble configuration that the `reconfig` request will change. */
   readonly version: string;
   readonly onClose: () => void;

@@ -6,7 +6,7 @@ import { useMembersTexts } from './en.ts';
 import { Outlook } from './margins.tsx';
 import type { MemberStates } from './member-states.ts';
 import css from './members.module.css';
-import { lineOf, type MemberSwap, planOf, type Step } from './plan.ts';
+import { lineOf, type MemberSwap, planOf, type ReconfigStep } from './plan.ts';
 import { StepDialog } from './step-dialog.tsx';
 
 interface StepsProps {
@@ -17,7 +17,7 @@ interface StepsProps {
 /** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
 export function Steps({ states, change }: StepsProps) {
   const mt = useMembersTexts();
-  const [asked, setAsked] = useState<Step['kind'] | null>(null);
+  const [asked, setAsked] = useState<ReconfigStep['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
   const steps = planOf(configuration, change, inSync);
@@ -56,7 +56,7 @@ export function Steps({ states, change }: StepsProps) {
 
 interface GateProps {
   readonly states: MemberStates;
-  readonly step: Step;
+  readonly step: ReconfigStep;
   readonly old: number | null;
   readonly onOpen: () => void;
 }
