@@ -26,7 +26,7 @@ export type ZnodesByOutcome = Record<
 /** `unproven` if clients may have caused all differences. */
 export type ComparisonOutcome = 'complete' | 'unproven' | 'incomplete';
 
-type Stored = ReadonlyMap<string, StoredZnode>;
+type StoredZnodes = ReadonlyMap<string, StoredZnode>;
 
 /** A stored znode against the one that is served at its path. */
 interface Match {
@@ -40,7 +40,11 @@ interface Match {
 const OF_SERVER = /^\/zookeeper(\/|$)/;
 
 /** Finds the writes of a copy that a serving tree lacks. `isExact` says that no client has written since. */
-export async function fatesOf(stored: Stored, served: TreeReader, isExact = false): Promise<ZnodesByOutcome> {
+export async function fatesOf(
+  stored: StoredZnodes,
+  served: TreeReader,
+  isExact = false,
+): Promise<ZnodesByOutcome> {
   const paths = [...stored.keys()].filter((path) => !OF_SERVER.test(path)).sort();
   const matches = new Map<string, Match>();
   const visit = async (path: string) => {
@@ -83,7 +87,7 @@ export async function fatesOf(stored: Stored, served: TreeReader, isExact = fals
 }
 
 /** Finds the writes of a copy that another stored tree lacks. No client writes to either, so nothing is `changed`. */
-export function fatesBetween(stored: Stored, other: Stored): ZnodesByOutcome {
+export function fatesBetween(stored: StoredZnodes, other: StoredZnodes): ZnodesByOutcome {
   const fates: ZnodesByOutcome = {
     same: [],
     changed: [],
@@ -115,7 +119,7 @@ export function outcomeOf({
 
 async function undeletedBelow(
   parents: readonly string[],
-  stored: Stored,
+  stored: StoredZnodes,
   served: TreeReader,
 ): Promise<string[]> {
   const undeleted: string[] = [];
