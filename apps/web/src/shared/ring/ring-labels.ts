@@ -19,7 +19,7 @@ export interface Label extends Point {
   readonly box: Box;
 }
 
-export interface Surroundings {
+export interface LabelSpace {
   readonly bounds: Box;
   readonly edges: readonly Segment[];
   readonly blocked: readonly Box[];
@@ -37,7 +37,7 @@ const CLEAR_PX = 3;
 const COLLISION = 500;
 
 /** Places the members' names, those of voters first. A name that does not fit loses its beginning. */
-export function placeLabels(spots: readonly Spot[], around: Surroundings): Label[] {
+export function placeLabels(spots: readonly Spot[], around: LabelSpace): Label[] {
   const order = spots
     .map((_, index) => index)
     .sort((a, b) => rank(spots[a] as Spot) - rank(spots[b] as Spot) || a - b);
@@ -57,7 +57,7 @@ export function placeLabels(spots: readonly Spot[], around: Surroundings): Label
 
 const rank = ({ member }: Spot): number => Number(!member.isVoter);
 
-function bestLabel(spot: Spot, taken: readonly Box[], around: Surroundings): Label {
+function bestLabel(spot: Spot, taken: readonly Box[], around: LabelSpace): Label {
   const { name } = spot.member;
   for (let cut = 0; ; cut += 1) {
     const options = candidates(spot, cut === 0 ? name : `…${name.slice(cut + 1)}`, around).map(
@@ -68,7 +68,7 @@ function bestLabel(spot: Spot, taken: readonly Box[], around: Surroundings): Lab
   }
 }
 
-function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surroundings): number {
+function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: LabelSpace): number {
   let cost = isInside(box, around.bounds) ? 0 : 2 * COLLISION;
   for (const other of taken) if (boxesOverlap(box, other)) cost += COLLISION;
   for (const edge of around.edges) if (crossesBox(edge, box)) cost += 40;
@@ -80,7 +80,7 @@ function costOf({ box }: Label, spot: Spot, taken: readonly Box[], around: Surro
 }
 
 /** Returns the possible positions for a member's label. Those on the outer side of the ring come first. */
-function candidates(spot: Spot, text: string, { measure, centre, bounds }: Surroundings): Label[] {
+function candidates(spot: Spot, text: string, { measure, centre, bounds }: LabelSpace): Label[] {
   const half = measure(text) / 2 + CLEAR_PX;
   const at = (x: number, y: number): Label => {
     const top = y - LINE_PX / 2;

@@ -4,7 +4,7 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 import { Broadcasts } from './broadcasts.ts';
 import { AgreedLog } from './committed-log.ts';
 import { Electorate, isMajority } from './electorate.ts';
-import { LinkWatch, type Surroundings } from './link-watch.ts';
+import { type LinkContext, LinkWatch } from './link-watch.ts';
 import { type MemberLogEntry, readRecords } from './member-log.ts';
 import { checkTypes, type RoleSnapshot } from './type-ok.ts';
 
@@ -50,7 +50,7 @@ export class EnsembleChecks {
   private readonly treeSent = new Map<number, Zxid>();
   /** For each learner, the last commit that it received. */
   private readonly commits = new Map<number, Zxid>();
-  private readonly around: Surroundings;
+  private readonly around: LinkContext;
   private readonly treeTaken: (sid: number, zxid: Zxid) => void;
 
   /**

@@ -3,7 +3,7 @@ import type { InvariantChecker } from '../invariant-checker.ts';
 import { type Packet, QuorumPackets } from './quorum-packets.ts';
 
 /** State of the ensemble that is needed to judge the packets on a link. */
-export interface Surroundings {
+export interface LinkContext {
   /** True if this server may connect to a leader in this role: as an observer if `isObserver`, else as a follower. */
   mayGreet(sid: number, isObserver: boolean): boolean;
   /** Returns the last zxid that this member has flushed to its log on disk. */
@@ -67,7 +67,7 @@ export class LinkWatch {
   private readonly learner: number;
   private readonly leader: number;
   private readonly judge: InvariantChecker;
-  private readonly around: Surroundings;
+  private readonly around: LinkContext;
   private readonly up = new Lane();
   private readonly down = new Lane();
   /** Types of the packets already sent on this link. Tracks only types that may be sent once per link. */
@@ -87,7 +87,7 @@ export class LinkWatch {
   private configuration: Uint8Array | null = null;
   private readonly open = { pings: 0, revalidations: 0, requests: 0 };
 
-  constructor(learner: number, leader: number, judge: InvariantChecker, around: Surroundings) {
+  constructor(learner: number, leader: number, judge: InvariantChecker, around: LinkContext) {
     this.learner = learner;
     this.leader = leader;
     this.judge = judge;
