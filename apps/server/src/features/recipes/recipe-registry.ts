@@ -23,7 +23,7 @@ import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
-import { RecipeSurvey, type Surveyed } from './recipe-survey.ts';
+import { RecipeSurvey, type SurveyResult } from './recipe-survey.ts';
 import { isInternal, type RecipeSearchResult } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
@@ -132,7 +132,7 @@ export class RecipeRegistry {
   }
 
   /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
-  async survey(demand: Demand, isForced: boolean): Promise<IndexResult<Surveyed>> {
+  async survey(demand: Demand, isForced: boolean): Promise<IndexResult<SurveyResult>> {
     const wereReadsCheap = this.#areReadsCheap;
     const surveyed = await this.#survey.read(demand, isForced);
     // Health keeps the recipes of a lost replica until this search has replaced them. Otherwise they would seem gone.

@@ -28,7 +28,7 @@ export interface QueueDepth {
   readonly facts: { readonly kind: 'queue'; readonly depth: number };
 }
 
-export interface Surveyed {
+export interface SurveyResult {
   /** Locks that are held. */
   readonly locks: RecipeView[];
   readonly queues: QueueDepth[];
@@ -56,7 +56,7 @@ export class RecipeSurvey {
   readonly #replica: ReplicaSource;
   readonly #whole: WholeSearch;
   readonly #search: View<RecipeSearchResult>;
-  readonly #followed: View<Surveyed>;
+  readonly #followed: View<SurveyResult>;
   #memories = new Map<string, RecipeMemory>();
   #large: RecipeSearchResult['large'] = [];
   #listedAtMs = Number.NEGATIVE_INFINITY;
@@ -84,7 +84,7 @@ export class RecipeSurvey {
       if (this.#isWide) onFound(searched.found);
       return searched;
     };
-    const follow = async (tree: TreeReader): Promise<Surveyed> => {
+    const follow = async (tree: TreeReader): Promise<SurveyResult> => {
       const sizes = await readSizes(tree, this.#large);
       const large = sizes.filter(({ bytes }) => bytes >= largeBytes).sort((a, b) => b.bytes - a.bytes);
       return { ...(await readLines(tree, reader, this.#memories)), large };
@@ -118,7 +118,7 @@ export class RecipeSurvey {
    * Reads the locks, queues and large znodes of the last search. With `isForced`, it searches first in any case. The
    * lists are empty while there is a replica, because `onFound` then gets all recipes.
    */
-  async read(demand: Demand, isForced: boolean): Promise<IndexResult<Surveyed>> {
+  async read(demand: Demand, isForced: boolean): Promise<IndexResult<SurveyResult>> {
     if (this.#replica() !== null)
       return mapKnown(await this.#whole.read(isForced), () => ({ locks: [], queues: [], large: [] }));
     const searched = await this.#search.read(
@@ -170,7 +170,7 @@ async function readLines(
   reader: RecipeReader,
   memories: ReadonlyMap<string, RecipeMemory>,
 ) {
-  const lines: Omit<Surveyed, 'large'> = { locks: [], queues: [] };
+  const lines: Omit<SurveyResult, 'large'> = { locks: [], queues: [] };
   for (const [path, memory] of memories) {
     const depth = orNull(await tree.stat(path))?.numChildren ?? 0;
     const isQueue = memory.recognised?.kind === 'queue';

@@ -7,7 +7,7 @@ import {
   type RecipeView,
 } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
-import type { QueueDepth, Surveyed } from '../../features/recipes/recipe-survey.ts';
+import type { QueueDepth, SurveyResult } from '../../features/recipes/recipe-survey.ts';
 import { type Age, asOldAs, mapKnown } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
@@ -26,7 +26,7 @@ const FREE_MS = 600_000;
 const SESSIONS_MAX = 200;
 
 /** The locks, queues and large znodes that the search for recipes has found. */
-export const recipeSearch: Collector<Surveyed> = {
+export const recipeSearch: Collector<SurveyResult> = {
   name: 'recipe-search',
   cost: 'reads',
   open({ index, recipes }) {
