@@ -30,7 +30,7 @@ export interface BackupChoice extends RestoreTarget {
 }
 
 /** The span that was read, its tree, and all spans as that reading has left them. */
-interface Taken {
+interface LoadedSpan {
   readonly span: Span;
   readonly point: BackupPoint;
   readonly spans: readonly Span[];
@@ -102,7 +102,7 @@ async function readBest(
   skipped: Map<string, string>,
   choice: BackupChoice,
   faults = new Map<string, LocalText>(),
-): Promise<Taken> {
+): Promise<LoadedSpan> {
   const spans = spansOf(all, pieces, faults);
   const candidates = rankSpans(spans, choice.wanted).filter(
     ({ backup: { manifest } }) => (choice.id ?? manifest.id) === manifest.id && !skipped.has(manifest.id),
@@ -181,7 +181,7 @@ async function read(
 
 /** Says whether the tree was lost or has shrunk, in the backup or in the transactions after it. @throws StartError */
 function treeChangeOf(
-  { span, point, spans }: Taken,
+  { span, point, spans }: LoadedSpan,
   all: readonly StoredBackup[],
   skipped: ReadonlyMap<string, string>,
   choice: BackupChoice,
@@ -208,7 +208,7 @@ function treeChangeOf(
   return { losses: later === undefined ? [] : lossBeside(later, point, choice), warnings: [] };
 }
 
-function whyOf({ span, spans }: Taken, { id, wanted }: BackupChoice, hasSkipped: boolean): string {
+function whyOf({ span, spans }: LoadedSpan, { id, wanted }: BackupChoice, hasSkipped: boolean): string {
   if (id !== undefined) return 'you named it';
   if (spans.length === 1) return `it is the only ${hasSkipped ? 'usable ' : ''}backup`;
   if (span.pieces.length > 0)

@@ -15,7 +15,7 @@ export interface IndexFeedPorts {
   readonly maySee: (path: string) => boolean;
 }
 
-interface Taken {
+interface IndexedTxn {
   readonly zxid: Zxid;
   readonly timeMs: number;
   readonly session: SessionId;
@@ -28,7 +28,7 @@ export class IndexFeed implements TxnListener {
   readonly #ports: IndexFeedPorts;
   readonly #tree: TreeBefore;
   /** Buffer for live transactions that arrive before `catchUp` has finished; null afterwards. */
-  #waiting: Taken[] | null = [];
+  #waiting: IndexedTxn[] | null = [];
   #ops: readonly IndexedOp[] = [];
   #isStopped = false;
 
