@@ -16,7 +16,7 @@ import {
   type Zxid,
 } from '@vivarium/jute';
 import type { TreeSource } from '../../src/backups/make/capture.ts';
-import type { Tapped } from '../../src/backups/make/tap-source.ts';
+import type { TappedSource } from '../../src/backups/make/tap-source.ts';
 
 const OPEN = [{ perms: 31, scheme: 'world', id: 'anyone' }];
 const ITEMS = 40;
@@ -100,7 +100,7 @@ export class ModelEnsemble {
   }
 
   /** Returns a tap that is never behind. */
-  tap(): Tapped {
+  tap(): TappedSource {
     const current = () => {
       const reader = { zxid: this.#replay.lastZxid, reaches: async () => true };
       return { epoch: 1, reader, tree: this.#tree, replica: () => reader };
@@ -111,7 +111,7 @@ export class ModelEnsemble {
       get transactions() {
         return current();
       },
-    } as unknown as Tapped;
+    } as unknown as TappedSource;
   }
 
   #writeLog(): void {

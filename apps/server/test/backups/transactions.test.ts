@@ -13,7 +13,7 @@ import { Entries } from '../../../../packages/observe/test/entries.ts';
 import { BackupService } from '../../src/backups/backup-service.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
-import { type Tapped, tapSource } from '../../src/backups/make/tap-source.ts';
+import { type TappedSource, tapSource } from '../../src/backups/make/tap-source.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
 import { listBackups } from '../../src/main/backup-list.ts';
 import { NO_BACKUPS } from '../../src/main/backup-services.ts';
@@ -27,7 +27,7 @@ let history: TreeHistory;
 let replica: TreeReplica;
 let entries: Entries;
 let copier: TransactionCopier;
-let live: Tapped;
+let live: TappedSource;
 
 const wallMs = () => nowMs;
 const newEpoch = (epoch: number) => new Entries(epoch, () => ++nowMs);
@@ -51,7 +51,7 @@ async function start(): Promise<void> {
     get transactions() {
       return { epoch: 1, history, reader, tree: replica.tree, replica: () => reader };
     },
-  } as unknown as Tapped;
+  } as unknown as TappedSource;
   copier = new TransactionCopier({ store, live, history: directory, encryptTo, wallMs, log: () => {} });
 }
 

@@ -17,16 +17,16 @@ const FAULT_MS = 5_000;
 const CATCH_UP_MS = 30_000;
 const CONFIRM_MS = 5_000;
 
-export type Tapped = Pick<LiveSource, 'status' | 'transactions' | 'writer'>;
+export type TappedSource = Pick<LiveSource, 'status' | 'transactions' | 'writer'>;
 
-const stateOf = (live: Tapped | null) =>
+const stateOf = (live: TappedSource | null) =>
   live?.status.dataSources().find(({ name }) => name === 'observer-tap');
 
-export function isTapOn(live: Tapped | null): boolean {
+export function isTapOn(live: TappedSource | null): boolean {
   return stateOf(live)?.state === 'on' && live?.transactions.replica() !== null;
 }
 
-export function tapDown(live: Tapped | null): SourceError {
+export function tapDown(live: TappedSource | null): SourceError {
   return new SourceError((t) => (live === null ? t.noTap : t.tapDown(stateOf(live)?.cause ?? null)));
 }
 
@@ -35,7 +35,11 @@ export function tapDown(live: Tapped | null): SourceError {
  *
  * @param history folder of the tap's history, if its transactions are copied to the place of the backups
  */
-export function tapSource(live: Tapped | null, chroot: string, history: string | null = null): TreeSource {
+export function tapSource(
+  live: TappedSource | null,
+  chroot: string,
+  history: string | null = null,
+): TreeSource {
   const isOn = (): boolean => isTapOn(live);
   const whyNot = (): SourceError => (chroot === '' ? tapDown(live) : new SourceError((t) => t.chroot('tap')));
   return {
@@ -74,7 +78,7 @@ export function tapSource(live: Tapped | null, chroot: string, history: string |
 }
 
 /** Resolves to whether the tap has, or gets in time, every transaction that a client has seen. */
-async function catchesUp(live: Tapped, { lastZxid }: ZooKeeper, withinMs: number): Promise<boolean> {
+async function catchesUp(live: TappedSource, { lastZxid }: ZooKeeper, withinMs: number): Promise<boolean> {
   if (!isTapOn(live)) return false;
   const { epoch, reader } = live.transactions;
   // The first zxid of an epoch belongs to no transaction, so the replica never reaches it. A tap that still follows
@@ -84,7 +88,7 @@ async function catchesUp(live: Tapped, { lastZxid }: ZooKeeper, withinMs: number
 }
 
 /** Resolves to whether the tap has every write that was acknowledged before the call. Its silence does not show that. */
-export async function isTapCurrent(live: Tapped): Promise<boolean> {
+export async function isTapCurrent(live: TappedSource): Promise<boolean> {
   try {
     const client = live.writer.client();
     await client.sync('/');
@@ -103,12 +107,12 @@ async function serverLinesOf(client: ZooKeeper): Promise<number> {
 }
 
 /** Resolves once the history's files have every transaction that the replica has now. */
-export async function historyWritten({ transactions }: Tapped): Promise<void> {
+export async function historyWritten({ transactions }: TappedSource): Promise<void> {
   await transactions.history?.oldestState();
 }
 
 /** A backup is good without this time, so a history that fails gives none. The copier then reports that it has no base. */
-async function timeOf(live: Tapped, history: string, zxid: Zxid): Promise<number | undefined> {
+async function timeOf(live: TappedSource, history: string, zxid: Zxid): Promise<number | undefined> {
   try {
     await historyWritten(live);
     return (await positionOf(await listHistoryFiles(join(history, VERSION_FOLDER)), zxid))?.timeMs;

@@ -20,13 +20,13 @@ import type { BackupProblem, LocalText } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { listHistoryFiles, type Position, stretchAfter } from '@vivarium/observe';
 import { MISSING, nullIf } from '@vivarium/platform';
-import { historyWritten, isTapCurrent, isTapOn, type Tapped, tapDown } from './tap-source.ts';
+import { historyWritten, isTapCurrent, isTapOn, type TappedSource, tapDown } from './tap-source.ts';
 
 const PIECE_BYTES = 8 * 1_048_576;
 
 export interface CopierDeps {
   readonly store: ManagedStore;
-  readonly live: Tapped;
+  readonly live: TappedSource;
   /** Folder of the tap's history. */
   readonly history: string;
   readonly encryptTo: readonly string[];
