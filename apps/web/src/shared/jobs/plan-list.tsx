@@ -11,7 +11,7 @@ import css from './plan.module.css';
 import { isPlainlyOpen } from './plan-step.tsx';
 import { PlanTable } from './plan-table.tsx';
 import { useJobItems } from './use-job.ts';
-import type { Ticking } from './use-ticks.ts';
+import type { PlanSelection } from './use-ticks.ts';
 
 export type PlanRowFilter = NonNullable<PlanRowsQuery['only']>;
 
@@ -19,7 +19,7 @@ export interface PlanListProps {
   readonly job: JobView;
   /** The preview whose items are listed if the rows of the plan are not stored. */
   readonly preview: JobView | undefined;
-  readonly ticking: Ticking | undefined;
+  readonly ticking: PlanSelection | undefined;
   readonly only: PlanRowFilter | null;
   readonly overwrite: boolean;
 }

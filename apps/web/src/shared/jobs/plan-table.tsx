@@ -9,7 +9,7 @@ import { countOf } from './job-words.ts';
 import css from './plan.module.css';
 import { hasWrites } from './plan-counts.ts';
 import { Step } from './plan-step.tsx';
-import type { Ticking } from './use-ticks.ts';
+import type { PlanSelection } from './use-ticks.ts';
 
 /** The next page is requested when so few rows are left below the rendered ones. */
 const AHEAD_ROWS = 30;
@@ -20,7 +20,7 @@ interface PlanTableProps {
   /** The paths that its title names are left out of the rows. */
   readonly job?: Pick<JobView, 'path' | 'target'>;
   readonly error?: Error | null;
-  readonly ticking?: Ticking | undefined;
+  readonly ticking?: PlanSelection | undefined;
   readonly overwrite?: boolean;
   /** Set if the rows come in pages. */
   readonly onNearEnd?: (() => void) | undefined;
@@ -81,7 +81,7 @@ export function PlanTable({ rows, job, error = null, ticking, overwrite = true, 
 
 function useRowTicks(
   rows: readonly PlanRow[],
-  ticking: Ticking | undefined,
+  ticking: PlanSelection | undefined,
   isLocked: (row: PlanRow) => boolean,
 ): RowSelection<PlanRow> | undefined {
   const t = useJobTexts();

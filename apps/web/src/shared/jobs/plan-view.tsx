@@ -10,7 +10,7 @@ import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type PlanRowFilter } from './plan-list.tsx';
 import { PlanWarnings } from './plan-warnings.tsx';
 import { useJob, useJobItems } from './use-job.ts';
-import type { Ticking } from './use-ticks.ts';
+import type { PlanSelection } from './use-ticks.ts';
 
 /** Kinds of jobs that create no znodes unless they are undone. */
 const DELETING: readonly JobKind[] = ['deletePlan', 'delete', 'cleanupPlan', 'cleanup'];
@@ -21,7 +21,7 @@ export interface PlanViewProps {
   /** False for the preview of an import that will not make the changes. */
   readonly overwrite?: boolean;
   /** Gives each row of a preview a tick. */
-  readonly ticking?: Ticking;
+  readonly ticking?: PlanSelection;
   /** Replaces the counts. */
   readonly summary?: ReactNode;
 }

@@ -7,7 +7,7 @@ import { faultOf } from '../wire/fault.ts';
 import { countOf } from './job-words.ts';
 import type { Preview } from './use-preview.ts';
 
-export interface Ticking {
+export interface PlanSelection {
   readonly ticks: PlanTicks;
   /** The preview with the counts of its ticked rows. */
   readonly counted: JobView;
@@ -16,7 +16,7 @@ export interface Ticking {
 
 /** A preview whose `plan` counts only the ticked rows, while its `job` counts all. */
 export interface TickedPreview extends Preview {
-  readonly ticking: Ticking | undefined;
+  readonly ticking: PlanSelection | undefined;
   /** The fields that name the plan in the request for its job; null until the counts are those of the current ticks. */
   readonly chosen: { readonly plan: string; readonly ticks?: PlanTicks } | null;
   readonly countFault: Fault | null;
