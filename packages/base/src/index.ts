@@ -12,7 +12,7 @@ export {
   sequenceCounterOf,
   storedCounterOf,
 } from './line-name.ts';
-export { type SampleRetention, Samples, type Timed } from './samples.ts';
+export { type SampleRetention, Samples, type TimedSample } from './samples.ts';
 export {
   type ByLanguage,
   bytes,

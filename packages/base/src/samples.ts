@@ -1,4 +1,4 @@
-export interface Timed<T> {
+export interface TimedSample<T> {
   readonly atMs: number;
   readonly value: T;
 }
@@ -16,22 +16,22 @@ export interface SampleRetention {
 /** Keeps a series of samples for each key, oldest first, from which rates are computed. */
 export class Samples<T> {
   readonly #keeping: SampleRetention;
-  readonly #series = new Map<string, readonly Timed<T>[]>();
+  readonly #series = new Map<string, readonly TimedSample<T>[]>();
 
   constructor(keeping: SampleRetention) {
     this.#keeping = keeping;
   }
 
-  get series(): ReadonlyMap<string, readonly Timed<T>[]> {
+  get series(): ReadonlyMap<string, readonly TimedSample<T>[]> {
     return this.#series;
   }
 
-  of(key = ''): readonly Timed<T>[] {
+  of(key = ''): readonly TimedSample<T>[] {
     return this.#series.get(key) ?? [];
   }
 
   /** Adds a sample in place of any that are not older, as after the clock was set back. Returns the series. */
-  add(sample: Timed<T>, key = ''): readonly Timed<T>[] {
+  add(sample: TimedSample<T>, key = ''): readonly TimedSample<T>[] {
     const { kept = Infinity, windowMs = Infinity, apartMs = 0 } = this.#keeping;
     const series = this.of(key).filter(({ atMs }) => atMs < sample.atMs);
     const [before, last] = series.slice(-2);

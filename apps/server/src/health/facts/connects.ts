@@ -1,4 +1,4 @@
-import { Samples, type Timed } from '@vivarium/base';
+import { Samples, type TimedSample } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { type Metrics, metric, mntr, summary } from './mntr.ts';
@@ -65,7 +65,11 @@ export const connects = stepsWithin('mntr-connects', 60_000, 0);
 /** Like `connects`, in coarser steps and for long enough to hold several events that come once a minute. */
 export const pastConnects = stepsWithin('mntr-past-connects', 200_000, 5_000);
 
-function stepOf(member: MemberIdentity, old: Timed<Metrics>, { atMs, value }: Timed<Metrics>): ConnectStep {
+function stepOf(
+  member: MemberIdentity,
+  old: TimedSample<Metrics>,
+  { atMs, value }: TimedSample<Metrics>,
+): ConnectStep {
   const rose = (read: (of: Metrics) => number | null): number => (read(value) ?? 0) - (read(old.value) ?? 0);
   const closes = (of: Metrics): number | null => summary(of, 'close_session_prep_time', 'count');
   const seesAll =

@@ -1,4 +1,4 @@
-import { Samples, type Timed } from '@vivarium/base';
+import { Samples, type TimedSample } from '@vivarium/base';
 import type { MemberView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { isRead } from '../../tree/index/index-result.ts';
@@ -19,7 +19,7 @@ export interface EmptyTxns {
   readonly isWhole: boolean;
 }
 
-type Counts = Timed<{ readonly zxid: bigint; readonly changes: number }>;
+type Counts = TimedSample<{ readonly zxid: bigint; readonly changes: number }>;
 
 /**
  * A storm of transactions for which the recursive watch reports no change; null if none is seen. It stands in for `mntr`.

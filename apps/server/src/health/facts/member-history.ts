@@ -1,17 +1,17 @@
-import type { Samples, Timed } from '@vivarium/base';
+import type { Samples, TimedSample } from '@vivarium/base';
 import type { MemberIdentity } from '../engine/subjects.ts';
 
 /** One member's latest answer to a command. `history` is oldest first, and ends with that answer. */
-export interface MemberAnswer<T> extends Timed<T> {
+export interface MemberAnswer<T> extends TimedSample<T> {
   readonly member: MemberIdentity;
-  readonly history: readonly Timed<T>[];
+  readonly history: readonly TimedSample<T>[];
 }
 
 /** Adds an answer to a member's history. The key is the address, because ids change when the server ids become known. */
 export function withHistory<T>(
   samples: Samples<T>,
   { id, name, address }: MemberIdentity,
-  answer: Timed<T>,
+  answer: TimedSample<T>,
 ): MemberAnswer<T> {
   return { member: { id, name, address }, ...answer, history: samples.add(answer, address) };
 }
@@ -27,7 +27,7 @@ export function rise<T>(
 ): { readonly by: number; readonly spanMs: number } | null {
   const latest = counter(value);
   if (latest === null) return null;
-  let from: Timed<number> = { atMs, value: latest };
+  let from: TimedSample<number> = { atMs, value: latest };
   for (const earlier of history.slice(0, -1).toReversed()) {
     const count = counter(earlier.value);
     if (count === null || count > from.value || (from.atMs < atMs && atMs - earlier.atMs > windowMs)) break;

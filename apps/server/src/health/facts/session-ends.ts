@@ -1,4 +1,4 @@
-import { grouped, type Timed } from '@vivarium/base';
+import { grouped, type TimedSample } from '@vivarium/base';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { Collector } from '../engine/collector.ts';
 import { metric, mntr } from './mntr.ts';
@@ -68,7 +68,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
   cost: 'commands',
   open({ source, aliases, sessionEnds: record }, follow) {
     const [listed, metrics] = [follow(sessions), follow(mntr)];
-    const counts = new Map<string, Timed<number>>();
+    const counts = new Map<string, TimedSample<number>>();
     let before: SessionsFact | undefined;
     let ends: SessionEnd[] = [];
     let expired: readonly CountedPeriod[] = [];

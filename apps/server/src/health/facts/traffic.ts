@@ -1,4 +1,4 @@
-import { grouped, Samples, type Timed } from '@vivarium/base';
+import { grouped, Samples, type TimedSample } from '@vivarium/base';
 import { hostOf } from '@vivarium/contract';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
@@ -39,13 +39,13 @@ export interface ClientTraffic {
   readonly connections: number;
 }
 
-type Answer = Timed<readonly ConnectionLine[]>;
+type Answer = TimedSample<readonly ConnectionLine[]>;
 
 interface MemberSamples {
   readonly member: MemberIdentity;
   readonly answers: readonly Answer[];
   /** For each answer, the sessions whose last operation was a successful write. */
-  readonly writers: readonly Timed<ReadonlySet<bigint>>[];
+  readonly writers: readonly TimedSample<ReadonlySet<bigint>>[];
 }
 
 /** The activity of each connected session, from consecutive answers to `cons`. Those of any Vivarium are left out. */

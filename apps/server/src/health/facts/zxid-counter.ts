@@ -1,9 +1,9 @@
-import { Samples, type Timed } from '@vivarium/base';
+import { Samples, type TimedSample } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
 import { isServing } from './status.ts';
 
 /** The highest zxid of the serving members, over the last day. Empty while no member serves. */
-export const zxids: Collector<readonly Timed<bigint>[]> = {
+export const zxids: Collector<readonly TimedSample<bigint>[]> = {
   name: 'zxid',
   cost: 'none',
   open({ source: { status } }) {

@@ -26,7 +26,7 @@ export interface Joins {
   readonly dropped: readonly LeaderLoss[];
 }
 
-type Timed = Omit<LeaderLoss, 'atMs'> & { readonly time: LogTime | null };
+type TimedLeaderLoss = Omit<LeaderLoss, 'atMs'> & { readonly time: LogTime | null };
 
 const KEPT = 20;
 const LOSS = /Exception when (?:following|observing) the leader/;
@@ -35,8 +35,8 @@ const DIALLED = /(?:Failed connect to|connecting to) \[?([^\s,]+:\d+)/;
 
 /** Follows a member's attempts to join the leader. */
 export class JoinWatch {
-  #failed: Timed[] = [];
-  #dropped: Timed[] = [];
+  #failed: TimedLeaderLoss[] = [];
+  #dropped: TimedLeaderLoss[] = [];
   #copy: { readonly how: 'snapshot' | 'diff'; readonly time: LogTime | null } | null = null;
   #dialled: string | null = null;
 
@@ -51,7 +51,7 @@ export class JoinWatch {
 
     const stage = this.#stageOf(entry);
     const began = stage === 'snapshot' || stage === 'diff' ? this.#copy?.time : null;
-    const loss: Timed = {
+    const loss: TimedLeaderLoss = {
       stage,
       isTimeout: exceptions.some((each) => /timed out|SocketTimeout/.test(each)),
       address: stage === 'connect' ? this.#dialled : null,
@@ -66,7 +66,7 @@ export class JoinWatch {
   }
 
   report(toMs: (time: LogTime) => number): Joins {
-    const dated = ({ time, ...rest }: Timed): LeaderLoss => ({ ...rest, atMs: time && toMs(time) });
+    const dated = ({ time, ...rest }: TimedLeaderLoss): LeaderLoss => ({ ...rest, atMs: time && toMs(time) });
     return { failed: this.#failed.map(dated), dropped: this.#dropped.map(dated) };
   }
 

@@ -39,8 +39,8 @@ export interface Trouble {
   readonly elections: readonly Occasion[];
 }
 
-type Timed = Omit<Complaint, 'atMs'> & { readonly time: LogTime | null };
-type Tally = Timed & Pick<Repeat, 'kind'> & { readonly occasions: readonly Occasion<LogTime>[] };
+type TimedComplaint = Omit<Complaint, 'atMs'> & { readonly time: LogTime | null };
+type Tally = TimedComplaint & Pick<Repeat, 'kind'> & { readonly occasions: readonly Occasion<LogTime>[] };
 
 const WARNINGS_MAX = 200;
 /** The last words of Apache's server, of a JVM, and of our own server. */
@@ -92,7 +92,8 @@ const CAUSES: readonly LogEvent['kind'][] = [
 
 /** Collects the errors of one member that no pattern knows, and the times of its warnings and starts. */
 export class TroubleWatch {
-  #fatal: (Timed & { exitCode: number | null; isRestarted: boolean; readonly rank: number }) | null = null;
+  #fatal: (TimedComplaint & { exitCode: number | null; isRestarted: boolean; readonly rank: number }) | null =
+    null;
   readonly #warnings = new Map<string, Tally>();
   #starts: readonly Occasion<LogTime>[] = [];
   /** Time of a start that has not led to serving yet. Apache logs one start up to three times. */
@@ -100,9 +101,9 @@ export class TroubleWatch {
   #elections: readonly Occasion<LogTime>[] = [];
   /** Time of an election that has not led to serving yet. */
   #electedAt: LogTime | null = null;
-  #lastError: Timed | null = null;
+  #lastError: TimedComplaint | null = null;
   /** An error of this process for which it could not open a data file. Apache goes on, and fails with another message. */
-  #unreadable: Timed | null = null;
+  #unreadable: TimedComplaint | null = null;
   #isExplained = false;
   #cannotListen = false;
   /** The entry that says that `clientPort` is not set, until a port is opened all the same. */
@@ -158,7 +159,7 @@ export class TroubleWatch {
   }
 
   report(toMs: (time: LogTime) => number): Trouble {
-    const dated = ({ quote, meaning, count, time }: Timed): Complaint => ({
+    const dated = ({ quote, meaning, count, time }: TimedComplaint): Complaint => ({
       quote,
       meaning,
       count,
@@ -239,7 +240,7 @@ export class TroubleWatch {
   }
 
   /** One exit is logged several times. The entry with a meaning, or else with an exception, says most. */
-  #end(complaint: Timed, hasException: boolean): void {
+  #end(complaint: TimedComplaint, hasException: boolean): void {
     if (this.#isExplained) return;
     const rank = (complaint.meaning === null ? 0 : 1) + (hasException ? 2 : 0);
     const known = this.#fatal;
@@ -254,7 +255,7 @@ export class TroubleWatch {
     if (this.#fatal !== null && !this.#fatal.isRestarted) this.#fatal.exitCode = code;
   }
 
-  #tally(text: string, complaint: Timed, kind: Repeat['kind']): void {
+  #tally(text: string, complaint: TimedComplaint, kind: Repeat['kind']): void {
     const shape = text.replace(/[^\s=,]+/g, (word) => (/[\d/]/.test(word) ? '#' : word)).slice(0, 400);
     const id = createHash('sha256').update(shape).digest('hex').slice(0, 8);
     const before = this.#warnings.get(id);

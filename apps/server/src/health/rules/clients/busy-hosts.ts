@@ -1,4 +1,4 @@
-import type { Timed } from '@vivarium/base';
+import type { TimedSample } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { type NamespaceRates, namespaceRates } from '../../../source/four-letter/load-rates.ts';
 import { lookAt } from '../../engine/diagnostic-command.ts';
@@ -37,7 +37,7 @@ export function shareOf({ ops }: ClientTraffic, op: RegExp): number {
 }
 
 /** Returns the earlier answer from which recent rates are computed; the latest one if there is no other. */
-export function windowStart(answer: MemberAnswer<Metrics>): Timed<Metrics> {
+export function windowStart(answer: MemberAnswer<Metrics>): TimedSample<Metrics> {
   return (
     answer.history.findLast(({ atMs }) => answer.atMs - atMs >= WINDOW_MS) ?? answer.history[0] ?? answer
   );
