@@ -1,7 +1,7 @@
 /** Time between two readings counts as observed up to this length, ms. A longer pause proves nothing. */
 const OBSERVED_MAX_MS = 60_000;
 
-export interface Timing {
+export interface LifeCycleDelays {
   /** How long a subject must be broken before it fires, ms. */
   readonly forMs: number;
   /** How long it must be fine before it ends, ms. Default: 0. */
@@ -28,11 +28,11 @@ export interface ProblemState<T> {
  * rules. Only a fine reading ends a course. In each round, call `broken` for the broken subjects, and then `settle`.
  */
 export class LifeCycle<T> {
-  readonly #timingOf: (course: ProblemState<T>) => Timing;
+  readonly #timingOf: (course: ProblemState<T>) => LifeCycleDelays;
   readonly #courses = new Map<string, ProblemState<T>>();
   readonly #brokenInRound = new Set<string>();
 
-  constructor(timingOf: (course: ProblemState<T>) => Timing) {
+  constructor(timingOf: (course: ProblemState<T>) => LifeCycleDelays) {
     this.#timingOf = timingOf;
   }
 

@@ -7,7 +7,7 @@ import type {
   LocalText,
   Procedure,
 } from '@vivarium/contract';
-import type { ProblemState, Timing } from '../../base/life-cycle.ts';
+import type { LifeCycleDelays, ProblemState } from '../../base/life-cycle.ts';
 import type { Collector, MissingData } from './collector.ts';
 import type { DiagnosticCommand } from './diagnostic-command.ts';
 
@@ -51,7 +51,7 @@ export interface FindingDraft {
 }
 
 /** One broken subject or unit, which has a life cycle of its own. Those with the same `about` are one finding. */
-export interface UnitCheck extends Timing {
+export interface UnitCheck extends LifeCycleDelays {
   /** Unique within the rule. */
   readonly key: string;
   readonly about: string | null;

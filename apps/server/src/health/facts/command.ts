@@ -2,10 +2,10 @@ import { reasonText, type SampleRetention, Samples } from '@vivarium/base';
 import type { Word } from '@vivarium/contract';
 import type {
   AnswerCost,
+  CommandTiming,
   FourLetterClient,
   ListReader,
   MemberReplies,
-  Timing,
 } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { CollectionPace, Collector, MissingData } from '../engine/collector.ts';
@@ -21,7 +21,7 @@ export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'kept'
   readonly word: Word;
   /** Unless hurried, all commands together get at most five turns of the status poll a minute. */
   readonly everyMs: Readonly<Record<CollectionPace, number>>;
-  readonly ask: (source: LiveSource, timing: Timing) => Promise<MemberReplies<T>>;
+  readonly ask: (source: LiveSource, timing: CommandTiming) => Promise<MemberReplies<T>>;
   /** Returns the least time until the command is sent again, ms. Default: only `everyMs` applies. */
   readonly pauseAfter?: (costs?: readonly AnswerCost[]) => number;
 }

@@ -26,7 +26,7 @@ const SUGGESTED: readonly Word[] = WORDS.filter((word) => !['stat', 'gtmk', 'wch
 const UNKNOWN_IN: Partial<Record<Word, RegExp>> = { hash: /^3\.[0-5]\./, dirs: /^3\.([0-4]\.|5\.0\b)/ };
 
 /** `inTurn` waits to replace a status poll, which can take a minute but adds no line to the member's log. */
-export type Timing = 'atOnce' | 'inTurn';
+export type CommandTiming = 'atOnce' | 'inTurn';
 
 /** The answers of all members to one command. */
 export interface MemberReplies<T> {
@@ -142,7 +142,7 @@ export class FourLetterClient {
    */
   async askAll<T>(
     { word, text, json }: ListReader<T>,
-    timing: Timing = 'atOnce',
+    timing: CommandTiming = 'atOnce',
     members = this.members,
   ): Promise<MemberReplies<T>> {
     const told: Told<T>[] = [];
@@ -170,7 +170,7 @@ export class FourLetterClient {
   }
 
   /** Finds out, once, whether a member allows `stat`, which operators' scripts often use, so that `lineFor` keeps it. */
-  probeWhitelist(id: number, timing: Timing): void {
+  probeWhitelist(id: number, timing: CommandTiming): void {
     const member = this.members.find((each) => each.id === id);
     if (this.#hasProbed || member === undefined || this.#isKeeper(id)) return;
     this.#hasProbed = true;
@@ -216,7 +216,7 @@ export class FourLetterClient {
   async #hearList(
     member: PolledMember,
     word: Word,
-    timing: Timing,
+    timing: CommandTiming,
     send = this.#askList,
   ): Promise<CommandReply> {
     const key = `${word} ${member.host} ${member.port}`;

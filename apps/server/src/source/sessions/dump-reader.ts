@@ -1,6 +1,11 @@
 import type { MemberView } from '@vivarium/contract';
 import type { PolledMember } from '@vivarium/observe';
-import type { FourLetterClient, ListReader, MemberReplies, Timing } from '../four-letter/ask-members.ts';
+import type {
+  CommandTiming,
+  FourLetterClient,
+  ListReader,
+  MemberReplies,
+} from '../four-letter/ask-members.ts';
 import type { Dump } from '../four-letter/parse-dump.ts';
 
 const LARGE_BYTES = 1024 * 1024;
@@ -22,7 +27,7 @@ export class DumpReader {
     this.#views = views;
   }
 
-  async read(timing: Timing): Promise<MemberReplies<Dump>> {
+  async read(timing: CommandTiming): Promise<MemberReplies<Dump>> {
     const ask = (members: readonly PolledMember[]) => this.#words.askAll(this.#reader, timing, members);
     const asked = this.#mayBeLarge ? this.#leaderFirst().slice(0, 1) : [];
     const first = await ask(asked);

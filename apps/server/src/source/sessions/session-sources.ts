@@ -5,10 +5,10 @@ import type { ReplicaSession } from '@vivarium/observe';
 import { because } from '@vivarium/timeline';
 import { connectionsIn, dumpIn, watchesIn } from '../four-letter/admin-lists.ts';
 import type {
+  CommandTiming,
   FourLetterClient,
   ListReader,
   MemberReplies,
-  Timing,
   Told,
 } from '../four-letter/ask-members.ts';
 import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
@@ -127,7 +127,7 @@ export class SessionSources {
   }
 
   /** Reads each member's connections, and passes them to the listeners. */
-  async connections(timing: Timing = 'atOnce'): Promise<MemberReplies<ConnectionLine[]>> {
+  async connections(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<ConnectionLine[]>> {
     const answers = await this.words.askAll(CONNECTIONS, timing);
     const lines = answers.told.flatMap(({ list }) => list);
     for (const listener of this.#listeners) listener(lines, answers.blind.length === 0, answers);
@@ -135,7 +135,7 @@ export class SessionSources {
   }
 
   /** Reads the members' `dump`, with the paths that are below the chroot. */
-  dumps(timing: Timing = 'atOnce'): Promise<MemberReplies<Dump>> {
+  dumps(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<Dump>> {
     return this.#dumps.read(timing);
   }
 
