@@ -1,6 +1,6 @@
 import { hostOf, type LoadView } from '@vivarium/contract';
 import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
-import type { Told } from '../../source/four-letter/ask-members.ts';
+import type { MemberReply } from '../../source/four-letter/ask-members.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
 import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
 import {
@@ -14,7 +14,7 @@ import {
 } from './measurement.ts';
 import { type Period, RateHistory } from './rate-history.ts';
 
-type Connections = Pick<Told<readonly ConnectionLine[]>, 'member' | 'list' | 'atMs'>;
+type Connections = Pick<MemberReply<readonly ConnectionLine[]>, 'member' | 'list' | 'atMs'>;
 
 interface ClientRate {
   readonly line: ConnectionLine;

@@ -2,7 +2,7 @@ import type { ActivityKind, ActivityReason } from '@vivarium/contract';
 import { CANARY_PATH, INDEXED_OPS, NO_PATH, RowFlag, type TxnSegment } from '@vivarium/observe';
 import { ActionFinder, QUOTAS } from './find-action.ts';
 import { FoldMaker } from './fold-maker.ts';
-import { listedWrite, type TimedEntry, type Told } from './list-parts.ts';
+import { type ListItem, listedWrite, type TimedEntry } from './list-parts.ts';
 import type { PersonAction } from './person-actions.ts';
 import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
 
@@ -63,7 +63,7 @@ export class ActivityList {
   readonly #jobs = new Map<string, number>();
   #event = 0;
   #lastMs: number;
-  #entries: (ListedTxn | Told)[] = [];
+  #entries: (ListedTxn | ListItem)[] = [];
   /** Whether entries were left out because there are too many. */
   isCut = false;
   writes = 0;
@@ -129,10 +129,10 @@ export class ActivityList {
   }
 
   /** Returns all entries, oldest first. */
-  end(): Told[] {
+  end(): ListItem[] {
     this.#appendUntil(Number.POSITIVE_INFINITY);
     this.#close();
-    return this.#entries.flatMap((entry): Told[] => {
+    return this.#entries.flatMap((entry): ListItem[] => {
       if (entry.kind === 'event' && entry.job !== null)
         return [{ ...entry, writes: this.#jobs.get(entry.job) ?? null }];
       if (entry.kind !== 'row') return [entry];
@@ -190,7 +190,7 @@ export class ActivityList {
     }
   }
 
-  #append(entry: ListedTxn | Told): void {
+  #append(entry: ListedTxn | ListItem): void {
     this.#close();
     this.#push(entry);
   }
@@ -200,7 +200,7 @@ export class ActivityList {
     if (fold !== null) this.#push(fold);
   }
 
-  #push(entry: ListedTxn | Told): void {
+  #push(entry: ListedTxn | ListItem): void {
     const { isNewest, most } = this.#query;
     // Similar entries are merged later, so collect more entries than the list will show.
     const limit = 10 * most;

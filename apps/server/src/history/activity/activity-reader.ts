@@ -28,7 +28,7 @@ import { barsOf } from './fold-maker.ts';
 import { droppedUntil, gapEntries, gapsOf, recordedFrom, type UnwatchedPeriod } from './gaps.ts';
 import { joinEntries } from './join-entries.ts';
 import { latestEvents } from './latest-events.ts';
-import { type ListedWrite, listedWrite, type TimedEntry, type Told } from './list-parts.ts';
+import { type ListedWrite, type ListItem, listedWrite, type TimedEntry } from './list-parts.ts';
 import { listedEvents } from './listed-events.ts';
 import type { PersonAction, PersonActions } from './person-actions.ts';
 import { type FilterDeps, type Filters, RowFilter } from './row-filter.ts';
@@ -280,7 +280,7 @@ export class ActivityReader {
     return { path: path === '/' ? undefined : path?.replace(/\/+$/, ''), session, client, who };
   }
 
-  #entry(told: Told): ActivityEntry {
+  #entry(told: ListItem): ActivityEntry {
     switch (told.kind) {
       case 'write': {
         const { reason, more, lastAtMs } = told;

@@ -1,5 +1,5 @@
 import { txnsBetween } from '../../source/ensemble/txns/txns-between.ts';
-import type { Fold, TimedEntry, Told } from './list-parts.ts';
+import type { Fold, ListItem, TimedEntry } from './list-parts.ts';
 
 /** A sample of the newest zxid, with the time at which it was seen. */
 export interface ZxidMark {
@@ -17,8 +17,8 @@ export function countFolds(
   events: readonly TimedEntry[],
   fromMs: number,
   toMs: number,
-): Told[] {
-  const entries: Told[] = [];
+): ListItem[] {
+  const entries: ListItem[] = [];
   let sinceMs = fromMs;
   for (const event of [...events, null]) {
     const fold = foldOf(marks, sinceMs, event?.atMs ?? toMs);

@@ -1,6 +1,6 @@
 import { hex64 } from '@vivarium/jute';
 import { INDEXED_OPS, RowFlag, type TxnIndex, type TxnSegment } from '@vivarium/observe';
-import type { ListedWrite, Told } from './list-parts.ts';
+import type { ListedWrite, ListItem } from './list-parts.ts';
 
 const DELETE = INDEXED_OPS.indexOf('delete');
 /** Flags of deletes that the index does not count as part of a recursive delete. */
@@ -13,8 +13,8 @@ const ALWAYS = { fromMs: Number.NEGATIVE_INFINITY, toMs: Number.POSITIVE_INFINIT
  */
 export async function withFirstDeletes(
   index: Pick<TxnIndex, 'scan'>,
-  entries: readonly Told[],
-): Promise<Told[]> {
+  entries: readonly ListItem[],
+): Promise<ListItem[]> {
   let segment: { readonly rows: TxnSegment; readonly base: number } | null = null;
   // Neighbouring entries are mostly in the same segment, so keep the last one instead of reading its file again.
   const segmentAt = async (position: number): Promise<typeof segment> => {
@@ -46,7 +46,7 @@ export async function withFirstDeletes(
     }
     return found;
   };
-  const all: Told[] = [];
+  const all: ListItem[] = [];
   for (const entry of entries)
     all.push(entry.kind === 'write' && entry.op === 'delete' ? await withFirst(entry) : entry);
   return all;

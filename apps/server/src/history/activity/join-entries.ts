@@ -1,4 +1,4 @@
-import type { Fold, ListedWrite, Told } from './list-parts.ts';
+import type { Fold, ListedWrite, ListItem } from './list-parts.ts';
 
 /** Writes that one session makes within this many ms are merged into one activity entry. */
 const TOGETHER_MS = 5_000;
@@ -19,7 +19,7 @@ export type RoleOf = (session: bigint) => string | null;
  * Shortens the activity list. If a session has several writes close together, keeps the most important one. Merges
  * repeated similar writes into one entry with a count. Also merges adjacent `Fold` entries (collapsed runs of writes).
  */
-export function joinEntries(entries: readonly Told[], roleOf: RoleOf): Told[] {
+export function joinEntries(entries: readonly ListItem[], roleOf: RoleOf): ListItem[] {
   return joinFolds(moveShortFolds(joinRepeats(joinSessions(entries), roleOf)));
 }
 
@@ -31,9 +31,9 @@ function rankOf({ op, note, reason }: ListedWrite): number {
   return reason === 'serious' ? 3 : 4;
 }
 
-function joinSessions(entries: readonly Told[]): Told[] {
+function joinSessions(entries: readonly ListItem[]): ListItem[] {
   const last = new Map<bigint, ListedWrite>();
-  const dropped = new Set<Told>();
+  const dropped = new Set<ListItem>();
   for (const entry of entries) {
     if (entry.kind !== 'write') continue;
     const before = last.get(entry.session);
@@ -49,7 +49,7 @@ function joinSessions(entries: readonly Told[]): Told[] {
   return entries.filter((entry) => !dropped.has(entry));
 }
 
-function joinRepeats(entries: readonly Told[], roleOf: RoleOf): Told[] {
+function joinRepeats(entries: readonly ListItem[], roleOf: RoleOf): ListItem[] {
   const runs = new Map<string, ListedWrite[]>();
   const all: ListedWrite[][] = [];
   for (const entry of entries) {
@@ -64,7 +64,7 @@ function joinRepeats(entries: readonly Told[], roleOf: RoleOf): Told[] {
       all.push(begun);
     }
   }
-  const shown = new Map<Told, Told | null>();
+  const shown = new Map<ListItem, ListItem | null>();
   for (const run of all.filter(({ length }) => length >= REPEATS_MIN)) {
     for (const entry of run) shown.set(entry, null);
     const [first, last] = [run[0] as ListedWrite, run.at(-1) as ListedWrite];
@@ -90,17 +90,17 @@ function similarityOf({ op, path, reason, who, job, note, session }: ListedWrite
  * fold may skip only over events, alerts, changes of applications and session ends. These are not znode writes, so the
  * fold's write count stays correct.
  */
-function moveShortFolds(entries: readonly Told[]): Told[] {
+function moveShortFolds(entries: readonly ListItem[]): ListItem[] {
   const moved = [...entries];
   for (let at = 1; at < moved.length - 1; at++) {
-    const [before, fold, next] = moved.slice(at - 1, at + 2) as [Told, Told, Told];
+    const [before, fold, next] = moved.slice(at - 1, at + 2) as [ListItem, ListItem, ListItem];
     if (fold.kind !== 'fold' || fold.toMs - fold.fromMs >= MOMENT_MS) continue;
     if (isNoWrite(before) && isNoWrite(next)) moved.splice(at, 2, next, fold);
   }
   return moved;
 }
 
-function isNoWrite(entry: Told): boolean {
+function isNoWrite(entry: ListItem): boolean {
   return (
     entry.kind === 'event' ||
     entry.kind === 'alert' ||
@@ -109,8 +109,8 @@ function isNoWrite(entry: Told): boolean {
   );
 }
 
-function joinFolds(entries: readonly Told[]): Told[] {
-  const joined: Told[] = [];
+function joinFolds(entries: readonly ListItem[]): ListItem[] {
+  const joined: ListItem[] = [];
   for (const entry of entries) {
     const last = joined.at(-1);
     if (entry.kind === 'fold' && last?.kind === 'fold') joined[joined.length - 1] = sum(last, entry);

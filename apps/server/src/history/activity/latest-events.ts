@@ -9,13 +9,13 @@ const RANKS: Record<EventLevel, number> = { routine: 0, notable: 1, important: 2
 /** Changes below one top-level znode are a burst if there are `BURST_MIN`, each within `BURST_MS` of the next. */
 const [BURST_MIN, BURST_MS] = [4, 15_000];
 
-type Told = TimedEntry['told'];
+type EntryContent = TimedEntry['told'];
 
 /** Returns the newest entries from a level on, newest first. Repeats, and bursts above `routine`, are one entry. */
 export function latestEvents(
   events: readonly TimedEntry[],
   least: EventLevel,
-): { entries: Told[]; more: boolean } {
+): { entries: EntryContent[]; more: boolean } {
   const wanted = events
     .filter((each) => RANKS[levelOf(each)] >= RANKS[least])
     .sort((a, b) => b.atMs - a.atMs);
@@ -27,7 +27,7 @@ export function latestEvents(
 }
 
 /** Each election breaks the watch for a moment. Of several such gaps in a row, the newest is enough. */
-function isNoFurtherBreak(told: Told, at: number, all: readonly Told[]): boolean {
+function isNoFurtherBreak(told: EntryContent, at: number, all: readonly EntryContent[]): boolean {
   return told.kind !== 'gap' || all[at - 1]?.kind !== 'gap' || told.atMs - told.fromMs >= WINDOW_MS;
 }
 
@@ -48,7 +48,7 @@ function levelOf({ level, about, told }: TimedEntry): EventLevel {
 }
 
 /** Returns what the repeats of an entry have in common; null if each is listed. */
-function repeatKeyOf(told: Told): string | null {
+function repeatKeyOf(told: EntryContent): string | null {
   if (told.kind === 'znode') return `znode ${told.isBelow ? 'below' : told.op} ${told.path}`;
   if (told.kind === 'application') return `application ${told.application} ${told.what} ${told.text.en}`;
   if (told.kind === 'alert') {
@@ -61,8 +61,8 @@ function repeatKeyOf(told: Told): string | null {
   return isFrequent ? `${who} ${keyOfNotice(facts)}` : null;
 }
 
-function foldRepeats(entries: readonly Told[]): Told[] {
-  const folded = new Map<unknown, Told>();
+function foldRepeats(entries: readonly EntryContent[]): EntryContent[] {
+  const folded = new Map<unknown, EntryContent>();
   for (const told of entries) {
     const key = repeatKeyOf(told) ?? told;
     const newer = folded.get(key);
@@ -71,16 +71,16 @@ function foldRepeats(entries: readonly Told[]): Told[] {
   return [...folded.values()];
 }
 
-function withRepeat<Entry extends Told>(newer: Entry, older: Told): Entry {
-  const countOf = (told: Told): number => ('count' in told ? (told.count ?? 1) : 1);
+function withRepeat<Entry extends EntryContent>(newer: Entry, older: EntryContent): Entry {
+  const countOf = (told: EntryContent): number => ('count' in told ? (told.count ?? 1) : 1);
   const firstAtMs = 'firstAtMs' in older ? (older.firstAtMs ?? older.atMs) : older.atMs;
   const isMixed = newer.kind === 'znode' && older.kind === 'znode' && newer.op !== older.op;
   return { ...newer, count: countOf(newer) + countOf(older), firstAtMs, ...(isMixed ? { op: null } : {}) };
 }
 
-function foldBursts(entries: readonly Told[]): Told[] {
+function foldBursts(entries: readonly EntryContent[]): EntryContent[] {
   const open = new Map<string, ZnodeEntry[]>();
-  const bursts = new Map<Told, ZnodeEntry[]>();
+  const bursts = new Map<EntryContent, ZnodeEntry[]>();
   for (const told of entries) {
     if (told.kind !== 'znode' || told.path === null) continue;
     const top = told.path.split('/')[1] ?? '';
@@ -90,7 +90,7 @@ function foldBursts(entries: readonly Told[]): Told[] {
     open.set(top, burst);
     bursts.set(told, burst);
   }
-  return entries.flatMap((told): Told[] => {
+  return entries.flatMap((told): EntryContent[] => {
     const burst = bursts.get(told) ?? [];
     if (burst.length < BURST_MIN) return [told];
     if (burst[0] !== told) return [];

@@ -85,7 +85,7 @@ export interface Unseen {
   readonly writes: number;
 }
 
-export type Told = TimedEntry['told'] | Fold | Unseen;
+export type ListItem = TimedEntry['told'] | Fold | Unseen;
 
 /** Converts a row of the transaction index to an activity entry. */
 export function listedWrite(

@@ -30,7 +30,7 @@ export type CommandTiming = 'atOnce' | 'inTurn';
 
 /** The answers of all members to one command. */
 export interface MemberReplies<T> {
-  readonly told: Told<T>[];
+  readonly told: MemberReply<T>[];
   readonly blind: BlindSpot[];
   /** One entry for each answer of which anything arrived. */
   readonly costs?: readonly AnswerCost[];
@@ -51,7 +51,7 @@ export interface ListReader<T> {
 }
 
 /** One member's parsed answer to a command that returns a list, such as `cons`. */
-export interface Told<T> {
+export interface MemberReply<T> {
   readonly member: number;
   readonly list: T;
   /** When the answer arrived, by our wall clock. */
@@ -145,7 +145,7 @@ export class FourLetterClient {
     timing: CommandTiming = 'atOnce',
     members = this.members,
   ): Promise<MemberReplies<T>> {
-    const told: Told<T>[] = [];
+    const told: MemberReply<T>[] = [];
     const blind: BlindSpot[] = [];
     const costs: AnswerCost[] = [];
     const send = measured(this.#askList, costs);

@@ -9,7 +9,7 @@ import type {
   FourLetterClient,
   ListReader,
   MemberReplies,
-  Told,
+  MemberReply,
 } from '../four-letter/ask-members.ts';
 import { type ConnectionLine, parseCons } from '../four-letter/parse-cons.ts';
 import { type Dump, parseDump } from '../four-letter/parse-dump.ts';
@@ -270,7 +270,7 @@ interface WatchCoverage {
   readonly blind: BlindSpot[];
 }
 
-type ToldWatches = readonly Told<ReadonlyMap<bigint, readonly string[]>>[];
+type ToldWatches = readonly MemberReply<ReadonlyMap<bigint, readonly string[]>>[];
 
 function toldIndex({ told }: { readonly told: ToldWatches }, chroot: string): WatchCoverage {
   if (told.length === 0) return { index: null, blind: [] };

@@ -1,6 +1,10 @@
 import { because } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
-import type { FourLetterClient, ListReader, Told } from '../../../src/source/four-letter/ask-members.ts';
+import type {
+  FourLetterClient,
+  ListReader,
+  MemberReply,
+} from '../../../src/source/four-letter/ask-members.ts';
 import { ConnectionLimits } from '../../../src/source/sessions/connection-limits.ts';
 
 it('keeps the connection limit of a member that stops answering, and rarely requests it', async () => {
@@ -9,7 +13,7 @@ it('keeps the connection limit of a member that stops answering, and rarely requ
   const words = {
     async askAll<T>({ text }: ListReader<T>) {
       asked += 1;
-      const told = answers.flatMap((answer, at): Told<T>[] =>
+      const told = answers.flatMap((answer, at): MemberReply<T>[] =>
         answer === null ? [] : [{ member: at + 1, list: text(answer), atMs: 0, source: 'fourLetter' }],
       );
       const silent = answers.flatMap((answer, at) => (answer === null ? [at + 1] : []));

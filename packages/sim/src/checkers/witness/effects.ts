@@ -9,7 +9,7 @@ export interface TxnEffect {
 }
 
 /** A watch event that a change of `path` should trigger. */
-export interface Told {
+export interface ExpectedEvent {
   readonly zxid: Zxid;
   readonly type: EventType;
   readonly path: string;
@@ -28,7 +28,7 @@ export class Effects {
   private readonly data = new Map<string, TxnEffect[]>();
   private readonly children = new Map<string, TxnEffect[]>();
   private readonly owners = new Map<string, Pick<TxnEffect, 'zxid' | 'ownedBy'>[]>();
-  private readonly all: Told[] = [];
+  private readonly all: ExpectedEvent[] = [];
 
   note(changes: readonly WatchedChange[], zxid: Zxid): void {
     for (const { type, path, ownedBy } of changes) {
@@ -53,7 +53,7 @@ export class Effects {
   }
 
   /** Returns the events with a zxid above `after` and at most `upTo`, oldest first. */
-  between(after: Zxid, upTo: Zxid): Told[] {
+  between(after: Zxid, upTo: Zxid): ExpectedEvent[] {
     return this.all.slice(placeAfter(this.all, after), placeAfter(this.all, upTo));
   }
 

@@ -1,6 +1,6 @@
 import { EventType, hex64, type Zxid } from '@vivarium/jute';
 import type { AddWatchCall } from '../../history/call.ts';
-import type { Effects, Told } from './effects.ts';
+import type { Effects, ExpectedEvent } from './effects.ts';
 
 interface PersistentWatch {
   readonly path: string;
@@ -21,7 +21,7 @@ export class StandingWatches {
   private readonly report: (message: string) => void;
   private readonly watches = new Map<string, PersistentWatch>();
   /** Changes for which the client should still receive a watch event, oldest first. */
-  private due: Told[] = [];
+  private due: ExpectedEvent[] = [];
   /** Last zxid whose changes were processed. */
   private seen = 0 as Zxid;
 
@@ -87,7 +87,7 @@ export class StandingWatches {
     this.seen = zxid;
   }
 
-  private concerns({ type, path, zxid, ownedBy }: Told): boolean {
+  private concerns({ type, path, zxid, ownedBy }: ExpectedEvent): boolean {
     if (ownedBy !== null && ownedBy !== this.client) return false;
     for (const watch of this.watches.values()) {
       if (watch.since === null || watch.since >= zxid) continue;
