@@ -17,10 +17,10 @@ import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
+import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import type { Moves } from '../writes/jobs/moves.ts';
 import { type Side, Sides } from '../writes/jobs/sides.ts';
-import type { Tools } from '../writes/jobs/tools.ts';
 import { Uploads } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
@@ -163,7 +163,7 @@ export async function openJobs(
     missing('uploads', id, 'BAD_UPLOAD'),
   );
   const unfinished = await UnfinishedMark.open(join(state.dir, 'unfinished.key'));
-  const toolsOf = (runner: JobRunner): Tools => ({
+  const toolsOf = (runner: JobRunner): JobContext => ({
     ...reading,
     chroot: source.writer.clients.chroot,
     writes,

@@ -1,8 +1,8 @@
 import { type JobPlan, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
 import { withoutSecrets } from '../acl/acl-rules.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { previewOf } from '../jobs/job-spec.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';
 import { isCheck } from '../plans/step.ts';
 
@@ -10,7 +10,7 @@ import { isCheck } from '../plans/step.ts';
 export type JobEffect = Omit<JobPlan, 'authorId' | 'reason' | 'ticket' | 'untilMs' | 'paths'>;
 
 /** Summarises a plan for the person who is asked to approve it. */
-export async function effectOf(steps: JobSteps, pastAt: Tools['pastAt']): Promise<JobEffect> {
+export async function effectOf(steps: JobSteps, pastAt: JobContext['pastAt']): Promise<JobEffect> {
   const { kind, body } = steps.spec;
   const counts = countsOf<PlanCount>(steps.plan.summary);
   const add = (name: PlanCount, by: number): unknown => counts.set(name, (counts.get(name) ?? 0) + by);

@@ -5,8 +5,8 @@ import type { MayHere, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import type { Job } from './job.ts';
+import type { ReadingTools } from './job-context.ts';
 import { type JobSpec, momentOf } from './job-spec.ts';
-import type { ReadingTools } from './tools.ts';
 
 /**
  * Checks the right to read the moments that a query or the body of a request names.

@@ -11,9 +11,9 @@ import { UnusedJudge, whyOwned } from '../../tree/unused.ts';
 import { collect, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp, readSubtree, STATS_ONLY, upToDate, type Walked } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { everythingOf, mismatch } from '../plans/step.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
 import { type CurrentSelection, readSelection } from './read-selection.ts';
@@ -28,7 +28,7 @@ export type CleanupCandidate = Pick<Walked, 'path' | 'stat' | 'made'>;
 /** The common part of the two ways to choose znodes. */
 interface Survey {
   readonly job: Job<'cleanupPlan'>;
-  readonly tools: Tools;
+  readonly tools: JobContext;
   readonly owners: OwnerLookup;
   readonly notes: CleanupNotes;
   readonly isProtected: (path: string) => boolean;
@@ -44,7 +44,7 @@ export interface CleanupChoice {
 }
 
 /** Chooses the znodes that a clean-up will delete, and counts those that stay. */
-export async function chooseCleanup(job: Job<'cleanupPlan'>, tools: Tools): Promise<CleanupChoice> {
+export async function chooseCleanup(job: Job<'cleanupPlan'>, tools: JobContext): Promise<CleanupChoice> {
   const { path: top, rule, applicationsToo = false } = job.spec.body;
   const replica = await upToDate(job, tools, top);
   const tree = replica === null ? patient(job, tools.tree) : replicaTree(() => replica);
@@ -137,7 +137,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
 }
 
 /** Reads stats from the top levels of the whole tree. */
-async function sampleStats(job: Job<'cleanupPlan'>, { tree }: Tools): Promise<Stat[]> {
+async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promise<Stat[]> {
   const visit: Visit<Stat> = async (path) => {
     const stat = orNull(await job.patiently(() => tree.stat(path)));
     if (stat === null) return null;

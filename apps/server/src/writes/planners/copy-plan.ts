@@ -2,11 +2,11 @@ import { isMaskedAcl } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, sourceNodeOf, type Walked } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { systemPathOf } from '../jobs/sides.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { liveReaderOf } from '../plans/live-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { everythingOf } from '../plans/step.ts';
@@ -79,7 +79,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   report.add('delete', source.length);
 }
 
-function copyOf(node: Walked, path: string, aliasOf: Tools['aliasOf'] | null): WantedNode {
+function copyOf(node: Walked, path: string, aliasOf: JobContext['aliasOf'] | null): WantedNode {
   const { data, acl, stat, made } = node;
   const isEphemeral = made.kind === 'ephemeral';
   const { hasChildren, counter } = sourceNodeOf(node);

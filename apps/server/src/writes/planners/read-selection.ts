@@ -4,9 +4,9 @@ import { joinPath, type Stat } from '@vivarium/jute';
 import { revisionOf } from '../../tree/listing/listing.ts';
 import { inBulk, type Refusal } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { markedBy } from '../jobs/selection.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { cheapStat } from '../plans/live-node.ts';
 
 const IN_FLIGHT = 256;
@@ -29,7 +29,7 @@ interface SelectionOptions {
 /** Compares the ticked znodes of a request with the versions that the user saw: those of its marks, or of its listing. */
 export async function readSelection(
   job: Job,
-  tools: Tools,
+  tools: JobContext,
   { path: top, selection, marks: given }: Pick<CleanupPlanBody, 'path' | 'selection' | 'marks'>,
   { deletes }: SelectionOptions,
 ): Promise<CurrentSelection> {

@@ -4,8 +4,8 @@ import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
 import { refuse } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp, upToDate } from '../jobs/read-subtree.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { type CurrentNodeResult, liveReaderOf, readLive, readReplica } from '../plans/live-node.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
@@ -31,7 +31,7 @@ interface Restore extends Pick<TargetOptions, 'read' | 'hides'> {
 /** Returns the reader of the current tree: from the replica, which must be up to date, or else from the ensemble. */
 export function presentOf(
   replica: Replica | null,
-  ensemble: Pick<Tools, 'tree' | 'kindOf'>,
+  ensemble: Pick<JobContext, 'tree' | 'kindOf'>,
 ): (path: string) => Promise<CurrentNodeResult> {
   return (path) => (replica === null ? readLive(ensemble, path) : readReplica(replica, path));
 }

@@ -1,6 +1,6 @@
 import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
-import type { Tools } from '../jobs/tools.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { limitHeapGrowth } from './heap-growth.ts';
 import type { ExpectedStat, LeftOut, PlannedStep } from './step.ts';
 import { type ReplacedContent, UndoSize } from './undo-size.ts';
@@ -11,7 +11,7 @@ const LARGE_FROM = 2_000;
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface PlannerContext<Kind extends JobKind = JobKind> {
   readonly job: Job<Kind>;
-  readonly tools: Tools;
+  readonly tools: JobContext;
   readonly draft: PlanDraft;
 }
 

@@ -2,11 +2,11 @@ import { isReadOnlyJob, isTooLargeToUndo } from '@vivarium/contract';
 import { nullIfSystemError } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { readsPast } from '../jobs/job-moment.ts';
 import { type JobRunner, timeOfId } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
 import type { PlannedStep } from './step.ts';
@@ -22,7 +22,7 @@ export interface JobSteps {
 }
 
 /** Runs a planner, and stores its plan in the job's folder. A preview job also shows the plan's counts and items. */
-export async function makePlan(job: Job, tools: Tools, planner: Planner): Promise<StoredPlan> {
+export async function makePlan(job: Job, tools: JobContext, planner: Planner): Promise<StoredPlan> {
   const { jobs } = tools;
   const report = isReadOnlyJob(job.spec.kind) ? job : new PlanTally();
   const writer = await PlanWriter.open(jobs.folder(job.id));
@@ -71,7 +71,7 @@ const known = new WeakMap<Job, Promise<JobSteps>>();
  * Returns the plan of a job that writes: that of its earlier run, or the ticked rows of its preview. Without either, `planner`
  * makes one. Each call for a run returns the same plan, so what was approved is what is carried out.
  */
-export function planOfJob(job: Job, tools: Tools, planner: Planner): Promise<JobSteps> {
+export function planOfJob(job: Job, tools: JobContext, planner: Planner): Promise<JobSteps> {
   const find = async (): Promise<JobSteps> => {
     const { spec } = job;
     const dir = tools.jobs.folder(job.id);

@@ -14,7 +14,7 @@ import { hasAuth } from '../acl/acl-rules.ts';
 import { permits, proven, type SessionIdentities } from '../acl/lock-out.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
-import type { Tools } from '../jobs/tools.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { transactionBytes } from '../znodes/write-limits.ts';
 import { QuotaForecast } from './quota-forecast.ts';
 
@@ -48,7 +48,7 @@ export interface UndoNeeds {
   readonly raisesCounter?: boolean;
 }
 
-export type CheckTools = Pick<Tools, 'client' | 'writes' | 'identity' | 'quotas'>;
+export type CheckTools = Pick<JobContext, 'client' | 'writes' | 'identity' | 'quotas'>;
 
 /** Runs a read. A job repeats it until the ensemble answers. */
 export type Retrier = Pick<Job, 'patiently'>;

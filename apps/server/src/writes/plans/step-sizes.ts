@@ -1,7 +1,7 @@
 import { checkRequest, createRequestBytes, setRequestBytes } from '@vivarium/client';
 import { JAVA_VALUE_BYTES_MAX, type PlanWarning, WRITE_BYTES_MAX } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
-import type { Tools } from '../jobs/tools.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { transactionBytes } from '../znodes/write-limits.ts';
 import type { PlanReporter } from './plan-draft.ts';
 import { isAtomic, type PlannedStep } from './step.ts';
@@ -35,7 +35,7 @@ export class StepSizes {
 
 interface SizeContext {
   readonly job: Job;
-  readonly tools: Pick<Tools, 'client'>;
+  readonly tools: Pick<JobContext, 'client'>;
   readonly report: PlanReporter;
   readonly sizes: StepSizes;
 }

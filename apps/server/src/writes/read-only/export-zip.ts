@@ -9,7 +9,7 @@ import { tooLarge } from '../../base/faults.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/tools.ts';
+import type { ReadingTools } from '../jobs/job-context.ts';
 import { DATA_FILE, EXPORT_COMMENT } from '../transfer/folder-layout.ts';
 import { exportedNodes } from './exported-nodes.ts';
 import { ZipLayout } from './zip-layout.ts';

@@ -5,8 +5,8 @@ import { isEncoded } from '@vivarium/values';
 import type { Replica, TextHit } from '../../tree/replica.ts';
 import { decodedHit, LAID_OUT, searchMatcher, valueMatcher } from '../../tree/search-matcher.ts';
 import type { Job } from '../jobs/job.ts';
+import type { ReadingTools } from '../jobs/job-context.ts';
 import { readSubtree, sizeOf, upToDate } from '../jobs/read-subtree.ts';
-import type { ReadingTools } from '../jobs/tools.ts';
 
 const HITS_MAX = 100_000;
 const LINE_FEED = 0x0a;

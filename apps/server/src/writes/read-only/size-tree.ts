@@ -1,7 +1,7 @@
 import { parentOrNull } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
+import type { ReadingTools } from '../jobs/job-context.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
-import type { ReadingTools } from '../jobs/tools.ts';
 
 const LISTED = 100;
 

@@ -2,8 +2,8 @@ import { pathPartsOf } from '@vivarium/backups';
 import { type CountName, isOpenEntry } from '@vivarium/contract';
 import { nameOf, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
+import type { ReadingTools } from '../jobs/job-context.ts';
 import type { Walked } from '../jobs/read-subtree.ts';
-import type { ReadingTools } from '../jobs/tools.ts';
 import { DATA_FILE, isHiddenName } from '../transfer/folder-layout.ts';
 
 const FILE_NAME_BYTES_MAX = 255;

@@ -2,11 +2,11 @@ import { CLEANUP_RATE, type JobKind, type WritingJob } from '@vivarium/contract'
 import { compareTrees } from '../compare/compare-trees.ts';
 import { exportFormatOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext, ReadingTools } from '../jobs/job-context.ts';
 import { toolsAt } from '../jobs/job-moment.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
 import type { Work, Works } from '../jobs/job-runner.ts';
 import { ticksOf } from '../jobs/job-spec.ts';
-import type { ReadingTools, Tools } from '../jobs/tools.ts';
 import { planAcls } from '../planners/acl-plan.ts';
 import { planCleanup } from '../planners/cleanup-plan.ts';
 import { planCopy } from '../planners/copy-plan.ts';
@@ -41,17 +41,17 @@ const PLANNERS: { readonly [Kind in WritingJob]: Planner<Kind> } = {
 
 const EXPORTS = { jsonl: exportTree, zip: exportZip } as const;
 
-function toolsOf({ session }: Pick<Job, 'session'>, tools: Tools): Tools {
+function toolsOf({ session }: Pick<Job, 'session'>, tools: JobContext): JobContext {
   return { ...tools, ...session };
 }
 
 /** Returns the plan of a job that writes. */
-export function planFor(job: Job, tools: Tools): Promise<JobSteps> {
+export function planFor(job: Job, tools: JobContext): Promise<JobSteps> {
   return planOfJob(job, toolsOf(job, tools), PLANNERS[job.spec.kind as WritingJob] as Planner);
 }
 
 /** Returns the implementation of each kind of job. */
-export function allWorks(tools: Tools): Works {
+export function allWorks(tools: JobContext): Works {
   const preview =
     <Kind extends JobKind>(planner: Planner<Kind>): Work<Kind> =>
     async (job) => {

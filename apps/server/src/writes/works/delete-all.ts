@@ -1,10 +1,10 @@
 import type { Job } from '../jobs/job.ts';
-import type { Tools } from '../jobs/tools.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { type JobSteps, stepsOf } from '../plans/plan-of-job.ts';
 import { carryOut } from '../writer/carry-out.ts';
 
 /** Carries out the delete of a subtree. */
-export async function deleteAll(job: Job<'delete'>, tools: Tools, steps: JobSteps): Promise<void> {
+export async function deleteAll(job: Job<'delete'>, tools: JobContext, steps: JobSteps): Promise<void> {
   const { isUnseen = false, left = [] } = job.spec.body;
   const kept = new Set<string>();
   if (left.length > 0) {

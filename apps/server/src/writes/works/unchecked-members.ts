@@ -1,7 +1,7 @@
 import { checkRequest } from '@vivarium/client';
 import { isReadOnlyJob, tickedBy } from '@vivarium/contract';
+import type { JobContext } from '../jobs/job-context.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { stepOf } from '../planners/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
@@ -16,7 +16,7 @@ import { rowOf } from '../plans/ticked-plan.ts';
  * @param resumedId the job's id, if it has run before
  */
 export async function uncheckedMembersOf(
-  tools: Tools,
+  tools: JobContext,
   spec: JobSpec,
   resumedId?: string,
 ): Promise<string[] | null> {
@@ -32,7 +32,7 @@ export async function uncheckedMembersOf(
 
 /** Yields the steps that a job will carry out, unless its plan is known to have no large ones. */
 async function* plannedSteps(
-  { jobs, undo }: Tools,
+  { jobs, undo }: JobContext,
   spec: JobSpec,
   resumedId?: string,
 ): AsyncGenerator<PlannedStep[]> {

@@ -3,8 +3,8 @@ import { isWithin, movedPath, parentOrNull } from '@vivarium/jute';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { auditedMove } from '../jobs/moves.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { parentsIn, stepOf } from '../planners/undo-plan.ts';
 import type { JobSteps } from '../plans/plan-of-job.ts';
 import type { WriteStep } from '../plans/step.ts';
@@ -17,7 +17,7 @@ import { carryOut, type SparedPaths } from '../writer/carry-out.ts';
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
 
 /** Carries out an undo, and keeps the steps that were left in its record, so that it can be repeated for them. */
-export async function undoAll(job: Job<'undo'>, tools: Tools, steps: JobSteps): Promise<void> {
+export async function undoAll(job: Job<'undo'>, tools: JobContext, steps: JobSteps): Promise<void> {
   const { id } = job.spec.body;
   const record = await tools.undo.record(id);
   const { here } = tools.sides;

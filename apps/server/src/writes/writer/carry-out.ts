@@ -2,8 +2,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { inParallel } from '@vivarium/base';
 import { isTooLargeToUndo, type WritingJob } from '@vivarium/contract';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';
 import {
   type CounterStep,
@@ -47,7 +47,7 @@ export interface PlanRunOptions {
  */
 export async function carryOut(
   job: Job<WritingJob>,
-  tools: Tools,
+  tools: JobContext,
   steps: JobSteps,
   options: PlanRunOptions = {},
 ): Promise<void> {
@@ -93,7 +93,7 @@ class Run {
 
   constructor(
     job: Job<WritingJob>,
-    tools: Tools,
+    tools: JobContext,
     ledger: UndoLedger,
     maker: TreeMaker,
     steps: JobSteps,

@@ -7,7 +7,7 @@ import { inBulk } from '../../tree/tree-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
-import type { Tools } from '../jobs/tools.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { cheapStat } from '../plans/live-node.ts';
 import { type ExpectedStat, mismatch } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
@@ -59,7 +59,7 @@ export interface JobWrite<T> extends Omit<PlannedWrite<T>, 'write' | 'before' | 
  */
 export async function writeAll<T>(
   job: Job<WritingJob>,
-  { writes, client, chroot }: Pick<Tools, 'writes' | 'client' | 'chroot'>,
+  { writes, client, chroot }: Pick<JobContext, 'writes' | 'client' | 'chroot'>,
   ledger: UndoLedger,
   planned: readonly JobWrite<T>[],
 ): Promise<JobWritten<T>[]> {

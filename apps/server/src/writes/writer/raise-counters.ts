@@ -4,8 +4,8 @@ import { counterBoundsOf, type WritingJob } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import { FaultError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import type { LookUp, Shortfall } from '../jobs/sequence-counters.ts';
-import type { Tools } from '../jobs/tools.ts';
 import { lookUpIn } from '../plans/live-node.ts';
 import type { CounterStep } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
@@ -21,7 +21,7 @@ const MULTI_BYTES_MAX = 131_072;
 const STEP_BYTES = 82;
 
 type LaggingCounter = Pick<Shortfall, 'path' | 'reached' | 'wanted'>;
-type Writer = Pick<Tools, 'writes' | 'client' | 'kindOf' | 'chroot'>;
+type Writer = Pick<JobContext, 'writes' | 'client' | 'kindOf' | 'chroot'>;
 
 /**
  * Raises the sequence counters that are too low. No request sets a counter: only the create of a child adds 1 to it

@@ -5,8 +5,8 @@ import { forPast } from '../../auth/access/past-rules.ts';
 import { refuse } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
-import type { Tools } from '../jobs/tools.ts';
 import type { CurrentNodeResult, LiveNode } from '../plans/live-node.ts';
 import { overwrites, readSinceMs } from '../plans/plan-of-job.ts';
 import {
@@ -52,7 +52,7 @@ interface DueStep<Step extends WriteStep> {
 /** Carries out batches of steps: reads their znodes, and writes those that are still as the plan expects. */
 export class StepRunner {
   readonly #job: Job<WritingJob>;
-  readonly #tools: Tools;
+  readonly #tools: JobContext;
   readonly #ledger: UndoLedger;
   readonly #maker: TreeMaker;
   readonly #outcome: StepResults;
@@ -72,7 +72,7 @@ export class StepRunner {
   /** @param isUnseen whether deletes are repeated for znodes that have changed */
   constructor(
     job: Job<WritingJob>,
-    tools: Tools,
+    tools: JobContext,
     ledger: UndoLedger,
     maker: TreeMaker,
     outcome: StepResults,

@@ -8,8 +8,8 @@ import { inBulk, namesOf, orNull, type Refusal, type TreeReader } from '../../tr
 import { hasAuth } from '../acl/acl-rules.ts';
 import type { SessionIdentities } from '../acl/lock-out.ts';
 import type { Job } from '../jobs/job.ts';
+import type { JobContext } from '../jobs/job-context.ts';
 import type { LookUp } from '../jobs/sequence-counters.ts';
-import type { Tools } from '../jobs/tools.ts';
 import {
   type CurrentNodeResult,
   cheapStat,
@@ -45,7 +45,7 @@ export class TreeMaker {
   readonly refused = new Set<string>();
   readonly #tree: TreeReader;
   readonly #job: Job<WritingJob>;
-  readonly #tools: Tools;
+  readonly #tools: JobContext;
   readonly #ledger: UndoLedger;
   readonly #unfinished = new Map<string, Unfinished>();
   /**
@@ -56,7 +56,7 @@ export class TreeMaker {
   #identified: Promise<boolean> | null = null;
   #us: SessionIdentities | null = null;
 
-  constructor(job: Job<WritingJob>, tools: Tools, ledger: UndoLedger) {
+  constructor(job: Job<WritingJob>, tools: JobContext, ledger: UndoLedger) {
     this.#job = job;
     this.#tools = tools;
     this.#ledger = ledger;

@@ -9,7 +9,7 @@ import { ApplicationOwners } from '../../../src/features/applications/ownership/
 import { nodeKind } from '../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import type { Job } from '../../../src/writes/jobs/job.ts';
-import type { Tools } from '../../../src/writes/jobs/tools.ts';
+import type { JobContext } from '../../../src/writes/jobs/job-context.ts';
 import { chooseCleanup } from '../../../src/writes/planners/cleanup-choice.ts';
 import { readerOf } from '../../features/applications/recorded-reader.ts';
 
@@ -22,7 +22,7 @@ const RECORDED = readdirSync(new URL('../../../../../packages/applications/test/
 
 interface Setting {
   readonly statOf?: (path: string) => object;
-  readonly tools?: Partial<Tools>;
+  readonly tools?: Partial<JobContext>;
 }
 
 /** Returns a tree whose znodes are over a year old and once had children, unless `statOf` says otherwise. */
@@ -74,7 +74,7 @@ async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, t
     wallMs: () => NOW_MS,
     ...tools,
   };
-  const { groups } = await chooseCleanup(job as unknown as Job<'cleanupPlan'>, all as unknown as Tools);
+  const { groups } = await chooseCleanup(job as unknown as Job<'cleanupPlan'>, all as unknown as JobContext);
   return { offered: groups.flat().map(({ path }) => path), counts, notes };
 }
 

@@ -5,8 +5,8 @@ import { ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { describe, expect, it } from 'vitest';
 import { Entries } from '../../../../../packages/observe/test/entries.ts';
 import { Job } from '../../../src/writes/jobs/job.ts';
+import type { ReadingTools } from '../../../src/writes/jobs/job-context.ts';
 import type { JobSpec } from '../../../src/writes/jobs/job-spec.ts';
-import type { ReadingTools } from '../../../src/writes/jobs/tools.ts';
 import { searchTree } from '../../../src/writes/read-only/search-tree.ts';
 import { SEARCHED, SEARCHES } from './searches.ts';
 

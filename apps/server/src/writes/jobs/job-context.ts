@@ -15,7 +15,7 @@ import type { Sides } from './sides.ts';
 import type { Uploads } from './uploads.ts';
 
 /** Dependencies of the jobs. */
-export interface Tools extends Required<Sources> {
+export interface JobContext extends Required<Sources> {
   /** Empty if there is none. */
   readonly chroot: string;
   readonly writes: GuardedWrites;
@@ -48,9 +48,9 @@ export interface Tools extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadingTools = Partial<Pick<Tools, 'client' | 'writes' | 'hidesPast'>> &
+export type ReadingTools = Partial<Pick<JobContext, 'client' | 'writes' | 'hidesPast'>> &
   Pick<
-    Tools,
+    JobContext,
     | 'tree'
     | 'replica'
     | 'kindOf'
