@@ -3,7 +3,7 @@ import type { BackupProblem, BackupSource, BackupView, LocalText } from '@vivari
 import { hex64 } from '@vivarium/jute';
 import type { ManifestFault, StoredBackup } from '../store/backup-store.ts';
 import { en } from './en.ts';
-import type { TreeChange } from './tree-changes.ts';
+import type { TreeChangeMark } from './tree-changes.ts';
 import { zh } from './zh.ts';
 
 type Texts = typeof en;
@@ -136,7 +136,7 @@ export function isUsable(backup: StoredBackup): boolean {
 }
 
 /** Explains the mark of a backup, and names the one to restore instead. */
-export function changeProblem(change: TreeChange): BackupProblem {
+export function changeProblem(change: TreeChangeMark): BackupProblem {
   const { kind, since, lastGood, znodesBefore, znodes } = change;
   return problem((t) =>
     t.treeChanged(kind, since.manifest.id, znodesBefore, znodes, lastGood?.manifest.id ?? null),

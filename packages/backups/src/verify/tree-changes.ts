@@ -11,7 +11,7 @@ const LOST_ZNODES_MIN = 10;
 const COMPARED = 3;
 
 /** The mark of a backup whose tree is not the one that the backups before it hold. */
-export interface TreeChange {
+export interface TreeChangeMark {
   readonly kind: TreeChangeKind;
   /** The first backup in the run of marked ones. */
   readonly since: StoredBackup;
@@ -30,7 +30,7 @@ type Size = Pick<NonNullable<Manifest['loaded']>, 'znodes' | 'ephemerals'>;
  *
  * @param backups newest first, of any number of ensembles
  */
-export function treeChangesOf(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
+export function treeChangesOf(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChangeMark> {
   return new Map(byEnsemble(backups).flatMap((each) => [...changesOfEnsemble(each)]));
 }
 
@@ -38,7 +38,7 @@ export function treeChangesOf(backups: readonly StoredBackup[]): Map<StoredBacku
  * A backup that was dated too early can make the new tree seem to be the old one, which has come back. The leader's
  * clock corrects that. It can be wrong too, so its order counts only if it adds a mark to the newest backup.
  */
-function changesOfEnsemble(newestFirst: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
+function changesOfEnsemble(newestFirst: readonly StoredBackup[]): Map<StoredBackup, TreeChangeMark> {
   const newest = newestFirst.find(({ manifest }) => manifest.loaded !== null);
   const listed = changesIn(newestFirst.toReversed());
   if (newest === undefined || listed.has(newest)) return listed;
@@ -50,7 +50,7 @@ function changesOfEnsemble(newestFirst: readonly StoredBackup[]): Map<StoredBack
 }
 
 /** Returns the marks that follow from the given order alone, which is newest first. */
-export function changesInOrder(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
+export function changesInOrder(backups: readonly StoredBackup[]): Map<StoredBackup, TreeChangeMark> {
   return new Map(byEnsemble(backups).flatMap((each) => [...changesIn(each.toReversed())]));
 }
 
@@ -72,8 +72,8 @@ export function byEnsemble(backups: readonly StoredBackup[]): StoredBackup[][] {
   return groups;
 }
 
-function changesIn(oldestFirst: readonly StoredBackup[]): Map<StoredBackup, TreeChange> {
-  const changes = new Map<StoredBackup, TreeChange>();
+function changesIn(oldestFirst: readonly StoredBackup[]): Map<StoredBackup, TreeChangeMark> {
+  const changes = new Map<StoredBackup, TreeChangeMark>();
   let good: StoredBackup[] = [];
   let run: StoredBackup[] = [];
   for (const backup of oldestFirst.filter(({ manifest }) => manifest.loaded !== null)) {
