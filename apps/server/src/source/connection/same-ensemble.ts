@@ -9,7 +9,7 @@ import {
   type Where,
 } from '@vivarium/observe';
 import { compareTrees, misfitOf, readTreeFacts, type TreeSight } from '../../storage/state/tree-facts.ts';
-import type { TreeFacts } from '../../storage/state/tree-facts-schema.ts';
+import type { TreeFingerprint } from '../../storage/state/tree-facts-schema.ts';
 import type { EnsembleClients } from './ensemble-clients.ts';
 
 /** Time limit of each step of a check, ms. */
@@ -40,7 +40,7 @@ export async function identifyServer(
 
 /** What an earlier session saw of the ensemble. */
 interface EnsembleRecord {
-  readonly tree: TreeFacts;
+  readonly tree: TreeFingerprint;
   readonly config: string;
 }
 

@@ -7,7 +7,7 @@ import { JsonFile } from '../files/json-file.ts';
 import { EMBEDDED_NAME, type EnsembleStorage, NAME, randomName, stateOf } from './ensemble-state.ts';
 import { firstGuard, GuardFile, mergeChoices } from './guard-file.ts';
 import { compareTrees, misfitOf, type TreeMatch, type TreeSight } from './tree-facts.ts';
-import { type TreeFacts, treeFacts } from './tree-facts-schema.ts';
+import { type TreeFingerprint, treeFacts } from './tree-facts-schema.ts';
 
 const HOSTS_MAX = 64;
 
@@ -192,7 +192,7 @@ export class KnownEnsembles {
    *
    * @param has whether the ensemble has one of a fingerprint's znodes today; it compares chroots that do not overlap
    */
-  async twinsOf(name: string, has: (facts: TreeFacts) => Promise<boolean>): Promise<string[]> {
+  async twinsOf(name: string, has: (facts: TreeFingerprint) => Promise<boolean>): Promise<string[]> {
     const own = this.#known.get(name);
     if (own === undefined) return [];
     const twins: string[] = [];
@@ -214,7 +214,7 @@ export class KnownEnsembles {
    * Returns the latest fingerprint of an ensemble's tree (path, czxid and ctime of the top-level znodes) for the chroot
    * `root`. Returns null if the tree was never read.
    */
-  factsOf({ name, root }: Pick<EnsembleStorage, 'name' | 'root'>): TreeFacts | null {
+  factsOf({ name, root }: Pick<EnsembleStorage, 'name' | 'root'>): TreeFingerprint | null {
     return this.#known.get(name)?.trees.find((tree) => tree.root === root) ?? null;
   }
 
@@ -258,7 +258,7 @@ export class KnownEnsembles {
       trees:
         tree === null
           ? known.trees
-          : [facts as TreeFacts, ...known.trees.filter(({ root }) => root !== tree.root)],
+          : [facts as TreeFingerprint, ...known.trees.filter(({ root }) => root !== tree.root)],
     });
   }
 
@@ -322,7 +322,7 @@ function fitOf({ trees }: KnownEnsemble, tree: TreeSight | null): { fit: TreeMat
 }
 
 /** Compares two stored fingerprints. The one with the lower zxid is the earlier one. */
-function fitBetween(a: TreeFacts, b: TreeFacts): TreeMatch {
+function fitBetween(a: TreeFingerprint, b: TreeFingerprint): TreeMatch {
   const [earlier, later] = BigInt(a.zxid) <= BigInt(b.zxid) ? [a, b] : [b, a];
   return compareTrees(earlier, { ...later, isSynced: false });
 }

@@ -8,7 +8,7 @@ import { isLockStored, storeLock } from './guard-file.ts';
 import { KnownEnsembles } from './known-ensembles.ts';
 import { TreeCheck } from './tree-check.ts';
 import { hasZnodeOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
-import type { TreeFacts } from './tree-facts-schema.ts';
+import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 /** Timeout for reading the tree at startup, ms. After it, the ensemble is recognized by its hosts alone. */
 const READ_TIMEOUT_MS = 2_000;
@@ -121,7 +121,7 @@ export async function twinFolders(
   const client = clients.open({ acceptReadOnly: true, requestDeadlineMs: READ_TIMEOUT_MS });
   let connecting: Promise<unknown> | undefined;
   let isComplete = true;
-  const has = async (facts: TreeFacts): Promise<boolean> => {
+  const has = async (facts: TreeFingerprint): Promise<boolean> => {
     connecting ??= client.connect({ deadlineMs: READ_TIMEOUT_MS });
     const found = await connecting.then(() => hasZnodeOf(client, facts)).catch(nullIf(ZooKeeperError));
     isComplete &&= found !== null;

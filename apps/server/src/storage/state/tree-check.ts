@@ -4,7 +4,7 @@ import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
 import { refuse, StoredFileError } from '../../base/faults.ts';
 import { misfitOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
-import type { TreeFacts } from './tree-facts-schema.ts';
+import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 /** Interval between checks for added or removed top-level znodes, ms. */
 const REFRESH_MS = 30_000;
@@ -15,7 +15,7 @@ export interface TreeCheckOptions {
   /** The chroot of the dashboard's ZooKeeper sessions; `/` if there is no chroot. */
   readonly root: string;
   /** Fingerprint by which the tree is recognized, stored by an earlier check; null if there was no earlier check. */
-  readonly known: TreeFacts | null;
+  readonly known: TreeFingerprint | null;
   /** Stores the fingerprint that identifies the tree, so that the tree is recognized after a restart. */
   readonly store: (sight: TreeSight) => Promise<void>;
 }
@@ -41,7 +41,7 @@ interface Doubt {
  */
 export class TreeCheck {
   readonly #options: TreeCheckOptions;
-  #known: TreeFacts | null;
+  #known: TreeFingerprint | null;
   #top: Stat | null = null;
   /** Id of the session that last confirmed that the servers hold the expected znode tree; null if none has. */
   #session: string | null = null;
@@ -63,7 +63,7 @@ export class TreeCheck {
   }
 
   /** The latest fingerprint of the expected tree; null if the tree was never read. */
-  get known(): TreeFacts | null {
+  get known(): TreeFingerprint | null {
     return this.#known;
   }
 

@@ -16,4 +16,4 @@ export const treeFacts = Type.Object({
   /** `server.N` lines of the configuration; empty for a standalone server and before ZooKeeper 3.5. */
   servers: Type.Array(Type.String()),
 });
-export type TreeFacts = Static<typeof treeFacts>;
+export type TreeFingerprint = Static<typeof treeFacts>;

@@ -3,15 +3,15 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { hex64, joinPath, type Stat } from '@vivarium/jute';
 import { isPassing } from '../../base/faults.ts';
-import type { TreeFacts } from './tree-facts-schema.ts';
+import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 const NODES_MAX = 1_000;
 const IN_FLIGHT = 32;
 
-type Fact = TreeFacts['nodes'][number];
+type Fact = TreeFingerprint['nodes'][number];
 
-/** `TreeFacts` that were just read from the ensemble, as opposed to stored ones. */
-export interface TreeSight extends TreeFacts {
+/** `TreeFingerprint` that were just read from the ensemble, as opposed to stored ones. */
+export interface TreeSight extends TreeFingerprint {
   /**
    * Whether the member synced with its leader before the read. If not, an older `zxid` may only mean that the member is
    * lagging.
@@ -20,7 +20,7 @@ export interface TreeSight extends TreeFacts {
 }
 
 /**
- * Result of comparing a znode tree with `TreeFacts` (top-level znodes and latest zxid) that were recorded earlier.
+ * Result of comparing a znode tree with `TreeFingerprint` (top-level znodes and latest zxid) that were recorded earlier.
  * - `same`: recorded znodes still exist, and nothing contradicts the record.
  * - `rewound`: recorded znodes still exist, but the zxids contradict the record, as after restoring a backup.
  * - `other`: the tree cannot have developed from the recorded one.
@@ -64,7 +64,7 @@ export async function readTreeFacts(client: ZooKeeper, root: string): Promise<Tr
 }
 
 /** Whether the tree of a client without a chroot has one of the first znodes of a fingerprint. @throws ZooKeeperError */
-export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFacts): Promise<boolean> {
+export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFingerprint): Promise<boolean> {
   const isThere = async ({ path, czxid, ctimeMs }: Fact): Promise<boolean> => {
     const [now] = factOf(path, await readable(client.exists(path), null));
     return now?.czxid === czxid && now.ctimeMs === ctimeMs;
@@ -73,7 +73,7 @@ export async function hasZnodeOf(client: ZooKeeper, { nodes }: TreeFacts): Promi
 }
 
 /** Checks whether the tree `now` can have developed from the tree `earlier`. */
-export function compareTrees(earlier: TreeFacts, now: TreeSight): TreeMatch {
+export function compareTrees(earlier: TreeFingerprint, now: TreeSight): TreeMatch {
   const known = new Map(earlier.nodes.map((node) => [node.path, node]));
   const knownZxid = BigInt(earlier.zxid);
   const knowsAll = earlier.isComplete && earlier.root === now.root;
@@ -93,7 +93,7 @@ export function compareTrees(earlier: TreeFacts, now: TreeSight): TreeMatch {
  * Checks whether `now` is still the tree that `earlier` describes, and returns null if it is. Returns the mismatch and
  * an example znode if the tree was replaced or rolled back, or if all znodes in `earlier` are gone.
  */
-export function misfitOf(earlier: TreeFacts, now: TreeSight): TreeDoubt | null {
+export function misfitOf(earlier: TreeFingerprint, now: TreeSight): TreeDoubt | null {
   const fit = compareTrees(earlier, now);
   const isAllGone = fit === 'unknown' && now.isComplete && earlier.nodes.length > 0;
   if (fit === 'same' || (fit === 'unknown' && !isAllGone)) return null;
