@@ -36,7 +36,7 @@ import { asFaultError } from '../base/faults.ts';
 import type { AuditLog } from '../storage/audit/audit-log.ts';
 import { viewsOf } from './backup-view.ts';
 import { backUpAndPrune, checkListed, isCheckDue } from './cycle.ts';
-import type { TreeSource } from './make/capture.ts';
+import type { CaptureSource } from './make/capture.ts';
 import { type BackupDeps, takeBackup } from './make/take-backup.ts';
 import type { TransactionCopier } from './make/transaction-copier.ts';
 import { type Schedule, scheduleOf } from './schedule.ts';
@@ -63,7 +63,7 @@ export interface BackupServiceDeps extends Omit<BackupDeps, 'place'> {
   readonly store: ManagedStore;
   readonly declared: DeclaredBackups;
   /** Best first. */
-  readonly sources: readonly TreeSource[];
+  readonly sources: readonly CaptureSource[];
   /** Null if no transactions are copied. */
   readonly copier: TransactionCopier | null;
   readonly configuredBy: BackupsView['configuredBy'];
@@ -366,7 +366,7 @@ export class BackupService {
     await this.#list();
   }
 
-  #sources(only = this.#deps.declared.source): TreeSource[] {
+  #sources(only = this.#deps.declared.source): CaptureSource[] {
     return this.#deps.sources.filter(({ name }) => only === null || name === only);
   }
 

@@ -6,7 +6,7 @@ import { formatEndpoint } from '@vivarium/client';
 import { type DeclaredBackups, isLoopback, loadS3, readSecret } from '@vivarium/config';
 import { BackupService } from '../backups/backup-service.ts';
 import { adminSource } from '../backups/make/admin-source.ts';
-import type { TreeSource } from '../backups/make/capture.ts';
+import type { CaptureSource } from '../backups/make/capture.ts';
 import { tapSource } from '../backups/make/tap-source.ts';
 import { TransactionCopier } from '../backups/make/transaction-copier.ts';
 import { walkSource } from '../backups/make/walk-source.ts';
@@ -72,7 +72,7 @@ export function sourcesOf(
   live: LiveSource | null,
   ownPorts: () => readonly number[],
   history: string | null = null,
-): TreeSource[] {
+): CaptureSource[] {
   return [
     tapSource(quorumObserver?.tap === true ? live : null, clients.chroot, history),
     adminSource({ clients, port: adminPorts?.zookeeper ?? null, ownPorts }),

@@ -15,7 +15,7 @@ import {
   txnHeader,
   type Zxid,
 } from '@vivarium/jute';
-import type { TreeSource } from '../../src/backups/make/capture.ts';
+import type { CaptureSource } from '../../src/backups/make/capture.ts';
 import type { TappedSource } from '../../src/backups/make/tap-source.ts';
 
 const OPEN = [{ perms: 31, scheme: 'world', id: 'anyone' }];
@@ -86,7 +86,7 @@ export class ModelEnsemble {
     this.#writeLog();
   }
 
-  source(name: 'tap' | 'walk'): TreeSource {
+  source(name: 'tap' | 'walk'): CaptureSource {
     return {
       name,
       standing: () => ({ isUsable: true, note: null }),

@@ -5,7 +5,7 @@ import type { Where } from '@vivarium/observe';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { AdminServers } from '../../source/four-letter/admin-server.ts';
 import { NamedHosts } from '../../source/four-letter/named-hosts.ts';
-import type { Capture, CaptureRun, TreeSource } from './capture.ts';
+import type { Capture, CaptureRun, CaptureSource } from './capture.ts';
 
 export interface AdminSourceDeps {
   readonly clients: EnsembleClients;
@@ -15,7 +15,7 @@ export interface AdminSourceDeps {
 }
 
 /** Asks the named servers in turn for a snapshot, because each has its own rate limit. */
-export function adminSource({ clients, port, ownPorts }: AdminSourceDeps): TreeSource {
+export function adminSource({ clients, port, ownPorts }: AdminSourceDeps): CaptureSource {
   const off = new SourceError((t) => (clients.chroot === '' ? t.adminOff : t.chroot('admin')));
   const isOff = port === null || clients.chroot !== '';
   return {

@@ -25,7 +25,7 @@ export interface CaptureRun {
 }
 
 /** One way to get the whole tree. */
-export interface TreeSource {
+export interface CaptureSource {
   readonly name: BackupSource;
   /** `isUsable` is null if only trying can show it. */
   standing(): { readonly isUsable: boolean | null; readonly note: LocalText | null };

@@ -31,7 +31,7 @@ import type { EnsembleClients } from '../../source/connection/ensemble-clients.t
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk } from '../../tree/tree-reader.ts';
 import { LimitedSample } from '../../tree/tree-sample.ts';
-import type { Capture, TreeSource } from './capture.ts';
+import type { Capture, CaptureSource } from './capture.ts';
 import { serverOf } from './server-kind.ts';
 
 /** Longest wait for a session, ms. The first scheduled backup may have to wait for members that are starting. */
@@ -56,7 +56,7 @@ export interface BackupDeps {
 
 export interface BackupRun {
   /** In the order in which they are tried. */
-  readonly sources: readonly TreeSource[];
+  readonly sources: readonly CaptureSource[];
   readonly trigger: BackupTrigger;
   readonly signal: AbortSignal;
   readonly onProgress: (progress: BackupProgress) => void;

@@ -8,7 +8,7 @@ import { listHistoryFiles, positionOf } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '../../base/faults.ts';
 import type { LiveSource } from '../../source/source.ts';
-import type { TreeSource } from './capture.ts';
+import type { CaptureSource } from './capture.ts';
 
 const STEP_MS = 100;
 /** Longest wait for a tap that is loading its first copy of the tree, and for one that has a fault, ms. */
@@ -39,7 +39,7 @@ export function tapSource(
   live: TappedSource | null,
   chroot: string,
   history: string | null = null,
-): TreeSource {
+): CaptureSource {
   const isOn = (): boolean => isTapOn(live);
   const whyNot = (): SourceError => (chroot === '' ? tapDown(live) : new SourceError((t) => t.chroot('tap')));
   return {

@@ -7,7 +7,7 @@ import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@v
 import { isPassing } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
-import type { TreeSource } from './capture.ts';
+import type { CaptureSource } from './capture.ts';
 
 const TRIES = 5;
 const RETRY_MS = 1_000;
@@ -29,7 +29,7 @@ interface Read {
 }
 
 /** Reads the znodes as a client. Containers and TTL nodes look persistent to a client, and stay so. */
-export function walkSource(chroot: string): TreeSource {
+export function walkSource(chroot: string): CaptureSource {
   return {
     name: 'walk',
     standing: () => ({ isUsable: true, note: null }),
