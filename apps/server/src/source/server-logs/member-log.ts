@@ -9,7 +9,7 @@ import { type LoggedSetUp, setUpAfter, UNKNOWN_SET_UP } from './logged-set-up.ts
 import { ConnectionWatch, type LostConnections } from './lost-connections.ts';
 import { quoteEntry } from './quote-entry.ts';
 import { ENDED_BY, LOADING, OF_PROCESS } from './recoveries.ts';
-import { type Trouble, TroubleWatch } from './trouble.ts';
+import { type MemberErrors, TroubleWatch } from './trouble.ts';
 
 /** All entries of one kind about one client, session, peer or file. */
 export interface LoggedProblem {
@@ -39,7 +39,7 @@ export interface LogReport extends LoggedSetUp {
   readonly fromMs: number | null;
   readonly untilMs: number | null;
   readonly problems: readonly LoggedProblem[];
-  readonly trouble: Trouble;
+  readonly trouble: MemberErrors;
   readonly joins: Joins;
   readonly lostConnections: readonly LostConnections[];
 }

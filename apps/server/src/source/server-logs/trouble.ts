@@ -27,7 +27,7 @@ export interface Repeat extends Pick<Complaint, 'quote' | 'meaning'> {
 }
 
 /** The errors and the starts of a member. */
-export interface Trouble {
+export interface MemberErrors {
   /** The error with which its last process ended, or refused to start. */
   readonly fatal: (Complaint & { readonly exitCode: number | null; readonly isRestarted: boolean }) | null;
   /** Its other warnings and errors since it last served, the most repeated first. */
@@ -158,7 +158,7 @@ export class TroubleWatch {
     if (isFatal) this.#end(this.#unreadable ?? complaint, entry.exceptions.length > 0);
   }
 
-  report(toMs: (time: LogTime) => number): Trouble {
+  report(toMs: (time: LogTime) => number): MemberErrors {
     const dated = ({ quote, meaning, count, time }: TimedComplaint): Complaint => ({
       quote,
       meaning,

@@ -11,12 +11,12 @@ import { type Description, pageOf, troubleOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
 import { Pace, PaceBars } from './pace.tsx';
-import type { Trouble } from './trouble.ts';
+import type { TreeProblem } from './tree-problem.ts';
 
 export interface ApplicationsListProps {
   readonly outline: OutlineView;
   readonly describe: (application: OutlineApplication) => Description;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly TreeProblem[];
   /**
    * Whether to show the znodes of each application's subtree below its row. If the tree is large, summaries of smaller
    * subtrees are shown instead of single znodes.

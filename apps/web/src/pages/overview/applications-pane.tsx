@@ -26,8 +26,8 @@ import { cardsOf } from './drawing/cards.ts';
 import { TreeDrawing } from './drawing/tree-drawing.tsx';
 import { useOverviewTexts } from './en.ts';
 import css from './overview.module.css';
+import type { TreeProblem } from './tree-problem.ts';
 import { isUnreadable, treeStateOf } from './tree-state.ts';
-import type { Trouble } from './trouble.ts';
 import { TryDemo } from './try-demo.tsx';
 
 const NONE: readonly RecognisedApplication[] = [];
@@ -37,7 +37,7 @@ export interface ApplicationsPaneProps {
   readonly outline: OutlineView | null;
   /** Why the outline could not be fetched. */
   readonly error?: Error | null;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly TreeProblem[];
 }
 
 /** Shows what is stored in the ensemble, as a drawn tree or as a list of its main subtrees. */

@@ -5,7 +5,7 @@ import { isWithin } from '../../shared/path.ts';
 import { here } from '../../shared/wire/address.ts';
 import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
-import type { Trouble } from './trouble.ts';
+import type { TreeProblem } from './tree-problem.ts';
 
 export type Subtree = Pick<OutlineApplication, 'path' | 'recipe' | 'znodes' | 'isClosed'>;
 
@@ -25,17 +25,17 @@ function isDrawnAt({ root, clients: [first] }: RecognisedApplication, path: stri
 
 /** Returns the worst problem of a subtree, or of an application that is drawn there. */
 export function troubleOf(
-  troubles: readonly Trouble[],
+  troubles: readonly TreeProblem[],
   path: string,
   { ids = [] }: Description,
-): Trouble | null {
+): TreeProblem | null {
   return (
     troubles.find((each) => isWithin(each.path, path) || ids.some((id) => id === each.application)) ?? null
   );
 }
 
 /** Returns the link to the page of a subtree's application, preferring one with a problem; null if it has none. */
-export function pageOf({ ids = [] }: Description, trouble: Trouble | null) {
+export function pageOf({ ids = [] }: Description, trouble: TreeProblem | null) {
   const app = ids.find((id) => id === trouble?.application) ?? ids[0];
   return app === undefined
     ? null

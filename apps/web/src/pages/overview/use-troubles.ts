@@ -1,11 +1,11 @@
 import type { Finding } from '@vivarium/contract';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import type { Trouble } from './trouble.ts';
+import type { TreeProblem } from './tree-problem.ts';
 
 /** Returns the marks of the drawing for the problems that concern a znode. */
-export function useTroubles(problems: readonly Finding[]): readonly Trouble[] {
+export function useTroubles(problems: readonly Finding[]): readonly TreeProblem[] {
   const local = useLocalText();
-  return problems.flatMap(({ subject, level, text }): Trouble[] => {
+  return problems.flatMap(({ subject, level, text }): TreeProblem[] => {
     if (subject.kind !== 'znode') return [];
     const { name: path, application } = subject;
     const tone = level === 'now' ? 'bad' : 'warn';

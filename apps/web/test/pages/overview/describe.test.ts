@@ -2,7 +2,7 @@ import type { LocalText, OutlineApplication, RecognisedApplication } from '@viva
 import { expect, it } from 'vitest';
 import { describe, pageOf, troubleOf } from '../../../src/pages/overview/describe.ts';
 import { en } from '../../../src/pages/overview/en.ts';
-import type { Trouble } from '../../../src/pages/overview/trouble.ts';
+import type { TreeProblem } from '../../../src/pages/overview/tree-problem.ts';
 import { en as common } from '../../../src/shared/i18n/en.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { application, text } from '../applications/samples.ts';
@@ -11,7 +11,7 @@ const at = (path: string, recognised: RecognisedApplication[]) => {
   const subtree = { path, recipe: null, znodes: null } as OutlineApplication;
   return describe(subtree, recognised, false, translate(en), (each: LocalText) => each.en, translate(common));
 };
-const trouble = (path: string, application: string) => ({ path, application }) as Trouble;
+const trouble = (path: string, application: string) => ({ path, application }) as TreeProblem;
 
 it('links a subtree on the Overview to the page of its application that has a problem', () => {
   const description = at('/apps', [application('solr', '/apps/a'), application('solr', '/apps/b')]);

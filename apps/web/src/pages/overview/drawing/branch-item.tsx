@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { readable } from '../../../shared/path.ts';
 import { useOverviewTexts } from '../en.ts';
-import type { Trouble } from '../trouble.ts';
+import type { TreeProblem } from '../tree-problem.ts';
 import { BranchLabel, CardLabel, isSameCard, looksAlike } from './branch-label.tsx';
 import { type Branch, canOpen } from './branches.ts';
 import type { Card } from './cards.ts';
@@ -16,7 +16,7 @@ interface BranchItemProps {
   readonly top: number;
   readonly width: number | undefined;
   readonly maxWidth: number | undefined;
-  readonly tone: Trouble['tone'] | undefined;
+  readonly tone: TreeProblem['tone'] | undefined;
   readonly isLit: boolean;
   readonly isSelected: boolean;
   readonly isScrolledTo: boolean;

@@ -1,11 +1,11 @@
 import type { OutlineView, RecognisedApplication } from '@vivarium/contract';
 import { isWithin, parentOf } from '../../../shared/path.ts';
 import { type Description, type Subtree, troubleOf } from '../describe.ts';
-import type { Trouble } from '../trouble.ts';
+import type { TreeProblem } from '../tree-problem.ts';
 
 /** The state that the drawing shows at the root of an application. */
 export interface Card extends Description {
-  readonly trouble: Trouble | null;
+  readonly trouble: TreeProblem | null;
   readonly isClosed: boolean;
   readonly rows: number;
 }
@@ -14,7 +14,7 @@ export interface Card extends Description {
 export function cardsOf(
   { applications }: OutlineView,
   recognised: readonly RecognisedApplication[],
-  troubles: readonly Trouble[],
+  troubles: readonly TreeProblem[],
   describe: (subtree: Subtree, among: readonly RecognisedApplication[]) => Description,
 ): Map<string, Card> {
   const isApart = (path: string) =>

@@ -6,7 +6,7 @@ import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { here } from '../../../shared/wire/address.ts';
 import { useOverviewTexts } from '../en.ts';
-import type { Trouble } from '../trouble.ts';
+import type { TreeProblem } from '../tree-problem.ts';
 import { BranchItem, Stem } from './branch-item.tsx';
 import { type Branch, canOpen, standsFor } from './branches.ts';
 import type { Card } from './cards.ts';
@@ -23,7 +23,7 @@ const ROW_MAX = 56;
 interface TreeDrawingProps {
   readonly outline: OutlineView;
   readonly cards: ReadonlyMap<string, Card>;
-  readonly troubles: readonly Trouble[];
+  readonly troubles: readonly TreeProblem[];
   /** Paths at which the clients of applications are registered. */
   readonly clients: readonly string[];
   readonly selected: string | null;

@@ -1,5 +1,5 @@
 /** A problem in the znode tree, such as a growing queue. The Overview page shows it in its drawing of the tree. */
-export interface Trouble {
+export interface TreeProblem {
   readonly path: string;
   /** Id of the application that it is about. */
   readonly application?: string | undefined;
