@@ -2,16 +2,16 @@ import { TunnelError } from '@vivarium/client';
 import { englishReason, type ReasonOf } from '@vivarium/timeline';
 
 type TunnelReason = ReasonOf<'proxyFailed'>;
-export type TunnelFault = NonNullable<TunnelReason['tunnel']>;
+export type TunnelFaultCode = NonNullable<TunnelReason['tunnel']>;
 export type TunnelFailure = TunnelError<TunnelReason>;
 
 /** Messages of a program, and what they mean. The first pattern that matches counts, and its match is quoted. */
-export type FaultPatterns = readonly (readonly [TunnelFault, RegExp])[];
+export type FaultPatterns = readonly (readonly [TunnelFaultCode, RegExp])[];
 
 const QUOTE_MAX = 300;
 
 /** @param said the program's own words */
-export function tunnelFailure(tunnel: TunnelFault, at: string, said = ''): TunnelFailure {
+export function tunnelFailure(tunnel: TunnelFaultCode, at: string, said = ''): TunnelFailure {
   const quote = said
     .replace(/\p{Cc}+/gu, ' ')
     .trim()
@@ -51,7 +51,7 @@ export function failureIn(
   output: string,
   at: string,
   patterns: FaultPatterns,
-  other: TunnelFault,
+  other: TunnelFaultCode,
 ): TunnelFailure {
   for (const [fault, pattern] of patterns) {
     const match = pattern.exec(output);

@@ -1,13 +1,13 @@
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { type TunnelFault, tunnelFailure } from '../../../src/source/tunnels/faults.ts';
+import { type TunnelFaultCode, tunnelFailure } from '../../../src/source/tunnels/faults.ts';
 import { ManagedTunnel, type TunnelAttempt } from '../../../src/source/tunnels/managed-tunnel.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Returns a tunnel whose starts end as `world.fault` says. */
-function rig(fault: TunnelFault | 'hangs' | null) {
+function rig(fault: TunnelFaultCode | 'hangs' | null) {
   const world = { fault };
   const attempts: (TunnelAttempt & { second: number })[] = [];
   const firstMs = Date.now();
@@ -35,7 +35,7 @@ function rig(fault: TunnelFault | 'hangs' | null) {
   return { world, attempts, tunnel, poll };
 }
 
-it.each<[TunnelFault, number[]]>([
+it.each<[TunnelFaultCode, number[]]>([
   ['sshUnreachable', [0, 1, 3, 7, 11, 15, 19]],
   ['sshUnknownKey', [0, 1, 3, 7, 15]],
 ])('backs off after %s, and comes back by itself', async (fault, seconds) => {
@@ -46,7 +46,7 @@ it.each<[TunnelFault, number[]]>([
   expect(await poll(15)).toBe('connected');
 });
 
-it.each<TunnelFault>(['sshLogin', 'kubeLogin'])(
+it.each<TunnelFaultCode>(['sshLogin', 'kubeLogin'])(
   'repeats %s only when asked, also after a time without use',
   async (fault) => {
     const { world, attempts, tunnel, poll } = rig(fault);
