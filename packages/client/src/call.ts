@@ -34,7 +34,7 @@ type Resolve<T> = (value: T | PromiseLike<T>) => void;
  * To fail a call, it resolves the call's promise with a rejected promise, which takes a few microtasks longer than a
  * plain value. A result that follows in that time is also wrapped in a promise, so that it cannot overtake the failure.
  */
-export class Turn {
+export class ReplyOrder {
   /** Removes the chroot from a server path. */
   readonly strip: (path: string) => string;
   readonly statOf: (path: string) => Promise<Stat>;
@@ -98,7 +98,7 @@ export class Call<T = unknown> implements Request {
   }
 
   /** Settles the promise. Called once, when the connection state machine has finished the request. */
-  settle(turn: Turn): void {
+  settle(turn: ReplyOrder): void {
     this.detach();
     const { shape, err } = this;
     if (err === ErrorCode.noNode && shape.whenAbsent !== undefined) {
@@ -115,7 +115,7 @@ export class Call<T = unknown> implements Request {
   }
 
   /** Rejects the promise. Called instead of `settle` when the caller stops waiting. */
-  fail(turn: Turn, error: unknown): void {
+  fail(turn: ReplyOrder, error: unknown): void {
     this.detach();
     turn.reject(this.resolve, error);
   }

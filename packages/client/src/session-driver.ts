@@ -2,7 +2,7 @@ import { type Stat, ZERO_ZXID } from '@vivarium/jute';
 import { AbandonedSession } from './abandoned-session.ts';
 import { fixedLookup, type ResolveHost, rotatingLookup } from './address-rotation.ts';
 import { askServer } from './ask-server.ts';
-import { Call, Turn } from './call.ts';
+import { Call, ReplyOrder } from './call.ts';
 import { callEach } from './call-each.ts';
 import type { ClientState } from './client-state.ts';
 import { formatEndpoint } from './connect-string.ts';
@@ -68,7 +68,7 @@ export interface DriverOptions {
 /** Connects the pure state machine to a socket, a clock and its callers. */
 export class SessionDriver {
   readonly machine: ConnectionMachine<Call>;
-  readonly turn: Turn;
+  readonly turn: ReplyOrder;
   readonly confirmation: SessionConfirmation;
   private readonly options: DriverOptions;
   private readonly hostList: HostList;
@@ -92,7 +92,7 @@ export class SessionDriver {
 
   constructor(options: DriverOptions) {
     this.options = options;
-    this.turn = new Turn(options.strip, options.statOf);
+    this.turn = new ReplyOrder(options.strip, options.statOf);
     this.route = { proxy: options.proxy, lookup: rotatingLookup(options.resolve, options.random) };
     this.login = new Login(options.login);
     if (options.service !== undefined && options.proxy !== undefined)

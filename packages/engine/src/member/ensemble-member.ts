@@ -10,7 +10,7 @@ import { Prng } from '../ports/prng.ts';
 import type { RecoveredState } from '../ports/recovered-state.ts';
 import type { ForwardedRequest, ZabReplica } from '../ports/replica.ts';
 import { Statistics } from '../ports/statistics.ts';
-import type { Turn } from '../ports/turn.ts';
+import type { StepContext } from '../ports/step-context.ts';
 import type { MemberView } from '../ports/view.ts';
 import type { PeerState } from '../quorum/election/notification.ts';
 import { Peer } from '../quorum/peer.ts';
@@ -51,7 +51,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
   private readonly prng: Prng;
   private readonly statistics: Statistics;
   protected service: Service;
-  private turn: Turn | null = null;
+  private turn: StepContext | null = null;
   /** A tree that was received as a snapshot and is not in use yet. */
   private received: RecoveredState | null = null;
   /** When the leader was lost, monotonic ms; null while there is one. */
@@ -138,7 +138,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     return this.service.tree.lastProcessedZxid;
   }
 
-  log(proposal: LoggedEntry, { at, outbox }: Turn): void {
+  log(proposal: LoggedEntry, { at, outbox }: StepContext): void {
     this.peer.counts.learnerProposals++;
     this.service.pipeline.accept(proposal, at, outbox);
   }
@@ -147,7 +147,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     return this.service.pipeline.uncommitted();
   }
 
-  commit(upTo: Zxid, { at, outbox }: Turn): void {
+  commit(upTo: Zxid, { at, outbox }: StepContext): void {
     if (this.peer.state === 'leading') this.peer.counts.commits++;
     else this.peer.counts.learnerCommits++;
     this.service.commit(upTo, at, outbox);
@@ -157,7 +157,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     this.service.pipeline.forgetAfter(zxid);
   }
 
-  propose(request: ForwardedRequest, { at, outbox }: Turn): void {
+  propose(request: ForwardedRequest, { at, outbox }: StepContext): void {
     this.service.pipeline.proposeFor(request, at, outbox);
   }
 
@@ -166,7 +166,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     this.service.tree.lastProcessedZxid = newLeaderZxid;
   }
 
-  touch(id: SessionId, timeoutMs: number, { at }: Turn): boolean {
+  touch(id: SessionId, timeoutMs: number, { at }: StepContext): boolean {
     const session = this.service.sessions.find(id);
     if (session === undefined || session.closing) return false;
     // Clamp the timeout that a learner reported. A negative one would put the session in a past expiry bucket, where it
@@ -181,17 +181,17 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     for (const [{ id }, timeoutMs] of this.service.sessions.takeTouched()) yield { sessionId: id, timeoutMs };
   }
 
-  revalidated(session: SessionId, valid: boolean, { at, outbox }: Turn): void {
+  revalidated(session: SessionId, valid: boolean, { at, outbox }: StepContext): void {
     this.service.revalidated(session, valid, at, outbox);
   }
 
-  synced({ at, outbox }: Turn): void {
+  synced({ at, outbox }: StepContext): void {
     this.service.pipeline.synced(at, outbox);
   }
 
   // Methods of `PeerOwner`: callbacks from `Peer`, which runs elections and Zab.
 
-  startServing(as: Exclude<PeerState, 'looking'>, { at, outbox }: Turn): void {
+  startServing(as: Exclude<PeerState, 'looking'>, { at, outbox }: StepContext): void {
     const { configText, configVersion } = this.peer.identity;
     const config = new TextEncoder().encode(configText);
     this.service.tree.setConfig(config, configVersion as Zxid, at.wallMs);
@@ -199,15 +199,15 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     this.service.become(MODES[as], { code: 'epochEstablished', epoch }, at, outbox);
   }
 
-  stopServing(reason: Reason, { at, outbox }: Turn): void {
+  stopServing(reason: Reason, { at, outbox }: StepContext): void {
     this.service.become('looking', reason, at, outbox);
   }
 
-  awaitLeader(reason: Reason, { at, outbox }: Turn): void {
+  awaitLeader(reason: Reason, { at, outbox }: StepContext): void {
     this.service.awaitLeader(reason, at, outbox);
   }
 
-  holdWrites(isHeld: boolean, { at, outbox }: Turn): void {
+  holdWrites(isHeld: boolean, { at, outbox }: StepContext): void {
     this.service.holdWrites(isHeld, at, outbox);
   }
 
@@ -229,7 +229,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     });
   }
 
-  installSnapshot(turn: Turn): void {
+  installSnapshot(turn: StepContext): void {
     if (this.received === null) throw new Error('no snapshot was received');
     const held = this.lastLogged;
     const { lastZxid: zxid } = this.received;
@@ -270,7 +270,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
    * Enters read-only mode after a grace period without a leader. When a leader is elected, leaves that mode and
    * disconnects the read-only clients.
    */
-  private judgeReadOnly({ at, outbox }: Turn): void {
+  private judgeReadOnly({ at, outbox }: StepContext): void {
     const { service } = this;
     if (this.peer.state !== 'looking') {
       this.leaderlessSinceMs = null;
@@ -287,19 +287,19 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
    * Retries writing the leader's snapshot to disk. Until that succeeds, this member can neither follow nor take part in
    * an election.
    */
-  private installAgain({ at, outbox }: Turn): void {
+  private installAgain({ at, outbox }: StepContext): void {
     if (this.installAgainMs === null || at.monotonicMs < this.installAgainMs) return;
     this.installAgainMs = null;
     this.storeTree({ at, outbox });
   }
 
-  private storeTree({ at, outbox }: Turn): void {
+  private storeTree({ at, outbox }: StepContext): void {
     const wanted = { type: 'snapshotWanted', at } as const;
     const inPlaceOf = this.installing?.inPlaceOf;
     this.service.step(inPlaceOf === undefined ? wanted : { ...wanted, inPlaceOf }, outbox);
   }
 
-  private noteInstalled(zxid: Zxid, turn: Turn): void {
+  private noteInstalled(zxid: Zxid, turn: StepContext): void {
     // React only when the leader's snapshot is stored. An older snapshot of our previous tree may finish late.
     if (this.installing?.zxid !== zxid) return;
     this.installing = null;
@@ -355,7 +355,7 @@ export class EnsembleMember extends ServedMember implements ZabReplica, PeerOwne
     else this.peer.forwardSync();
   }
 
-  private running(): Turn {
+  private running(): StepContext {
     if (this.turn === null) throw new Error('orders outside a step');
     return this.turn;
   }

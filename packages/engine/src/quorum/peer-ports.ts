@@ -1,7 +1,7 @@
 import type { EnsembleEventBody, Reason } from '@vivarium/timeline';
 import type { LinkId } from '../ports/input.ts';
 import type { ZabReplica } from '../ports/replica.ts';
-import type { Turn } from '../ports/turn.ts';
+import type { StepContext } from '../ports/step-context.ts';
 import type { HistoryChange } from './history-change.ts';
 import type { PeerOwner } from './peer-owner.ts';
 import type { QuorumDisk } from './quorum-disk.ts';
@@ -18,7 +18,7 @@ interface PeerParts {
   readonly replica: ZabReplica;
   readonly owner: PeerOwner;
   /** Returns the time and the outbox of the current state machine step. */
-  turn(): Turn;
+  turn(): StepContext;
   close(link: LinkId, reason: Reason): void;
   succeededBy(leader: number, isTold: boolean): void;
   note(event: EnsembleEventBody): void;

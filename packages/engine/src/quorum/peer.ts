@@ -4,7 +4,7 @@ import type { Instant, LinkId, MemberInput, MemberPortName, QuorumInput, Ticket 
 import type { LoggedEntry } from '../ports/logged-entry.ts';
 import { reasonOf } from '../ports/reason-of.ts';
 import type { ForwardedRequest, ZabReplica } from '../ports/replica.ts';
-import type { Turn } from '../ports/turn.ts';
+import type { StepContext } from '../ports/step-context.ts';
 import { QuorumConfiguration } from './configuration.ts';
 import { DissentTracker } from './election/dissent-tracker.ts';
 import { type Candidate, Election, type ElectionOutcome } from './election/election.ts';
@@ -57,7 +57,7 @@ export class Peer {
   readonly counts = new PeerCounts();
   private readonly orders = new LinkOrders(() => this.running().outbox.linkOrders);
   private stopped = false;
-  private turn: Turn | null = null;
+  private turn: StepContext | null = null;
 
   constructor(config: PeerConfig, epochs: Epochs, replica: ZabReplica, owner: PeerOwner) {
     this.config = config;
@@ -127,13 +127,13 @@ export class Peer {
   }
 
   /** Starts the first election. */
-  start(turn: Turn): void {
+  start(turn: StepContext): void {
     this.turn = turn;
     this.faults.begin();
     this.look({ code: 'started' }, turn.at);
   }
 
-  step(input: QuorumInput | Extract<MemberInput, { type: 'tick' | 'flushed' }>, turn: Turn): void {
+  step(input: QuorumInput | Extract<MemberInput, { type: 'tick' | 'flushed' }>, turn: StepContext): void {
     this.turn = turn;
     if (this.stopped) return;
     switch (input.type) {
@@ -178,14 +178,14 @@ export class Peer {
   }
 
   /** Call when the received snapshot is on disk. */
-  snapshotInstalled(turn: Turn): void {
+  snapshotInstalled(turn: StepContext): void {
     this.turn = turn;
     if (this.change.installed()) this.changed();
     this.settle();
   }
 
   /** Broadcasts a proposal that this leader has appended to its own log. Only for the leader. */
-  propose(entry: LoggedEntry, turn: Turn): void {
+  propose(entry: LoggedEntry, turn: StepContext): void {
     if (this.leader === null) throw new Error('a proposal of a member that does not lead');
     this.counts.proposals++;
     this.leader.propose(entry, turn);
@@ -212,7 +212,7 @@ export class Peer {
   }
 
   /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
-  handOver(to: number | null, turn: Turn): ErrorCode {
+  handOver(to: number | null, turn: StepContext): ErrorCode {
     return this.leader?.handOver.begin(to, turn) ?? ErrorCode.newConfigNoQuorum;
   }
 
@@ -222,7 +222,7 @@ export class Peer {
   }
 
   /** Leaves the ensemble for good. Later messages are ignored. */
-  stop(reason: Reason, turn: Turn): void {
+  stop(reason: Reason, turn: StepContext): void {
     this.turn = turn;
     this.endRole(reason, turn);
     this.stopped = true;
@@ -387,7 +387,7 @@ export class Peer {
     this.learner?.giveUp(reason);
   }
 
-  private endRole(reason: Reason, turn: Turn): void {
+  private endRole(reason: Reason, turn: StepContext): void {
     for (const link of this.packets.all()) this.orders.close(link, reason);
     this.packets.clear();
     if (this.dialler.link !== null) this.orders.close(this.dialler.link, reason);
@@ -428,7 +428,7 @@ export class Peer {
     return candidateOf(this.identity, isObserver, this.replica.lastLogged, this.disk.epochs.current);
   }
 
-  private running(): Turn {
+  private running(): StepContext {
     if (this.turn === null) throw new Error('a peer was used outside a step');
     return this.turn;
   }

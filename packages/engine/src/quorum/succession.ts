@@ -1,5 +1,5 @@
 import type { Reason } from '@vivarium/timeline';
-import type { Turn } from '../ports/turn.ts';
+import type { StepContext } from '../ports/step-context.ts';
 import type { PeerOwner } from './peer-owner.ts';
 import type { QuorumTimes } from './zab/role-ports.ts';
 
@@ -53,7 +53,7 @@ export class Succession {
   }
 
   /** Disconnects the clients if no new leader is serving within syncLimit after a hand-over. */
-  tick(turn: Turn): void {
+  tick(turn: StepContext): void {
     if (this.untilMs !== null && turn.at.monotonicMs >= this.untilMs)
       this.dismiss({ code: 'noLeaderFound' }, turn);
   }
@@ -64,7 +64,7 @@ export class Succession {
   }
 
   /** Call when this member stops leading or following. Clients stay connected only during a leader hand-over. */
-  roleEnded(wasServing: boolean, reason: Reason, turn: Turn): void {
+  roleEnded(wasServing: boolean, reason: Reason, turn: StepContext): void {
     const { reason: succession } = this;
     this.reason = null;
     if (wasServing && succession !== null) {
@@ -73,7 +73,7 @@ export class Succession {
     } else if (wasServing || this.untilMs !== null) this.dismiss(reason, turn);
   }
 
-  private dismiss(reason: Reason, turn: Turn): void {
+  private dismiss(reason: Reason, turn: StepContext): void {
     this.untilMs = null;
     this.owner.stopServing(reason, turn);
   }

@@ -4,7 +4,7 @@ import type { LinkId, MemberInput, QuorumInput } from '../../src/ports/input.ts'
 import type { LoggedEntry } from '../../src/ports/logged-entry.ts';
 import { Outbox } from '../../src/ports/outbox.ts';
 import type { ZabReplica } from '../../src/ports/replica.ts';
-import type { Turn } from '../../src/ports/turn.ts';
+import type { StepContext } from '../../src/ports/step-context.ts';
 import type { Membership } from '../../src/quorum/membership.ts';
 import { Peer } from '../../src/quorum/peer.ts';
 import { SNAPSHOT_SIGNATURE } from '../../src/quorum/zab/packets.ts';
@@ -50,7 +50,7 @@ class ListReplica implements ZabReplica {
     return this.applied === 0 ? this.base : (this.logged[this.applied - 1] as LoggedEntry).zxid;
   }
 
-  log(proposal: LoggedEntry, turn: Turn): void {
+  log(proposal: LoggedEntry, turn: StepContext): void {
     this.logged.push(proposal);
     turn.outbox.append(proposal.zxid, proposal.entry);
   }

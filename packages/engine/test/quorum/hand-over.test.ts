@@ -11,7 +11,7 @@ import {
 } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
 import { Outbox } from '../../src/ports/outbox.ts';
-import type { Turn } from '../../src/ports/turn.ts';
+import type { StepContext } from '../../src/ports/step-context.ts';
 import { LEARNER_VERSION } from '../../src/quorum/zab/packets.ts';
 import { SharedClient } from '../fuzz/quorum-client.ts';
 import { QuorumNet, type Seat } from '../fuzz/quorum-net.ts';
@@ -110,7 +110,10 @@ describe('a hand-over among three members', () => {
 });
 
 describe('a leader that hands over', () => {
-  const turn = (monotonicMs: number): Turn => ({ at: { monotonicMs, wallMs: 0 }, outbox: new Outbox() });
+  const turn = (monotonicMs: number): StepContext => ({
+    at: { monotonicMs, wallMs: 0 },
+    outbox: new Outbox(),
+  });
 
   it('HO1 names its successor after the last commit, and proposes nothing in between', () => {
     const led = new Led(0 as Zxid, 'learners', LEARNER_VERSION);

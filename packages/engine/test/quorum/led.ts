@@ -10,14 +10,14 @@ import {
 } from '@vivarium/jute';
 import { Outbox } from '../../src/ports/outbox.ts';
 import type { ForwardedRequest, ZabReplica } from '../../src/ports/replica.ts';
-import type { Turn } from '../../src/ports/turn.ts';
+import type { StepContext } from '../../src/ports/step-context.ts';
 import { MajorityVerifier } from '../../src/quorum/verifier/majority.ts';
 import { CommittedLog } from '../../src/quorum/zab/committed-log.ts';
 import { Leader } from '../../src/quorum/zab/leader.ts';
 import { encoded, PROTOCOL_VERSION, packet, packetName } from '../../src/quorum/zab/packets.ts';
 import type { RolePorts } from '../../src/quorum/zab/role-ports.ts';
 
-const turn: Turn = { at: { monotonicMs: 0, wallMs: 0 }, outbox: new Outbox() };
+const turn: StepContext = { at: { monotonicMs: 0, wallMs: 0 }, outbox: new Outbox() };
 const epoch = 1;
 
 /** Test fixture: server 1 leads servers 2 and 3. Records the commits and syncs that it sends to server 2. */

@@ -16,7 +16,7 @@ export interface TreeIndexDeps extends EntryStoreDeps {
 }
 
 /** A group of znodes that takes its turn in the spot checks. */
-interface Turn {
+interface SpotCheckGroup {
   readonly view: View<unknown>;
   readonly kind: (typeof KINDS)[number];
   /** The number of spot checks in this cycle. A kept iterator would hold on to znodes that the view has released. */
@@ -33,7 +33,7 @@ export class TreeIndex {
   readonly #store: EntryStore;
   /** The `keptMs` of each view. */
   readonly #views = new Map<View<unknown>, number>();
-  readonly #turns = new Set<Turn>();
+  readonly #turns = new Set<SpotCheckGroup>();
   #tendedAtMs: number;
 
   constructor(deps: TreeIndexDeps) {

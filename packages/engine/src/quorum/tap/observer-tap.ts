@@ -14,7 +14,7 @@ import { Outbox } from '../../ports/outbox.ts';
 import type { RecoveredState } from '../../ports/recovered-state.ts';
 import type { ForwardedRequest, ZabReplica } from '../../ports/replica.ts';
 import { RingQueue } from '../../ports/ring-queue.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import { DataTree } from '../../tree/data-tree.ts';
 import { PacketLinks, type PacketReceiver } from '../links/packet-links.ts';
 import { MajorityVerifier } from '../verifier/majority.ts';
@@ -248,7 +248,7 @@ export class ObserverTap implements ZabReplica, PacketReceiver {
     return this.ticket;
   }
 
-  private turn(): Turn {
+  private turn(): StepContext {
     return { at: this.at, outbox: this.outbox };
   }
 

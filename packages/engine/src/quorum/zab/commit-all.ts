@@ -1,5 +1,5 @@
 import type { ZabReplica } from '../../ports/replica.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import type { CommittedLog } from './committed-log.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { CommittedLog } from './committed-log.ts';
  *
  * Also adds the transactions to `history`, which is used later to synchronize learners and so must have no gap.
  */
-export function commitAll(replica: ZabReplica, history: CommittedLog, turn: Turn): void {
+export function commitAll(replica: ZabReplica, history: CommittedLog, turn: StepContext): void {
   for (const { zxid, entry } of replica.uncommitted()) history.add(zxid, entry);
   replica.commit(replica.lastLogged, turn);
 }

@@ -1,7 +1,7 @@
 import { ByteWriter, ErrorCode, PacketType, type QuorumPacket, type Zxid } from '@vivarium/jute';
 import type { Reason } from '@vivarium/timeline';
 import type { LinkId } from '../../ports/input.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import type { LeaderPhase } from '../quorum-view.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import type { LearnerRequests } from './learner-requests.ts';
@@ -44,7 +44,7 @@ export class HandOver {
   }
 
   /** Starts a leader hand-over to server `to` (null: any voter). Returns an error code if that is not possible. */
-  begin(to: number | null, turn: Turn): ErrorCode {
+  begin(to: number | null, turn: StepContext): ErrorCode {
     const { phase, ports, handlers, lastProposed } = this.leader;
     const { sid, voters, times } = ports.identity;
     if (phase !== 'broadcast' || to === sid) return ErrorCode.newConfigNoQuorum;
@@ -61,7 +61,7 @@ export class HandOver {
   }
 
   /** Aborts the hand-over and resumes writes if the hand-over has timed out or the successor is no longer eligible. */
-  tick(turn: Turn): void {
+  tick(turn: StepContext): void {
     if (!this.isRunning || (turn.at.monotonicMs < this.untilMs && this.isPossible)) return;
     const { ports, requests } = this.leader;
     this.isRunning = false;

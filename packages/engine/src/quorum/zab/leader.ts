@@ -11,7 +11,7 @@ import { because, type Reason } from '@vivarium/timeline';
 import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import type { ZabReplica } from '../../ports/replica.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import type { Membership } from '../membership.ts';
 import type { LeaderPhase, LeadingView } from '../quorum-view.ts';
 import { reconfigurationIn } from '../read-reconfiguration.ts';
@@ -72,7 +72,7 @@ export class Leader {
   /** Why this server stopped leading; null while it leads. Once this is set, `Peer` starts a new election. */
   over: Reason | null = null;
 
-  constructor(ports: RolePorts, replica: ZabReplica, history: CommittedLog, turn: Turn) {
+  constructor(ports: RolePorts, replica: ZabReplica, history: CommittedLog, turn: StepContext) {
     this.ports = ports;
     this.replica = replica;
     this.history = history;
@@ -94,7 +94,7 @@ export class Leader {
     return [...this.handlers.values()].filter(({ sid }) => sid !== -1).map((handler) => handler.traffic());
   }
 
-  linkAccepted(link: LinkId, turn: Turn): void {
+  linkAccepted(link: LinkId, turn: StepContext): void {
     const silent = [...this.handlers.values()].filter((each) => each.phase === 'silent');
     const oldest = silent[0];
     if (oldest !== undefined && silent.length >= SILENT_LINKS_MAX)
@@ -115,7 +115,7 @@ export class Leader {
     this.handlers.get(link)?.snapshotTaken(nowMs, SNAPSHOT_END, this.newLeader());
   }
 
-  received(link: LinkId, each: QuorumPacket, turn: Turn): void {
+  received(link: LinkId, each: QuorumPacket, turn: StepContext): void {
     const handler = this.handlers.get(link);
     if (handler === undefined) return;
     handler.heard(each, turn.at.monotonicMs);
@@ -138,7 +138,7 @@ export class Leader {
     }
   }
 
-  diskDone(ticket: Ticket, turn: Turn): void {
+  diskDone(ticket: Ticket, turn: StepContext): void {
     if (ticket !== this.ticket) return;
     this.ticket = null;
     if (this.phase === 'accepting') {
@@ -164,13 +164,13 @@ export class Leader {
   }
 
   /** Call when our own log is durable up to this zxid. */
-  flushed(zxid: Zxid, turn: Turn): void {
+  flushed(zxid: Zxid, turn: StepContext): void {
     this.proposals.ackUpTo(this.ports.identity.sid, zxid);
     this.commitWhatStands(turn);
   }
 
   /** Sends our proposal to all followers, in parallel with the write to our own disk. */
-  propose(entry: LoggedEntry, turn: Turn): void {
+  propose(entry: LoggedEntry, turn: StepContext): void {
     this.lastProposed = entry.zxid;
     this.proposals.add(entry, turn.at.monotonicMs);
     const proposal = packet(PacketType.proposal, entry.zxid, entry.entry);
@@ -197,7 +197,7 @@ export class Leader {
     for (const handler of this.handlers.values()) handler.end();
   }
 
-  tick(turn: Turn): void {
+  tick(turn: StepContext): void {
     const { tickTimeMs, initLimitTicks } = this.ports.identity.times;
     const nowMs = turn.at.monotonicMs;
     this.handOver.tick(turn);
@@ -264,7 +264,7 @@ export class Leader {
     handler.phase = 'informed';
   }
 
-  private acknowledgedEpoch(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
+  private acknowledgedEpoch(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
     if (each.type !== PacketType.ackEpoch || each.data === null) {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'ACKEPOCH' });
       return;
@@ -286,7 +286,7 @@ export class Leader {
   }
 
   /** Once a quorum has accepted the epoch, our whole log counts as committed. */
-  private considerEpochAcks(turn: Turn): void {
+  private considerEpochAcks(turn: StepContext): void {
     if (this.phase !== 'acknowledging' || !this.ports.identity.verifier.isQuorum(this.epochAcks)) return;
     this.phase = 'storing';
     commitAll(this.replica, this.history, turn);
@@ -331,7 +331,7 @@ export class Leader {
     handler.sendHistory(plan.type, plan.zxid, entries, this.newLeader());
   }
 
-  private acknowledgedSync(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
+  private acknowledgedSync(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
     if (each.type === PacketType.ping) return;
     if (each.type !== PacketType.ack) {
       this.drop(handler, { code: 'wrongPacket', packet: packetName(each.type), expected: 'newLeaderAck' });
@@ -349,7 +349,7 @@ export class Leader {
     else this.considerServing(turn);
   }
 
-  private considerServing(turn: Turn): void {
+  private considerServing(turn: StepContext): void {
     if (this.phase !== 'synchronization' || !this.ports.identity.verifier.isQuorum(this.newLeaderAcks))
       return;
     this.phase = 'broadcast';
@@ -367,7 +367,7 @@ export class Leader {
     this.barriers.joined(handler, this.lastProposed);
   }
 
-  private stream(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
+  private stream(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
     switch (each.type) {
       case PacketType.ack:
         if (handler.isObserver || this.ackers.get(handler.sid) !== handler) return;
@@ -391,7 +391,7 @@ export class Leader {
     this.drop(handler, { code: 'packetFromLearner', packet: packetName(each.type), phase: handler.phase });
   }
 
-  private pinged(handler: LearnerHandler, data: Uint8Array | null, turn: Turn): void {
+  private pinged(handler: LearnerHandler, data: Uint8Array | null, turn: StepContext): void {
     // Do not count a ping reply that we did not ask for; it would be mistaken for the reply to a later ping.
     if (handler.pingsAnswered < handler.pingsSent) handler.pingsAnswered++;
     this.requests.touched(data, turn);
@@ -400,7 +400,7 @@ export class Leader {
     this.handOver.consider();
   }
 
-  private commitWhatStands(turn: Turn): void {
+  private commitWhatStands(turn: StepContext): void {
     const { proposals } = this;
     for (let next = proposals.takeCommittable(); next !== null; next = proposals.takeCommittable()) {
       const { zxid, entry } = next;

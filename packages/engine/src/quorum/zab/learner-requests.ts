@@ -10,7 +10,7 @@ import {
 } from '@vivarium/jute';
 import type { LinkId } from '../../ports/input.ts';
 import type { ZabReplica } from '../../ports/replica.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import type { LearnerHandler } from './learner-handler.ts';
 import { packet, SYNC } from './packets.ts';
 
@@ -40,13 +40,13 @@ export class LearnerRequests {
    * must keep the order of the requests. While a learner's sync is unanswered, its other requests therefore wait,
    * unless they are syncs too. Source: Apache's CommitProcessor, queuedWriteRequests.
    */
-  take(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
+  take(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
     if (this.isHeld || handler.waits(isSync(each))) handler.wait(each);
     else this.begin(handler, each, turn);
   }
 
   /** Starts each learner's queued requests in order, until one of them has to keep waiting. */
-  takeWaiting(turn: Turn): void {
+  takeWaiting(turn: StepContext): void {
     if (this.isHeld) return;
     for (const handler of this.handlers.values()) {
       for (let next = handler.takeWaiting(isSync); next !== null; next = handler.takeWaiting(isSync)) {
@@ -56,7 +56,7 @@ export class LearnerRequests {
   }
 
   /** Restarts the timeout of each session that a learner lists as active in its ping reply. */
-  touched(data: Uint8Array | null, turn: Turn): void {
+  touched(data: Uint8Array | null, turn: StepContext): void {
     const reader = new ByteReader(data ?? NO_BYTES);
     while (reader.remaining() > 0) {
       const { sessionId, timeoutMs } = touchedSession.read(reader);
@@ -64,7 +64,7 @@ export class LearnerRequests {
     }
   }
 
-  revalidate(handler: LearnerHandler, data: Uint8Array | null, turn: Turn): void {
+  revalidate(handler: LearnerHandler, data: Uint8Array | null, turn: StepContext): void {
     const { sessionId, timeoutMs } = touchedSession.read(new ByteReader(data ?? NO_BYTES));
     const answer = new ByteWriter(9);
     answer.i64Big(sessionId);
@@ -72,7 +72,7 @@ export class LearnerRequests {
     handler.send(packet(PacketType.revalidate, NO_ZXID, answer.copy()));
   }
 
-  private begin(handler: LearnerHandler, each: QuorumPacket, turn: Turn): void {
+  private begin(handler: LearnerHandler, each: QuorumPacket, turn: StepContext): void {
     const reader = new ByteReader(each.data ?? NO_BYTES);
     const { sessionId, cxid, type } = forwardedRequest.read(reader);
     if (type === OpCode.sync) {

@@ -23,7 +23,7 @@ import type { LinkId, Ticket } from '../../ports/input.ts';
 import type { LoggedEntry } from '../../ports/logged-entry.ts';
 import type { ForwardedRequest, ZabReplica } from '../../ports/replica.ts';
 import { RingQueue } from '../../ports/ring-queue.ts';
-import type { Turn } from '../../ports/turn.ts';
+import type { StepContext } from '../../ports/step-context.ts';
 import type { Membership } from '../membership.ts';
 import { readConfiguration, reconfigurationIn } from '../read-reconfiguration.ts';
 import { commitAll } from './commit-all.ts';
@@ -124,7 +124,7 @@ export class Learner {
     ports: LearnerPorts,
     replica: ZabReplica,
     history: CommittedLog,
-    turn: Turn,
+    turn: StepContext,
   ) {
     this.link = link;
     this.isObserver = isObserver;
@@ -149,7 +149,7 @@ export class Learner {
   }
 
   /** Consumes snapshot bytes. Returns the bytes after the snapshot's end, or null if the snapshot is incomplete. */
-  receivedRaw(bytes: Uint8Array, turn: Turn): Uint8Array | null {
+  receivedRaw(bytes: Uint8Array, turn: StepContext): Uint8Array | null {
     this.heardMs = turn.at.monotonicMs;
     const rest = this.snapshot === null ? bytes : this.snapshot.push(bytes);
     if (rest === null) return null;
@@ -160,14 +160,14 @@ export class Learner {
     return rest;
   }
 
-  received(each: QuorumPacket, turn: Turn): void {
+  received(each: QuorumPacket, turn: StepContext): void {
     this.heardMs = turn.at.monotonicMs;
     if (this.phase === 'greeting') this.informed(each);
     else if (this.phase === 'choosing') this.chosen(each, turn);
     else this.stream(each, turn);
   }
 
-  diskDone(ticket: Ticket, turn: Turn): void {
+  diskDone(ticket: Ticket, turn: StepContext): void {
     if (!this.awaited.delete(ticket) || this.awaited.size > 0) return;
     if (this.phase === 'accepting') this.acknowledgeEpoch();
     else if (this.phase === 'truncating' || this.phase === 'installing') this.replaced(turn);
@@ -180,7 +180,7 @@ export class Learner {
     if (this.phase === 'serving') this.acknowledge();
   }
 
-  tick(turn: Turn): void {
+  tick(turn: StepContext): void {
     const { tickTimeMs, initLimitTicks, syncLimitTicks } = this.ports.identity.times;
     // Time spent waiting for our own disk must not count as silence of the leader.
     if (this.isBusy) this.heardMs = turn.at.monotonicMs;
@@ -250,7 +250,7 @@ export class Learner {
     return this.ackEpochBody === -1 && this.ports.change.treeWantedIn === this.epoch;
   }
 
-  private chosen(each: QuorumPacket, turn: Turn): void {
+  private chosen(each: QuorumPacket, turn: StepContext): void {
     if (this.wantsTree && each.type !== PacketType.snap) {
       this.giveUp({ code: 'wrongPacket', packet: packetName(each.type), expected: 'neededSnap' });
     } else if (each.type === PacketType.diff) {
@@ -284,7 +284,7 @@ export class Learner {
    * Called after a truncation or snapshot installation. If our files did not reach back to `cutAt`, the log was not
    * truncated and this learner stops following. Apache's learner exits the process in that case.
    */
-  private replaced(turn: Turn): void {
+  private replaced(turn: StepContext): void {
     const { lastLogged } = this.replica;
     if (lastLogged > this.cutAt) {
       this.ports.change.treeWantedIn = this.epoch;
@@ -295,7 +295,7 @@ export class Learner {
     this.phase = 'syncing';
   }
 
-  private stream(each: QuorumPacket, turn: Turn): void {
+  private stream(each: QuorumPacket, turn: StepContext): void {
     switch (each.type) {
       case PacketType.proposal:
         this.proposed(each, turn);
@@ -341,7 +341,7 @@ export class Learner {
     }
   }
 
-  private proposed({ zxid, data }: QuorumPacket, turn: Turn): void {
+  private proposed({ zxid, data }: QuorumPacket, turn: StepContext): void {
     const last = this.replica.lastLogged;
     const follows = zxid === last + 1 || (epochOf(zxid) > epochOf(last) && counterOf(zxid) === 1);
     if (data === null || !follows || epochOf(zxid) > this.epoch) {
@@ -357,7 +357,7 @@ export class Learner {
     if (!this.isObserver && this.phase !== 'syncing') this.unacknowledged.push(zxid);
   }
 
-  private committed(zxid: Zxid, turn: Turn): void {
+  private committed(zxid: Zxid, turn: StepContext): void {
     if (this.over !== null || zxid <= this.replica.lastApplied) return;
     const next = this.uncommitted.shift();
     if (next?.zxid !== zxid) {
@@ -370,7 +370,12 @@ export class Learner {
   }
 
   /** Commits a new configuration. The first 8 bytes of `designated` hold the server id of the next leader. */
-  private reconfigured(zxid: Zxid, entry: Uint8Array, designated: Uint8Array | null, turn: Turn): void {
+  private reconfigured(
+    zxid: Zxid,
+    entry: Uint8Array,
+    designated: Uint8Array | null,
+    turn: StepContext,
+  ): void {
     const next = zxid <= this.replica.lastApplied ? null : reconfigurationIn(entry);
     const leader = new ByteReader(designated ?? NO_BYTES).i64();
     this.committed(zxid, turn);
@@ -426,7 +431,7 @@ export class Learner {
     this.send(packet(PacketType.ping, zxid, touched.copy()));
   }
 
-  private revalidated(each: QuorumPacket, turn: Turn): void {
+  private revalidated(each: QuorumPacket, turn: StepContext): void {
     const reader = new ByteReader(each.data ?? NO_BYTES);
     const sessionId = reader.i64Big() as SessionId;
     this.replica.revalidated(sessionId, reader.bool(), turn);

@@ -2,7 +2,7 @@ import type { Instant } from './input.ts';
 import type { Outbox } from './outbox.ts';
 
 /** Context of one state machine step: the current time, and the outbox that collects I/O commands. */
-export interface Turn {
+export interface StepContext {
   readonly at: Instant;
   readonly outbox: Outbox;
 }
