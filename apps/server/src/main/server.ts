@@ -8,7 +8,7 @@ import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { detach } from '../base/detach.ts';
 import { STRICT } from '../base/fits.ts';
 import type { Principal } from '../base/principal.ts';
-import { Turns } from '../base/turns.ts';
+import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
 import { type Directory, Front, type Unavailable } from '../http/front/front.ts';
@@ -61,7 +61,7 @@ export class DashboardServer {
   readonly #failed = new Set<string>();
   #port = 0;
   /** Ensembles start and stop one at a time. */
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   #isClosed = false;
 
   private constructor(

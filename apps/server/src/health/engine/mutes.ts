@@ -3,7 +3,7 @@ import { type Finding, findingLevel, type MuteBody, type MuteView, muteView } fr
 import Type, { type Static } from 'typebox';
 import type { Author } from '../../base/author.ts';
 import { refuse } from '../../base/faults.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import type { MuteOf } from './health-view.ts';
@@ -34,7 +34,7 @@ export interface MutesDeps {
 export class Mutes {
   readonly #deps: MutesDeps;
   readonly #file: JsonFile<typeof schema>;
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   /** Newest first. A finding can have several, for different units. */
   #mutes: readonly Mute[];
 

@@ -9,7 +9,7 @@ import type {
 } from '@vivarium/contract';
 import { SAVED_CONNECTIONS } from '@vivarium/platform';
 import { refuse } from '../../base/faults.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { isTunnelFailure } from '../../source/tunnels/faults.ts';
 import { kubeChoices } from '../../source/tunnels/kube-choices.ts';
@@ -50,7 +50,7 @@ export class AddedEnsembles {
   readonly #server: DashboardServer;
   readonly #page: PageOptions;
   readonly #file: SharedList<typeof storedConnection>;
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   /** Names of the dashboards that run. */
   readonly #opened = new Set<string>();
   /** Why a dashboard cannot start, by name. */

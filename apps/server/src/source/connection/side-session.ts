@@ -1,5 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import type { Writer } from '../source.ts';
@@ -18,7 +18,7 @@ export class SideSession {
     acl: (path) => this.#read((tree) => tree.acl(path)),
   };
   readonly #writer: Pick<Writer, 'client' | 'clients'>;
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   #session: ZooKeeper | null = null;
   #idle: NodeJS.Timeout | undefined;
   /** The state of the first session when a second one was refused, for example by `maxClientCnxns`. */

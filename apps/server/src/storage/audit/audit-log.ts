@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import type { JsonObject } from '@vivarium/base';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
 import { FaultError } from '../../base/faults.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
@@ -258,7 +258,7 @@ class AuditWriter {
   readonly #listeners = new Set<(action: AuditedAction) => void>();
   readonly #followers = new Set<WriteListener>();
   /** Promise chain that runs appends one at a time, because each line contains the hash of the previous line. */
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
 
   private constructor(
     path: string,

@@ -1,6 +1,6 @@
 import { type Change, LISTING_MAX, type ListingView, type StatView } from '@vivarium/contract';
 import { nameOf, type Stat } from '@vivarium/jute';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { inBulk, orThrow, type TreeReader } from '../tree-reader.ts';
 import type { ChildListing } from './listing.ts';
 import { keptBytesOf, readChildren } from './read-children.ts';
@@ -19,7 +19,7 @@ const isSame = (known: Stat, now: StatView): boolean =>
 /** Collects what has changed among the children of a znode since its latest listing, and makes the next one from that. */
 export class FollowedFolder {
   /** Updates run one at a time. */
-  readonly turns = new Turns();
+  readonly turns = new SerialQueue();
   /** Undefined while the first listing is read. */
   latest: ChildListing | undefined;
   /** Time up to which the latest listing has every change. */

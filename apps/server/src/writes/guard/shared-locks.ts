@@ -1,5 +1,5 @@
 import type { CloseStack } from '@vivarium/base';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { guardPathIn, storeLock } from '../../storage/state/guard-file.ts';
 import { SafeModeGuard, type SafeModeOptions } from './safe-mode.ts';
 
@@ -7,7 +7,7 @@ import { SafeModeGuard, type SafeModeOptions } from './safe-mode.ts';
 export class SharedLocks {
   readonly #running = new Map<SafeModeGuard, string>();
   /** A connection must not start between the reading and the writing of its file. */
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
 
   /** Opens the safe mode that is stored in `dir`, until `stack` is closed. */
   open(dir: string, stack: CloseStack, options: Omit<SafeModeOptions, 'file'>): Promise<SafeModeGuard> {

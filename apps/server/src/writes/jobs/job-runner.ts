@@ -13,7 +13,7 @@ import {
 import type { Author } from '../../base/author.ts';
 import { type FaultError, refuse } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
@@ -75,7 +75,7 @@ export class JobRunner {
   readonly #runs = new Map<string, Promise<void>>();
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
-  readonly #keeping = new Turns();
+  readonly #keeping = new SerialQueue();
   readonly #works: Partial<Works>;
   #isClosing = false;
 

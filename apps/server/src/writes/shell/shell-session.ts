@@ -18,7 +18,7 @@ import {
   type TreeWriter,
 } from '@vivarium/shell';
 import { refuse } from '../../base/faults.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
 import type { SessionOpener, WriteSession } from '../znodes/write-session.ts';
@@ -67,7 +67,7 @@ export class ShellSession {
   #watches = false;
   #connected: Promise<void> | null = null;
   /** Promise chain that runs command lines one at a time. */
-  readonly #turns = new Turns();
+  readonly #turns = new SerialQueue();
   #onLine: (() => void) | null = null;
 
   constructor(owner: string, timeZone: string, { clients, sessionOn, hides }: ShellDeps) {

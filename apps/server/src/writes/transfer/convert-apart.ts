@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
-import { Turns } from '../../base/turns.ts';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import type { UploadChoice } from './found-node.ts';
 import type { Conversion } from './upload-file.ts';
 
@@ -21,7 +21,7 @@ export type ConversionResult =
   | { readonly bug: string };
 
 /** Conversions run one at a time, so that their memory does not add up. */
-const turns = new Turns();
+const turns = new SerialQueue();
 
 /**
  * Runs `convertUpload` in a process of its own, with the same heap limit as this one. So no file can block or end the

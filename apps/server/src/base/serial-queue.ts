@@ -1,5 +1,5 @@
 /** Runs asynchronous actions one at a time, in the order of the calls. */
-export class Turns {
+export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
   run<T>(act: () => Promise<T>): Promise<T> {
