@@ -25,11 +25,11 @@ export interface GuardDraft {
   readonly prefix: string | null;
   /** Whether reason and ticket must be filled in. */
   readonly needsReason: boolean;
-  readonly typed: Typed;
-  readonly set: (typed: Partial<Typed>) => void;
+  readonly typed: GuardInput;
+  readonly set: (typed: Partial<GuardInput>) => void;
 }
 
-interface Typed {
+interface GuardInput {
   readonly reason: string;
   readonly ticket: string;
   readonly confirm: string;
@@ -55,9 +55,9 @@ export function useGuardDraftFor(
   const prefixes = useLive((now) => now.guard?.prefixes);
   const needsReason = useLive((now) => now.guard?.needsReason === true);
   const unlock = useLive((now) => now.guard?.unlock);
-  const [changed, setTyped] = useState<Partial<Typed>>({});
+  const [changed, setTyped] = useState<Partial<GuardInput>>({});
   // Prefill the reason and ticket that the user gave when unlocking writes, because they usually apply here too.
-  const typed: Typed = {
+  const typed: GuardInput = {
     reason: unlock?.reason ?? '',
     ticket: unlock?.ticket ?? '',
     confirm: '',

@@ -1,7 +1,7 @@
 import { JsonTokens, layOutJson, layOutValidJson, patchJson } from '@vivarium/values';
 import { useMemo, useState } from 'react';
 
-interface Typed {
+interface EditedText {
   /**
    * The text that was formatted. Each edit is patched into it, so undoing an edit restores its bytes. Null if
    * it was not JSON: then it stays unformatted, so that nothing moves at the moment when it becomes valid.
@@ -21,7 +21,7 @@ export function useFormatted(
   onChange: (text: string) => void,
   isChecked = false,
 ) {
-  const [typed, setTyped] = useState<Typed | null>(null);
+  const [typed, setTyped] = useState<EditedText | null>(null);
   if (!isWanted && typed !== null) setTyped(null);
   const current = isWanted && typed?.text === text ? typed : null;
   const isFresh = isWanted && current === null;
