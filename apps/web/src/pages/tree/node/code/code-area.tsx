@@ -50,7 +50,7 @@ const PHRASES = [
 ] as const;
 
 /** The link to keys that the editor has not yet passed to `onChange`. */
-interface Typing {
+interface PendingInput {
   /** Passes them on at once; null if there are none. */
   readonly flush: RefObject<(() => void) | null>;
   /** Called at the first such key. */
@@ -72,7 +72,7 @@ export interface CodeAreaProps {
   readonly caret: RefObject<Caret | null>;
   /** A text whose first match is revealed and selected, which marks the others too. */
   readonly find?: string | undefined;
-  readonly typing?: Typing;
+  readonly typing?: PendingInput;
   readonly onChange: (text: string) => void;
 }
 
