@@ -11,7 +11,7 @@ import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { dashboard, home } from '../http/app.ts';
-import { type Directory, Front, type Unavailable } from '../http/front/front.ts';
+import { type Directory, Front, type UnavailableReason } from '../http/front/front.ts';
 import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { EMBEDDED_NAME } from '../storage/state/ensemble-state.ts';
@@ -140,7 +140,7 @@ export class DashboardServer {
     return this.shared.team?.current().ensembles.map(({ name }) => name) ?? [];
   }
 
-  #whyUnavailable(name: string): Unavailable | null {
+  #whyUnavailable(name: string): UnavailableReason | null {
     if (!this.#names.includes(name) || this.added?.isDisconnected(name)) return null;
     return this.#failed.has(name) ? 'START_FAILED' : 'STARTING';
   }

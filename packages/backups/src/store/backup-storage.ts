@@ -20,11 +20,11 @@ export type Marker =
 export type CheckMarker =
   | 'damaged'
   | 'unloadable'
-  | Unavailable
+  | UnreadableReason
   | `${'loaded' | 'summed' | 'lacks-acls'}-${number}`;
 
 /** Why a file that exists cannot be read. */
-export type Unavailable = 'archived' | 'unreadable';
+export type UnreadableReason = 'archived' | 'unreadable';
 
 /** A remote place has refused a request, or has not answered. */
 export class PlaceError extends Error {}
@@ -62,7 +62,7 @@ export interface BackupFolder {
   readonly manifest: string;
   /** Text of the file `RECORD`, if there is one. */
   readonly record?: string | null;
-  readonly unavailable?: Unavailable;
+  readonly unavailable?: UnreadableReason;
   /** Paths of the files that the place lists as archived. */
   readonly archived?: readonly string[];
   /** Sizes by path relative to the folder. A place may give 0 for the manifest and the files beside it. */

@@ -16,7 +16,7 @@ import {
   type BackupStorage,
   type CheckMarker,
   ignorePlaceError,
-  type Unavailable,
+  type UnreadableReason,
 } from './backup-storage.ts';
 import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
 import { recordsIn } from './records.ts';
@@ -34,7 +34,7 @@ export interface StoredBackup {
   readonly hasChanged?: boolean;
   /** Set if it had its checksum at the last check, but did not load. */
   readonly isUnloadable?: boolean;
-  readonly unavailable?: Unavailable | undefined;
+  readonly unavailable?: UnreadableReason | undefined;
   /** Number of znodes without their ACL that the last check found, beyond what the manifest says. */
   readonly lackedAcls?: number | undefined;
   /** Times of the last check that loaded it, and of the last one that could only compare its checksum. */
@@ -49,7 +49,7 @@ export interface StoredBackup {
 }
 
 /** Why a backup is left out of a list. */
-export type ManifestFault = 'damaged' | 'newer' | Unavailable;
+export type ManifestFault = 'damaged' | 'newer' | UnreadableReason;
 type OnUnreadable = (id: string, why: ManifestFault) => void;
 
 /** The backups of one ensemble. Those of other ensembles in the same place do not exist for it. */

@@ -21,14 +21,14 @@ const UNAVAILABLE_HEADERS = {
 };
 
 /** Why an ensemble of the configuration is not served. */
-export type Unavailable = Extract<FaultCode, 'STARTING' | 'START_FAILED'>;
+export type UnavailableReason = Extract<FaultCode, 'STARTING' | 'START_FAILED'>;
 
 /** The ensembles as they are configured, whether they run or not. */
 export interface Directory {
   /** Returns the name of the ensemble that gets the requests without a name. */
   readonly firstName: () => string | undefined;
   /** Says why a name has no app; null if none should be served under it. */
-  readonly whyUnavailable: (name: string) => Unavailable | null;
+  readonly whyUnavailable: (name: string) => UnavailableReason | null;
 }
 
 export interface FrontOptions {
@@ -136,7 +136,7 @@ export class Front {
   }
 
   /** Returns the Fastify app for a request, and strips the base path and the ensemble's name from `request.url`. */
-  #choose(request: IncomingMessage): FastifyInstance | Unavailable {
+  #choose(request: IncomingMessage): FastifyInstance | UnavailableReason {
     // Strip the base path, unless a reverse proxy has already done so.
     if (request.url?.startsWith(this.#basePath)) request.url = request.url.slice(this.#basePath.length - 1);
     const { url = '/' } = request;
@@ -150,17 +150,17 @@ export class Front {
     return found;
   }
 
-  #first(): FastifyInstance | Unavailable | null {
+  #first(): FastifyInstance | UnavailableReason | null {
     const name = this.#directory.firstName();
     return name === undefined ? null : this.#named(name);
   }
 
-  #named(name: string): FastifyInstance | Unavailable | null {
+  #named(name: string): FastifyInstance | UnavailableReason | null {
     return this.#apps.get(name) ?? this.#directory.whyUnavailable(name);
   }
 }
 
-function refuseUpgrade(socket: Duplex, why: Unavailable): void {
+function refuseUpgrade(socket: Duplex, why: UnavailableReason): void {
   const body = JSON.stringify(faultOf(why));
   const headers = { ...UNAVAILABLE_HEADERS, connection: 'close', 'content-length': Buffer.byteLength(body) };
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
