@@ -23,7 +23,7 @@ export interface LineContext {
 }
 
 /** Ends a line before its first write, because the user must be asked. */
-export class Unconfirmed extends Error {
+export class ConfirmationRequiredError extends Error {
   override readonly name = 'Unconfirmed';
   readonly question: ShellQuestion;
 
@@ -35,5 +35,5 @@ export class Unconfirmed extends Error {
 
 /** Lets a write without an undo pass if the user knows that. @throws Unconfirmed */
 export function confirmFinal(consent: ShellConsent | undefined, question: ShellQuestion): void {
-  if (consent !== undefined && consent.isFinal !== true) throw new Unconfirmed(question);
+  if (consent !== undefined && consent.isFinal !== true) throw new ConfirmationRequiredError(question);
 }

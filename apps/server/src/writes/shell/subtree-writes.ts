@@ -9,7 +9,7 @@ import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
 import { checkDeleteIntent } from '../planners/delete-plan.ts';
 import { tickedView } from '../plans/ticked-plan.ts';
-import { type LineContext, Unconfirmed } from './line-context.ts';
+import { ConfirmationRequiredError, type LineContext } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';
 import { confirmLockOut } from './znode-writes.ts';
 
@@ -82,7 +82,7 @@ async function reviewed<Kind extends JobKind>(
   const { consent, jobs } = context;
   if (consent?.plan === undefined) {
     const { id } = await startPreview(context, kind, asked);
-    throw new Unconfirmed({ path: asked.path, plan: id });
+    throw new ConfirmationRequiredError({ path: asked.path, plan: id });
   }
   const plan = jobs.view(consent.plan);
   if (plan.kind !== kind || plan.state !== 'done' || !isDeepStrictEqual(jobs.body(plan.id, kind), asked))

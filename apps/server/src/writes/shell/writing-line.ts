@@ -8,7 +8,7 @@ import type { MayHere } from '../../base/principal.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
-import { confirmFinal, type LineContext, Unconfirmed } from './line-context.ts';
+import { ConfirmationRequiredError, confirmFinal, type LineContext } from './line-context.ts';
 import type { ShellReply, ShellSession } from './shell-session.ts';
 import { subtreeWrites } from './subtree-writes.ts';
 import { znodeWrites } from './znode-writes.ts';
@@ -50,7 +50,7 @@ export async function runWriting(
     const answer = await shell.run(line, plan, writerOf);
     return { ...answer, ...made, lines: [...answer.lines, ...warnings.map(warningLine)] };
   } catch (error) {
-    if (error instanceof Unconfirmed) return { ...shell.notRun(), question: error.question };
+    if (error instanceof ConfirmationRequiredError) return { ...shell.notRun(), question: error.question };
     throw error;
   } finally {
     const id = made.job ?? made.undo?.id;
