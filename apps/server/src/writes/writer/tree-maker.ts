@@ -28,7 +28,7 @@ import type { JobWritten } from './write-tracker.ts';
 const IN_FLIGHT = 32;
 
 /** A node that still has the temporary ACL entry that lets the job create its children; see `UnfinishedMark`. */
-interface Unfinished extends AclTarget {
+interface UnfinishedNode extends AclTarget {
   /** The ACL that the node must have when the job is done. */
   readonly acl: readonly AclView[];
 }
@@ -47,7 +47,7 @@ export class TreeMaker {
   readonly #job: Job<WritingJob>;
   readonly #tools: JobContext;
   readonly #ledger: UndoLedger;
-  readonly #unfinished = new Map<string, Unfinished>();
+  readonly #unfinished = new Map<string, UnfinishedNode>();
   /**
    * Extra session that may access nodes with the temporary ACL entry (`UnfinishedMark`). It also has the dashboard's
    * usual credentials. Null until a node needs that entry.
@@ -249,14 +249,14 @@ export class TreeMaker {
    * Sets the final ACLs. Returns the nodes to retry, each with its current ACL. A node is retried if somebody else
    * changed its ACL meanwhile and left the temporary entry in place.
    */
-  async #finishAll(batch: readonly Unfinished[]): Promise<Unfinished[]> {
+  async #finishAll(batch: readonly UnfinishedNode[]): Promise<UnfinishedNode[]> {
     const writes = await inParallel(batch, IN_FLIGHT, async (node) => {
       // The server has expanded `auth` to concrete identities, so read such an ACL back.
       const now = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
       return aclWrite(node, (now === 'NOAUTH' ? null : now?.acl) ?? node.acl, this.us);
     });
     const results = await this.send(writes);
-    const again: Unfinished[] = [];
+    const again: UnfinishedNode[] = [];
     for (const [at, node] of batch.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
       if ('value' in result || result.code === 'NONODE' || result.code === 'RECREATED') continue;
