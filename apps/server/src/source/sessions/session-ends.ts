@@ -25,7 +25,7 @@ interface EndedOwner {
 }
 
 /** A session that `dump` shows to be unheard. */
-interface Unheard {
+interface SilentSession {
   readonly address: string | null;
   readonly expiresMs: number;
 }
@@ -40,7 +40,7 @@ export class SessionEnds {
   /** Limited separately, so that the sessions of short commands cannot push them out. */
   readonly #owners = new Map<bigint, EndedOwner>();
   readonly #timeouts = new Map<bigint, number>();
-  readonly #unheard = new Map<bigint, Unheard>();
+  readonly #unheard = new Map<bigint, SilentSession>();
   readonly #listeners = new Set<(session: bigint, how: End | null) => void>();
   #connected = new Set<bigint>();
   #missing: readonly bigint[] = [];
@@ -67,7 +67,7 @@ export class SessionEnds {
   }
 
   /** Returns the silence of a session that was due to expire at about this time; null if it had none. */
-  unheardAt(session: bigint, atMs: number): Unheard | null {
+  unheardAt(session: bigint, atMs: number): SilentSession | null {
     const unheard = this.#unheard.get(session);
     if (unheard === undefined) return null;
     return atMs >= unheard.expiresMs - EARLY_MS && atMs <= unheard.expiresMs + LATE_MS ? unheard : null;
@@ -86,7 +86,7 @@ export class SessionEnds {
   }
 
   /** Records that a session is unheard, or with null that it was heard again. */
-  noteUnheard(session: bigint, unheard: Unheard | null): void {
+  noteUnheard(session: bigint, unheard: SilentSession | null): void {
     if (unheard === null) this.#unheard.delete(session);
     else keep(this.#unheard, session, unheard, ENDS_MAX);
   }
