@@ -1,11 +1,11 @@
 import type { SeriesName } from '@vivarium/contract';
 
-export type Unit = 'count' | 'perSecond' | 'ms' | 'bytes';
+export type MetricUnit = 'count' | 'perSecond' | 'ms' | 'bytes';
 
 /** Definition of a chart: its metric, and how the members' values are aggregated for the ensemble. */
 export interface ChartKind {
   readonly name: ChartName;
-  readonly unit: Unit;
+  readonly unit: MetricUnit;
   readonly join: 'highest' | 'sum' | 'average';
   /**
    * If set, each point of the chart is the maximum of its time interval, so that short peaks stay visible. By default

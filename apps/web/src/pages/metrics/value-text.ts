@@ -1,10 +1,10 @@
 import { formatBytes } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { count } from '../../shared/i18n/plural.ts';
-import type { Unit } from './chart-kinds.ts';
+import type { MetricUnit } from './chart-kinds.ts';
 
 /** Formats a value with its unit, rounded for easy comparison. */
-export function valueText(value: number, unit: Unit, t: Translate): string {
+export function valueText(value: number, unit: MetricUnit, t: Translate): string {
   if (unit === 'bytes') return formatBytes(Math.round(value), t);
   if (unit === 'ms') return value >= 10_000 ? `${count((value / 1_000).toFixed(1))} s` : `${short(value)} ms`;
   return unit === 'perSecond' ? `${short(value)}/s` : count(Math.round(value));
@@ -15,7 +15,7 @@ function short(value: number): string {
 }
 
 /** Formats a y-axis label. Only bytes and ms are shown with their unit; other units appear in the chart title. */
-export function tickText(value: number, unit: Unit, t: Translate): string {
+export function tickText(value: number, unit: MetricUnit, t: Translate): string {
   if (value === 0) return '0';
   // Abbreviate to "B": "300 bytes" does not fit beside the axis.
   if (unit === 'bytes' && value < 1_024) return `${count(Math.round(value))} B`;
