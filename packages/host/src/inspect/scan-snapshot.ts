@@ -16,7 +16,7 @@ const SYSTEM_PATH = new TextEncoder().encode('/zookeeper');
 const PATH_HASH_BITS = 25;
 
 /** Ends the reading of a snapshot. */
-class Unloadable extends Error {
+class SnapshotLoadError extends Error {
   readonly flaw: SnapshotFlaw;
 
   constructor(flaw: SnapshotFlaw) {
@@ -71,10 +71,10 @@ class SnapshotScanner {
       await this.#trailer();
       return this.#oversized;
     } catch (error) {
-      if (!(error instanceof Unloadable || error instanceof PackingError)) throw error;
+      if (!(error instanceof SnapshotLoadError || error instanceof PackingError)) throw error;
       // Apache gave up at the long value. The wrong checksum shows that its length is damaged.
       if (this.#oversized !== null) return { ...this.#oversized, kind: 'malformed' };
-      return error instanceof Unloadable ? error.flaw : this.#stop('malformed', error.isFatal).flaw;
+      return error instanceof SnapshotLoadError ? error.flaw : this.#stop('malformed', error.isFatal).flaw;
     }
   }
 
@@ -161,7 +161,7 @@ class SnapshotScanner {
     try {
       if (!isUndigested) digested = await this.#digest();
     } catch (error) {
-      if (error instanceof Unloadable && error.flaw.kind === 'unfinished') return;
+      if (error instanceof SnapshotLoadError && error.flaw.kind === 'unfinished') return;
       throw error;
     }
     if (!isUndigested) await this.#seal();
@@ -235,7 +235,7 @@ class SnapshotScanner {
     return size >= count;
   }
 
-  #stop(kind: SnapshotFlaw['kind'], isFatal = false): Unloadable {
-    return new Unloadable({ kind, byte: this.#base + this.#at, isFatal });
+  #stop(kind: SnapshotFlaw['kind'], isFatal = false): SnapshotLoadError {
+    return new SnapshotLoadError({ kind, byte: this.#base + this.#at, isFatal });
   }
 }
