@@ -7,14 +7,14 @@ const CHECK_MS = 1_000;
 /** The user behind a request; undefined if Vivarium itself is acting. */
 export type Requester = Principal | undefined;
 
-export interface Unlock {
+export interface UnlockGrant {
   readonly untilMs: number;
   readonly reason: string;
   readonly ticket: string;
 }
 
 interface ActiveUnlock {
-  unlock: Unlock;
+  unlock: UnlockGrant;
   /** End by the monotonic clock. */
   readonly untilAtMs: number;
   readonly timer: ReturnType<typeof setInterval>;
@@ -40,7 +40,7 @@ export class Unlocks {
     this.#options = options;
   }
 
-  of(asker: Requester): Unlock | null {
+  of(asker: Requester): UnlockGrant | null {
     const found = this.#byId.get(this.#keyOf(asker));
     return found === undefined ? null : this.#current(found);
   }
@@ -72,7 +72,7 @@ export class Unlocks {
   }
 
   /** Returns the unlock with its end by today's wall clock; null if it has ended. */
-  #current({ unlock, untilAtMs }: ActiveUnlock): Unlock | null {
+  #current({ unlock, untilAtMs }: ActiveUnlock): UnlockGrant | null {
     const nowMs = this.#options.wallMs();
     const untilMs = Math.round(nowMs + untilAtMs - performance.now());
     if (nowMs >= Math.min(untilMs, unlock.untilMs)) return null;
