@@ -9,16 +9,16 @@ import { FaultError } from '../../base/faults.ts';
 const RETRY_MS = 500;
 const AGAIN_MS = 30_000;
 
-type Unmatched = NonNullable<GuardView['unmatched']>[number];
+type UnmatchedPath = NonNullable<GuardView['unmatched']>[number];
 
-export interface GuardedPath extends Unmatched {
+export interface GuardedPath extends UnmatchedPath {
   /** The znodes that it guards, as seen from the chroot. */
   readonly tops: readonly string[];
 }
 
 /** Describes paths of a file or a flag. Leaves out those that were widened, because they have a warning already. */
 export function declaredPaths(
-  kind: Unmatched['kind'],
+  kind: UnmatchedPath['kind'],
   paths: readonly string[],
   chroot: string,
 ): GuardedPath[] {
@@ -28,7 +28,10 @@ export function declaredPaths(
 }
 
 /** Returns the paths that match no znode. @throws ZooKeeperError if the ensemble does not answer */
-export async function findUnmatched(client: ZooKeeper, paths: readonly GuardedPath[]): Promise<Unmatched[]> {
+export async function findUnmatched(
+  client: ZooKeeper,
+  paths: readonly GuardedPath[],
+): Promise<UnmatchedPath[]> {
   const found = await Promise.all(
     paths.map(({ tops }) => Promise.all(tops.map((top) => exists(client, top)))),
   );
@@ -45,7 +48,7 @@ async function exists(client: ZooKeeper, path: string): Promise<boolean> {
   }
 }
 
-export function unmatchedText({ kind, path }: Unmatched): string {
+export function unmatchedText({ kind, path }: UnmatchedPath): string {
   const [guard, effect] = kind === 'mask' ? ['mask', 'hides'] : ['protected path', 'protects'];
   return `the ${guard} ${JSON.stringify(path)} matches no znode, so it ${effect} nothing yet: check its spelling`;
 }
@@ -63,7 +66,7 @@ interface UnmatchedPathsOptions {
 export class UnmatchedPaths {
   readonly #options: UnmatchedPathsOptions;
   #paths: readonly GuardedPath[] = [];
-  #current: readonly Unmatched[] = [];
+  #current: readonly UnmatchedPath[] = [];
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -71,7 +74,7 @@ export class UnmatchedPaths {
     this.#options = options;
   }
 
-  get current(): readonly Unmatched[] {
+  get current(): readonly UnmatchedPath[] {
     return this.#current;
   }
 
@@ -105,7 +108,7 @@ export class UnmatchedPaths {
     }
   }
 
-  #report(found: readonly Unmatched[]): void {
+  #report(found: readonly UnmatchedPath[]): void {
     if (found.length > 0) this.#compareIn(AGAIN_MS);
     if (isDeepStrictEqual(found, this.#current)) return;
     const known = this.#current.map(unmatchedText);
