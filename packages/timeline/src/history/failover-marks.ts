@@ -17,9 +17,9 @@ import { because } from '../reason/english-reasons.ts';
 /** Limits the search for the `voteSent` entry that matches a received vote to this many recent timeline entries. */
 const LOOK_BACK = 400;
 
-type Unnumbered = FailoverMark extends infer M ? (M extends FailoverMark ? Omit<M, 'n'> : never) : never;
+type UnnumberedMark = FailoverMark extends infer M ? (M extends FailoverMark ? Omit<M, 'n'> : never) : never;
 
-export function addMark(record: FailoverRecord, mark: Unnumbered): FailoverRecord {
+export function addMark(record: FailoverRecord, mark: UnnumberedMark): FailoverRecord {
   const markCount = record.markCount + 1;
   if (record.marks.length >= FAILOVER_MARKS_MAX) return { ...record, markCount };
   const marks = [...record.marks, { ...mark, n: record.marks.length } as FailoverMark];
