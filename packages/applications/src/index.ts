@@ -30,7 +30,7 @@ export type { ModelTree, PartReader } from './model/model-tree.ts';
 export type { RuleInput } from './model/problem.ts';
 export { type NodeShape, type RecipeMatch, recognise } from './model/recipe-shape.ts';
 export { candidateName, inLine, mayLive } from './model/recipes.ts';
-export { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './model/tree-sample.ts';
+export { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from './model/tree-sample.ts';
 export { isWorking, livesOf, stateOfCopy, statusOfUnit, workingCopies } from './model/unit-status.ts';
 export {
   backlogCheck,

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parentOf } from '@vivarium/jute';
-import type { SampledNode, TreeSample, Unread } from '../src/index.ts';
+import type { ReadMiss, SampledNode, TreeSample } from '../src/index.ts';
 
 /** Data as text or base64, and the owner of an ephemeral node. */
 interface RecordedNode {
@@ -97,7 +97,7 @@ export class RecordedTree implements TreeSample {
     return this;
   }
 
-  async node(path: string): Promise<SampledNode | Unread> {
+  async node(path: string): Promise<SampledNode | ReadMiss> {
     const node = this.#nodes.get(path);
     if (node === undefined) return 'absent';
     const { text = '', base64, session, stat } = node;
@@ -111,7 +111,7 @@ export class RecordedTree implements TreeSample {
     };
   }
 
-  async names(path: string): Promise<readonly string[] | Unread> {
+  async names(path: string): Promise<readonly string[] | ReadMiss> {
     if (!this.#nodes.has(path)) return 'absent';
     return this.#secret.has(path) ? 'unknown' : [...(this.#children.get(path) ?? [])].sort();
   }

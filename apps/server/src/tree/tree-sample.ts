@@ -1,12 +1,12 @@
 import zlib from 'node:zlib';
-import type { SampledNode, TreeSample, Unread } from '@vivarium/applications';
+import type { ReadMiss, SampledNode, TreeSample } from '@vivarium/applications';
 import { isSession } from './node-kind.ts';
 import { dataOrStat, namesOf, type Refusal, type TreeReader } from './tree-reader.ts';
 
 /** Maximum number of child names to read. If a node has more children, only their count is available. */
 const NAMES_MAX = 1_000;
 
-const UNREAD: Readonly<Record<Refusal, Unread>> = { NONODE: 'absent', NOAUTH: 'unknown' };
+const UNREAD: Readonly<Record<Refusal, ReadMiss>> = { NONODE: 'absent', NOAUTH: 'unknown' };
 
 const ZSTD_MAGIC = [0x28, 0xb5, 0x2f, 0xfd];
 
@@ -45,8 +45,8 @@ export function sampleOf(tree: TreeReader): TreeSample {
 /** Wraps a tree in a cache and a budget: each result is read once, and reads beyond `readsMax` return 'unknown'. */
 export class LimitedSample implements TreeSample {
   readonly #sample: TreeSample;
-  readonly #nodes = new Map<string, Promise<SampledNode | Unread>>();
-  readonly #names = new Map<string, Promise<readonly string[] | Unread>>();
+  readonly #nodes = new Map<string, Promise<SampledNode | ReadMiss>>();
+  readonly #names = new Map<string, Promise<readonly string[] | ReadMiss>>();
   /** The highest limit with which each list was requested. */
   readonly #limits = new Map<string, number>();
   #left: number;
@@ -61,11 +61,11 @@ export class LimitedSample implements TreeSample {
     return this.#left < 0;
   }
 
-  node(path: string): Promise<SampledNode | Unread> {
+  node(path: string): Promise<SampledNode | ReadMiss> {
     return this.#once(this.#nodes, path, () => this.#sample.node(path));
   }
 
-  async names(path: string, max = NAMES_MAX): Promise<readonly string[] | Unread> {
+  async names(path: string, max = NAMES_MAX): Promise<readonly string[] | ReadMiss> {
     if (max > (this.#limits.get(path) ?? max) && (await this.#names.get(path)) === 'unknown')
       this.#names.delete(path);
     return this.#once(this.#names, path, () => {
@@ -74,11 +74,11 @@ export class LimitedSample implements TreeSample {
     });
   }
 
-  #once<T>(cache: Map<string, Promise<T | Unread>>, path: string, read: () => Promise<T | Unread>) {
+  #once<T>(cache: Map<string, Promise<T | ReadMiss>>, path: string, read: () => Promise<T | ReadMiss>) {
     const cached = cache.get(path);
     if (cached !== undefined) return cached;
     this.#left -= 1;
-    const result = this.isSpent ? Promise.resolve<Unread>('unknown') : read();
+    const result = this.isSpent ? Promise.resolve<ReadMiss>('unknown') : read();
     cache.set(path, result);
     return result;
   }

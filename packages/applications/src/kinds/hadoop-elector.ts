@@ -4,7 +4,7 @@ import { protobufBytes, utf8 } from '@vivarium/values';
 import type { Certainty } from '../application.ts';
 import type { Model, Process } from '../model/model.ts';
 import { holderIn, processAt } from '../model/reading.ts';
-import type { SampledNode, TreeSample, Unread } from '../model/tree-sample.ts';
+import type { ReadMiss, SampledNode, TreeSample } from '../model/tree-sample.ts';
 
 /*
  * The election of ActiveStandbyElector.java, which HDFS and YARN share. The winner creates the lock, fences the server
@@ -24,7 +24,7 @@ export const isBelowDefaultParent = (kind: Kind, root: string): boolean =>
  * Reads an ActiveNodeInfo (HAZKInfo.proto) or ActiveRMInfoProto (yarn_server_common_protos.proto). Field 2 is the
  * server's id. Only HDFS has a host in field 3.
  */
-function serverIn(node: SampledNode | Unread): { kind: Kind; name: string } | null {
+function serverIn(node: SampledNode | ReadMiss): { kind: Kind; name: string } | null {
   if (typeof node === 'string' || node.data === null) return null;
   const { data } = node;
   const [id, host] = [2, 3].map((number) => {

@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import type { RoleHolder } from '@vivarium/contract';
 import { decodedName, joinPath } from '@vivarium/jute';
 import type { Leadership, Process } from './model.ts';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
+import { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from './tree-sample.ts';
 
 const READS_IN_FLIGHT = 64;
 /** Replaces invalid bytes instead of refusing them. */
@@ -40,7 +40,7 @@ export async function childrenOf(tree: TreeSample, parent: string): Promise<Chil
 }
 
 /** Returns a znode's value as text; null if it is missing, unreadable or masked. */
-export function textIn(node: SampledNode | Unread): string | null {
+export function textIn(node: SampledNode | ReadMiss): string | null {
   return typeof node === 'string' || node.data === null ? null : UTF8.decode(node.data);
 }
 
@@ -63,7 +63,7 @@ export function textOf(value: unknown): string | null {
 }
 
 /** Returns the JSON object in a znode; null if it holds none or cannot be read. */
-export const jsonIn = (node: SampledNode | Unread): ZnodeJson | null => parsedJson(textIn(node));
+export const jsonIn = (node: SampledNode | ReadMiss): ZnodeJson | null => parsedJson(textIn(node));
 
 export function parsedJson(text: string | null): ZnodeJson | null {
   try {
@@ -87,7 +87,7 @@ export function goneProcess(path: string, role: string, name: string): Process {
 
 /** Returns the holder whose name `nameIn` parses from a znode that exists only while the role is held. */
 export function holderIn(
-  node: SampledNode | Unread,
+  node: SampledNode | ReadMiss,
   nameIn: (node: SampledNode) => string | null,
 ): RoleHolder {
   if (typeof node === 'string') return { is: node === 'absent' ? 'vacant' : 'unknown' };

@@ -3,7 +3,7 @@ import { type LineName, lineName } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Leadership, Process } from './model.ts';
 import { childrenOf, countBelow, holderIn, namesBelow, processAt } from './reading.ts';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from './tree-sample.ts';
+import { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from './tree-sample.ts';
 
 const ONE_SHORT_LINE = /^[^\p{Cc}\uFFFD]{1,200}$/u;
 
@@ -36,8 +36,8 @@ export const mayLive = (node: Pick<SampledNode, 'session'> | 'unknown'): boolean
 export async function firstInLine(
   tree: TreeSample,
   path: string,
-  names: readonly string[] | Unread,
-): Promise<SampledNode | Unread> {
+  names: readonly string[] | ReadMiss,
+): Promise<SampledNode | ReadMiss> {
   if (typeof names === 'string') return names;
   const [first] = inLine(names.map((name) => ({ name })));
   return first === undefined ? 'absent' : tree.node(joinPath(path, first.name));

@@ -20,13 +20,13 @@ export interface SampledNode {
 }
 
 /** Why a read has no result. `unknown`: no permission, too many children, or the read budget is used up. */
-export type Unread = 'absent' | 'unknown';
+export type ReadMiss = 'absent' | 'unknown';
 
 /** Read access to a part of the tree, for example to recognise which software (such as Kafka) uses a subtree. */
 export interface TreeSample {
   /** Whether a read was refused because the read budget was used up. */
   readonly isSpent?: boolean;
-  node(path: string): Promise<SampledNode | Unread>;
+  node(path: string): Promise<SampledNode | ReadMiss>;
   /** Returns the names of the children, sorted; may be `unknown` if there are more than `max`, by default 1,000. */
-  names(path: string, max?: number): Promise<readonly string[] | Unread>;
+  names(path: string, max?: number): Promise<readonly string[] | ReadMiss>;
 }

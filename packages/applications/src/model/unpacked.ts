@@ -1,6 +1,6 @@
 import { isGzip, isZlib, openGzip, openZlib } from '@vivarium/values';
 import { jsonIn, type ZnodeJson } from './reading.ts';
-import type { SampledNode, Unread } from './tree-sample.ts';
+import type { ReadMiss, SampledNode } from './tree-sample.ts';
 
 const JSON_BYTES_MAX = 64 * 1_024 ** 2;
 
@@ -12,7 +12,7 @@ export function unpacked(data: Uint8Array, bytesMax: number): Uint8Array | null 
 }
 
 /** Like `jsonIn`, for a value that may be compressed. */
-export function packedJsonIn(node: SampledNode | Unread): ZnodeJson | null {
+export function packedJsonIn(node: SampledNode | ReadMiss): ZnodeJson | null {
   if (typeof node === 'string' || node.data === null) return null;
   return jsonIn({ ...node, data: unpacked(node.data, JSON_BYTES_MAX) });
 }

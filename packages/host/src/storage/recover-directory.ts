@@ -62,7 +62,7 @@ export interface Recovered {
 }
 
 /** A snapshot that was skipped. */
-interface Unread {
+interface SkippedSnapshot {
   readonly file: NamedFile;
   readonly reason: string;
 }
@@ -72,7 +72,7 @@ interface Start {
   readonly file: NamedFile | null;
   readonly tree: DataTree;
   readonly sessions: Map<SessionId, number>;
-  readonly unread: readonly Unread[];
+  readonly unread: readonly SkippedSnapshot[];
 }
 
 /**
@@ -140,7 +140,7 @@ async function readNewest(
   snapshots: readonly NamedFile[],
   hashSeed: number,
 ): Promise<Start> {
-  const unread: Unread[] = [];
+  const unread: SkippedSnapshot[] = [];
   const tree = new DataTree(hashSeed);
   for (const file of snapshots) {
     try {
@@ -155,7 +155,7 @@ async function readNewest(
 }
 
 /** Returns the error message for logs without a usable snapshot. Suggests snapshot.trust.empty if it would help. */
-function withoutSnapshot(unread: readonly Unread[], first: Zxid): string {
+function withoutSnapshot(unread: readonly SkippedSnapshot[], first: Zxid): string {
   const [newest] = unread;
   const cause =
     newest === undefined
@@ -165,12 +165,12 @@ function withoutSnapshot(unread: readonly Unread[], first: Zxid): string {
   return `${cause}; restore one, or set snapshot.trust.empty=true to build the tree from the logs alone`;
 }
 
-function notPassedThrough({ file, reason }: Unread, reached: Zxid): string {
+function notPassedThrough({ file, reason }: SkippedSnapshot, reached: Zxid): string {
   const where = file.zxid > reached ? `reach only ${hex64(reached)}` : 'do not pass through it';
   return `it cannot be read (${reason}), and the logs ${where}`;
 }
 
-function notesOn(unread: readonly Unread[], logs: readonly RecoveredLog[]): string[] {
+function notesOn(unread: readonly SkippedSnapshot[], logs: readonly RecoveredLog[]): string[] {
   const notes = unread.map(({ file, reason }) => `${file.name} was skipped: ${reason}`);
   for (const { name, lostWrite, validBytes, stranded } of logs) {
     const behind = stranded === undefined ? '' : `; complete records behind it: ${stranded.length}`;

@@ -13,7 +13,7 @@ import {
   textIn,
 } from '../../model/reading.ts';
 import { firstInLine } from '../../model/recipes.ts';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
+import { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from '../../model/tree-sample.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
@@ -99,7 +99,7 @@ function bookieDown({ name, path }: Process, isRecovered: boolean): OwnProblem {
   };
 }
 
-const fieldsIn = (node: SampledNode | Unread, field: string): string[] =>
+const fieldsIn = (node: SampledNode | ReadMiss, field: string): string[] =>
   [...(textIn(node) ?? '').matchAll(new RegExp(`^${field}: "?([^"\\n]+)"?$`, 'gm'))].map(
     ([, text = '']) => text,
   );

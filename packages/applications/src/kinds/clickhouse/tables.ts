@@ -3,7 +3,7 @@ import type { CopyState } from '@vivarium/contract';
 import type { Backlog, Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { decoded, namesBelow, textIn } from '../../model/reading.ts';
-import { MANY_NAMES, type SampledNode, type TreeSample, type Unread } from '../../model/tree-sample.ts';
+import { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
@@ -82,7 +82,7 @@ export function placeOf(path: string): string {
 }
 
 /** Parses a counter, which is empty until its first change. */
-function counterIn(node: SampledNode | Unread): number | null {
+function counterIn(node: SampledNode | ReadMiss): number | null {
   const text = node === 'absent' ? '' : textIn(node);
   return text !== null && /^\d{0,15}$/.test(text) ? Number(text) : null;
 }
@@ -142,7 +142,7 @@ async function readTable(
 }
 
 /** Names a table after the `host` of a replica (ReplicatedMergeTreeAddress.cpp), because its path may hold only a UUID. */
-function namesOf(path: string, host: SampledNode | Unread): { table: string; name: string } {
+function namesOf(path: string, host: SampledNode | ReadMiss): { table: string; name: string } {
   const [, database, table] = /^database: (.+)\ntable: (.+)$/m.exec(textIn(host) ?? '') ?? [];
   if (database !== undefined && table !== undefined)
     return { table: decoded(table), name: `${decoded(database)}.${decoded(table)}` };

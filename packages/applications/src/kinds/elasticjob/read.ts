@@ -12,7 +12,7 @@ import {
   processAt,
   textIn,
 } from '../../model/reading.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
@@ -25,7 +25,7 @@ const FORMER_SERVERS_MAX = 10;
 const serverOf = (instance: string): string => instance.split('@-@')[0] ?? instance;
 
 /** Returns the lookup of a job's settings, which are YAML since 3.0 and JSON before; null if they are unknown. */
-export function settingsIn(node: SampledNode | Unread): ((key: string) => string) | null {
+export function settingsIn(node: SampledNode | ReadMiss): ((key: string) => string) | null {
   const [text, json] = [textIn(node) ?? '', jsonIn(node)];
   const setting = (key: string): string => {
     if (json !== null) return typeof json[key] === 'object' ? '' : String(json[key] ?? '');

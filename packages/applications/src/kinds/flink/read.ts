@@ -13,7 +13,7 @@ import {
   viewOf,
 } from '../../model/reading.ts';
 import { inLine } from '../../model/recipes.ts';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import { checkpointsOf } from './commands.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
@@ -202,7 +202,7 @@ async function firstOf(
   tree: TreeSample,
   root: string,
   paths: readonly string[],
-): Promise<SampledNode | Unread> {
+): Promise<SampledNode | ReadMiss> {
   for (const path of paths) {
     const node = await tree.node(joinPath(root, path));
     if (node !== 'absent') return node;
@@ -221,7 +221,7 @@ function addressIn(node: SampledNode): string | null {
 }
 
 /** Returns the path in a serialised FileStateHandle: the string that follows the description of `java.net.URI`. */
-function fileIn(node: SampledNode | Unread): string | null {
+function fileIn(node: SampledNode | ReadMiss): string | null {
   if (typeof node === 'string' || node.data === null) return null;
   const { data } = node;
   const text = latin1.decode(data) ?? '';

@@ -3,7 +3,7 @@ import { joinPath } from '@vivarium/jute';
 import type { Backlog, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { childrenOf, countBelow, goneProcess, holderIn, namesBelow, processAt } from '../../model/reading.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { readReplication } from './replication.ts';
 import { addressOf, messageIn, numberIn, serverIn, versionIn } from './values.ts';
@@ -92,7 +92,7 @@ export async function readHBase(root: string, tree: ModelTree): Promise<Model> {
 /** Returns `hbase:meta`, the only table whose location is in ZooKeeper. Clients need it to find all others. */
 function metaUnit(
   path: string,
-  node: SampledNode | Unread,
+  node: SampledNode | ReadMiss,
   live: ReadonlySet<string> | null,
   isShutDown: boolean,
 ): Unit {

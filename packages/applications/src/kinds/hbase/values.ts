@@ -1,8 +1,8 @@
 import { hbaseHeaderBytes, protobufBytes, readProtobuf, utf8 } from '@vivarium/values';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 
 /** Returns the protobuf message behind the header of RecoverableZooKeeper.java; undefined if there is none. */
-export function messageIn(node: SampledNode | Unread): Uint8Array | undefined {
+export function messageIn(node: SampledNode | ReadMiss): Uint8Array | undefined {
   if (typeof node === 'string' || node.data === null) return undefined;
   const start = hbaseHeaderBytes(node.data);
   return start === 0 ? undefined : node.data.subarray(start);
@@ -26,7 +26,7 @@ export function serverIn(message: Uint8Array | undefined): string | null {
 export const addressOf = (server: string): string => server.split(',', 2).join(':');
 
 /** Returns the release that a region server runs, from its RegionServerInfo (HBase.proto). */
-export function versionIn(node: SampledNode | Unread): string | null {
+export function versionIn(node: SampledNode | ReadMiss): string | null {
   const bytes = protobufBytes(protobufBytes(messageIn(node), 2), 1);
   return (bytes && utf8.decode(bytes)) ?? null;
 }

@@ -1,6 +1,6 @@
 import type { PartReader } from '../../model/model-tree.ts';
 import { childrenOf, objectOf, type ZnodeJson } from '../../model/reading.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { packedJsonIn } from '../../model/unpacked.ts';
 
 /** The value of every znode of Helix. */
@@ -12,7 +12,7 @@ export interface ZnRecord {
 }
 
 /** Parses the JSON of ZNRecordSerializer.java, which compresses large values. Returns null for any other value. */
-export function recordIn(node: SampledNode | Unread): ZnRecord | null {
+export function recordIn(node: SampledNode | ReadMiss): ZnRecord | null {
   const json = packedJsonIn(node);
   if (json?.id === undefined) return null;
   const { id, simpleFields, mapFields, listFields } = json;

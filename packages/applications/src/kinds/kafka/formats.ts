@@ -1,5 +1,5 @@
 import { jsonIn, objectOf, type ZnodeJson } from '../../model/reading.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 
 export interface Broker {
   readonly endpoints: readonly string[];
@@ -21,7 +21,7 @@ export interface PartitionState {
   readonly epoch: number;
 }
 
-type Node = SampledNode | Unread;
+type Node = SampledNode | ReadMiss;
 
 const isId = (value: unknown): value is number => Number.isInteger(value);
 const areIds = (value: unknown): value is number[] => Array.isArray(value) && value.every(isId);

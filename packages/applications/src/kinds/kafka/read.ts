@@ -13,7 +13,7 @@ import {
   processAt,
   textIn,
 } from '../../model/reading.ts';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import { type Admin, readAdmin } from './admin.ts';
 import { LIST_UNAVAILABLE } from './commands.ts';
 import { en } from './en.ts';
@@ -104,7 +104,7 @@ function brokerAt(child: Child): Process {
 }
 
 /** Returns a znode's text: null if the znode is missing, empty if it cannot be read. */
-const textOrEmpty = (node: SampledNode | Unread): string | null =>
+const textOrEmpty = (node: SampledNode | ReadMiss): string | null =>
   node === 'absent' ? null : (textIn(node) ?? '');
 
 async function readControl(root: string, tree: TreeSample): Promise<Control> {

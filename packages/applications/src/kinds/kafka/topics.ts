@@ -3,7 +3,7 @@ import type { CopyState, LocalText } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import type { Unit, UnitReplica } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { type Assignment, assignmentsIn, type PartitionState, stateIn } from './formats.ts';
 import { zh } from './zh.ts';
@@ -75,7 +75,7 @@ function partitionUnit(topic: string, name: string, part: string, shape: Shape):
 }
 
 /** Says why a znode could not be parsed. */
-export function whyUnknown(node: SampledNode | Unread): LocalText {
+export function whyUnknown(node: SampledNode | ReadMiss): LocalText {
   if (typeof node === 'string' || node.data === null)
     return noteOf(typeof node !== 'string' && node.isMasked ? 'masked' : 'unreadable');
   return noteOf('unknownFormat');
@@ -86,7 +86,7 @@ export function unknownTopic(path: string): Unit {
   return { name: nameOf(path), path, needs: 'unknown', copies: [] };
 }
 
-function withoutPartitions(path: string, node: SampledNode | Unread, isParsed: boolean): Unit[] {
+function withoutPartitions(path: string, node: SampledNode | ReadMiss, isParsed: boolean): Unit[] {
   if (node === 'absent') return [];
   const unit = unknownTopic(path);
   return [

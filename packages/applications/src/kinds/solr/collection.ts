@@ -4,7 +4,7 @@ import { joinPath } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
 import { jsonIn, namesBelow, objectOf, textOf, type ZnodeJson } from '../../model/reading.ts';
-import type { SampledNode, TreeSample, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import { packedJsonIn } from '../../model/unpacked.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
@@ -13,7 +13,7 @@ const say = sayIn({ en: enTexts, zh: zhTexts });
 
 /** The znodes that say which replica leads a shard, and which ones may. */
 interface Election {
-  readonly leader: SampledNode | Unread;
+  readonly leader: SampledNode | ReadMiss;
   /** Read only while nobody leads. */
   readonly terms: ZnodeJson | null;
 }

@@ -1,5 +1,5 @@
 import { UTF8, viewOf } from '../../model/reading.ts';
-import type { SampledNode, Unread } from '../../model/tree-sample.ts';
+import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { unpacked } from '../../model/unpacked.ts';
 
 const UNPACKED_MAX = 16 * 1_024 * 1_024;
@@ -14,7 +14,7 @@ const SKIPPED: Readonly<Record<number, number>> = { 2: 1, 3: 1, 4: 8, 6: 2, 10: 
 export type Struct = ReadonlyMap<number, unknown>;
 
 /** Parses a struct of storm.thrift. Returns null if the znode is unreadable or holds anything else. */
-export function structIn(node: SampledNode | Unread): Struct | null {
+export function structIn(node: SampledNode | ReadMiss): Struct | null {
   if (typeof node === 'string' || node.data === null) return null;
   try {
     // Storm packs its values with gzip, and newer releases with zstd.
