@@ -21,7 +21,7 @@ export interface ReplacedText {
  * - BINARY: it is not text, and may contain lengths or checksums.
  * - CHARSET: its character set is uncertain, or lacks a character of the replacement.
  */
-export type Unreplaceable = 'ENCODED' | 'BINARY' | 'CHARSET';
+export type ReplaceObstacle = 'ENCODED' | 'BINARY' | 'CHARSET';
 
 const CHARSETS: Readonly<Partial<Record<Step, Charset>>> = { gbk, latin1, utf16le, utf16be };
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these characters show that a value is not text.
@@ -29,7 +29,7 @@ const CONTROL = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 const NOT_ASCII = /\P{ASCII}/u;
 
 /** Replaces each match in a value, in the value's own character set. Every byte outside the matches stays. */
-export function replaceText(stored: Bytes, wanted: TextReplacement): ReplacedText | Unreplaceable {
+export function replaceText(stored: Bytes, wanted: TextReplacement): ReplacedText | ReplaceObstacle {
   const { steps, unsure } = decode(stored);
   const [step] = steps;
   const isUtf8 = step === undefined && utf8.decode(stored) !== null;
