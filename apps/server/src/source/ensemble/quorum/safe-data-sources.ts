@@ -1,7 +1,7 @@
 import type { Reason } from '@vivarium/timeline';
 
 /** Reasons why the election probe and the observer tap must stay off. A field is null if that source is safe. */
-export interface Unsafe {
+export interface UnsafeReasons {
   readonly probe: Reason | null;
   readonly tap: Reason | null;
 }
@@ -14,7 +14,7 @@ const COUNTED: Reason = { code: 'observersCounted' };
  * Returns why the election probe or the observer tap is unsafe with these ZooKeeper versions.
  * @param versions from `srvr`; null for members that have not reported theirs
  */
-export function unsafeDataSources(versions: readonly (string | null)[]): Unsafe {
+export function unsafeDataSources(versions: readonly (string | null)[]): UnsafeReasons {
   const oldest = versions.flatMap(numberOf).reduce((least, each) => Math.min(least, each), Number.MAX_VALUE);
   if (oldest < number(3, 5, 0)) return { probe: OLD, tap: OLD };
   return { probe: null, tap: oldest < number(3, 5, 4) ? COUNTED : null };
