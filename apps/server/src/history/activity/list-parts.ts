@@ -78,14 +78,14 @@ export interface TimedEntry {
   readonly told: ListedEvent | ListedAlert | ListedWrite | ApplicationEntry | ZnodeEntry | GapEntry;
 }
 
-export interface Unseen {
+export interface UnseenWrites {
   readonly kind: 'unseen';
   readonly fromMs: number;
   readonly toMs: number;
   readonly writes: number;
 }
 
-export type ListItem = TimedEntry['told'] | Fold | Unseen;
+export type ListItem = TimedEntry['told'] | Fold | UnseenWrites;
 
 /** Converts a row of the transaction index to an activity entry. */
 export function listedWrite(
