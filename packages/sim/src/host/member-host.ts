@@ -35,7 +35,11 @@ import { SimMemberLinks } from './member-links.ts';
 const TICK_US = 20_000;
 
 /** A member's input without its timestamp `at`, which `MemberHost` adds. */
-export type Unstamped = MemberInput extends infer I ? (I extends MemberInput ? Omit<I, 'at'> : never) : never;
+export type UnstampedInput = MemberInput extends infer I
+  ? I extends MemberInput
+    ? Omit<I, 'at'>
+    : never
+  : never;
 
 /** A member as the simulator needs it: the production one, or one with a planted bug. */
 export interface SimMember {
@@ -119,7 +123,7 @@ export class MemberHost {
   private readonly connections = new Map<ConnectionId, Connection>();
   private nextConnection = 1;
   private isStopped = false;
-  private backlog: Unstamped[] = [];
+  private backlog: UnstampedInput[] = [];
   private isStepping = false;
 
   constructor(parts: HostParts) {
@@ -257,7 +261,7 @@ export class MemberHost {
     this.parts.schedule.after(TICK_US, () => this.tick(life));
   }
 
-  private step(input: Unstamped): void {
+  private step(input: UnstampedInput): void {
     if (this.member === null) return;
     if (this.isStopped || this.isStepping) {
       this.backlog.push(input);
@@ -268,11 +272,11 @@ export class MemberHost {
     this.stepNow(input);
     this.isStepping = false;
     if (life === this.life && !this.isStopped && this.backlog.length > 0) {
-      this.step(this.backlog.shift() as Unstamped);
+      this.step(this.backlog.shift() as UnstampedInput);
     }
   }
 
-  private stepNow(input: Unstamped): void {
+  private stepNow(input: UnstampedInput): void {
     const { clock, schedule, observer, trace } = this.parts;
     const { life } = this;
     if (input.type !== 'tick') {

@@ -1,7 +1,7 @@
 import type { LinkId, LinkOrder, Outbox } from '@vivarium/engine';
 import type { Network } from '../links/network.ts';
 import type { Wire, WireEndpoint, WireSide } from '../links/wire.ts';
-import type { Unstamped } from './member-host.ts';
+import type { UnstampedInput } from './member-host.ts';
 
 const ELECTION_PORT = 3888;
 
@@ -14,12 +14,12 @@ interface Link {
 export class SimMemberLinks {
   private readonly node: string;
   private readonly network: Network;
-  private readonly step: (input: Unstamped) => void;
+  private readonly step: (input: UnstampedInput) => void;
   private readonly links = new Map<LinkId, Link>();
   private nextAccepted = 1;
   private isOver = false;
 
-  constructor(node: string, network: Network, step: (input: Unstamped) => void) {
+  constructor(node: string, network: Network, step: (input: UnstampedInput) => void) {
     this.node = node;
     this.network = network;
     this.step = step;
@@ -89,7 +89,7 @@ export class SimMemberLinks {
   }
 
   private endpoint(link: LinkId): WireEndpoint {
-    const hear = (input: Unstamped): void => {
+    const hear = (input: UnstampedInput): void => {
       if (!this.isOver && this.links.has(link)) this.step(input);
     };
     return {
