@@ -22,11 +22,11 @@ export async function planDifferences(body: ChooseDifferencesBody): Promise<JobR
 }
 
 /** The format and encoding in which the server reads a file. */
-export type UploadChoice = RouteQuery<'POST /api/transfer/upload'>;
+export type UploadFormat = RouteQuery<'POST /api/transfer/upload'>;
 
 interface Upload {
   readonly file: Blob;
-  readonly choice: UploadChoice;
+  readonly choice: UploadFormat;
   /** Called with the share of the file that has been sent, from 0 to 1. */
   readonly onProgress: (share: number) => void;
 }

@@ -1,5 +1,5 @@
 import type { Fault, UploadResult } from '@vivarium/contract';
-import type { UploadChoice } from '../../../shared/api/transfer.ts';
+import type { UploadFormat } from '../../../shared/api/transfer.ts';
 import { visible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { ENCODING_NAMES, formatName, ZIP_ENCODING_NAMES } from '../../../shared/transfer/finding-text.ts';
@@ -7,7 +7,7 @@ import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
 import own from './transfer.module.css';
 
-type Format = NonNullable<UploadChoice['format']>;
+type Format = NonNullable<UploadFormat['format']>;
 type Encoding = keyof typeof ENCODING_NAMES;
 
 const FORMATS: readonly Format[] = ['properties', 'paths', 'zkui', 'yaml'];
@@ -18,8 +18,8 @@ interface ReadAsProps {
   /** The server's answer; null if it refused the file, or is still reading it. */
   readonly upload: UploadResult | null;
   readonly fault: Fault | null;
-  readonly choice: UploadChoice;
-  readonly onChoose: (choice: UploadChoice) => void;
+  readonly choice: UploadFormat;
+  readonly onChoose: (choice: UploadFormat) => void;
 }
 
 /** Shows the format and the encoding in which a file was read, where there is a choice, and lets the user change them. */

@@ -1,12 +1,12 @@
 import type { Fault, UploadResult } from '@vivarium/contract';
 import { useRef, useState } from 'react';
-import { type UploadChoice, upload } from '../../../shared/api/transfer.ts';
+import { type UploadFormat, upload } from '../../../shared/api/transfer.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { type PickedSource, packFolder } from './picked-folder.ts';
 
 interface UploadState {
   readonly picked: PickedSource | null;
-  readonly choice: UploadChoice;
+  readonly choice: UploadFormat;
   /** The share of the file that has been sent; absent once the server has answered. */
   readonly share?: number;
   readonly result?: UploadResult;
@@ -15,12 +15,12 @@ interface UploadState {
 
 /** Uploads a file or a folder. Only the last upload counts, so the user can choose another at any time. */
 export function useUpload(): UploadState & {
-  readonly send: (picked: PickedSource, choice: UploadChoice) => Promise<void>;
+  readonly send: (picked: PickedSource, choice: UploadFormat) => Promise<void>;
   readonly clear: () => void;
 } {
   const [state, setState] = useState<UploadState>({ picked: null, choice: {} });
   const turns = useRef(0);
-  const send = async (picked: PickedSource, choice: UploadChoice): Promise<void> => {
+  const send = async (picked: PickedSource, choice: UploadFormat): Promise<void> => {
     const turn = ++turns.current;
     const show = (next: Partial<UploadState>): void => {
       if (turn === turns.current) setState({ picked, choice, ...next });
