@@ -12,7 +12,7 @@ export interface NodeWithStat {
 }
 
 /** `unused`, or why a znode stays. The names are those of a clean-up's counts. */
-export type Verdict = 'unused' | 'inUse' | 'managed' | 'maybeManaged' | 'notLock' | 'recent' | 'undated';
+export type UsageVerdict = 'unused' | 'inUse' | 'managed' | 'maybeManaged' | 'notLock' | 'recent' | 'undated';
 
 export interface UnusedRule {
   readonly days: number;
@@ -46,7 +46,7 @@ export class UnusedJudge {
     return isEmptyParent(stat) && (this.#families.get(familyOf(path)) ?? 0) >= SIBLINGS_MIN;
   }
 
-  verdictOf(node: NodeWithStat, owner: OwningApplication | null): Verdict {
+  verdictOf(node: NodeWithStat, owner: OwningApplication | null): UsageVerdict {
     const { stat } = node;
     if (stat.numChildren > 0 || isSession(BigInt.asUintN(64, stat.ephemeralOwner))) return 'inUse';
     if (owner !== null) return whyOwned(owner);

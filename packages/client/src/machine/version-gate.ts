@@ -15,7 +15,7 @@ const SWITCHABLE: readonly number[] = [OpCode.createTTL, OpCode.reconfig];
  * - `ask`: ask for the server's version first.
  * - `refuse`: do not send it.
  */
-export type Verdict = 'send' | 'ask' | 'refuse';
+export type GateDecision = 'send' | 'ask' | 'refuse';
 
 /** Blocks operations that the server is too old to support. Such an operation would make it close the connection. */
 export class VersionGate {
@@ -35,13 +35,13 @@ export class VersionGate {
     this.maybeUnknown = null;
   }
 
-  judge(op: number): Verdict {
+  judge(op: number): GateDecision {
     const known = this.abilities.knows(op);
     if (known === null) return this.abilities.wasAsked ? 'send' : 'ask';
     return known ? 'send' : 'refuse';
   }
 
-  admit(request: Request): Verdict {
+  admit(request: Request): GateDecision {
     const { shape } = request;
     const op = shape.needs ?? shape.op;
     if (!isRecent(op)) return 'send';

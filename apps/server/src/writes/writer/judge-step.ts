@@ -24,7 +24,7 @@ export interface Obstacle {
  * The decision on a step. `same`: the znode already is what the step would make it, for example after an earlier run of
  * the job. Of a change, only its data or its ACL may be `due`.
  */
-export type Verdict =
+export type StepVerdict =
   | { readonly is: 'due'; readonly data?: boolean; readonly acl?: boolean }
   | { readonly is: 'same' }
   | { readonly is: 'gone' }
@@ -42,7 +42,7 @@ export function judgeStep(
   now: CurrentNodeResult,
   mayCompare: boolean,
   us: SessionIdentities,
-): Verdict {
+): StepVerdict {
   if (now === 'NOAUTH') return failed(now);
   if (step.op === 'create') return now === null ? { is: 'due' } : judgeExisting(step, now, mayCompare, us);
   if (step.op === 'delete') return now === null ? { is: 'gone' } : judgeDelete(step, now);
@@ -58,7 +58,12 @@ function hasData({ data }: LiveNode, stored: string | null, mayCompare: boolean)
   return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
 }
 
-function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us: SessionIdentities): Verdict {
+function judgeExisting(
+  step: CreateStep,
+  now: LiveNode,
+  mayCompare: boolean,
+  us: SessionIdentities,
+): StepVerdict {
   if (now.stat.czxid === step.survivor) return { is: 'same' };
   const isSame =
     now.made.kind !== 'ephemeral' &&
@@ -67,7 +72,12 @@ function judgeExisting(step: CreateStep, now: LiveNode, mayCompare: boolean, us:
   return isSame ? { is: 'same' } : changed('NODEEXISTS');
 }
 
-function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: SessionIdentities): Verdict {
+function judgeChange(
+  step: ChangeStep,
+  now: LiveNode,
+  mayCompare: boolean,
+  us: SessionIdentities,
+): StepVerdict {
   const { stat } = now;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
   if (stat.czxid !== czxid) return changed('RECREATED');
@@ -93,7 +103,7 @@ function judgeChange(step: ChangeStep, now: LiveNode, mayCompare: boolean, us: S
   return data || acl ? { is: 'due', data, acl } : { is: 'same' };
 }
 
-function judgeDelete({ expects, unheard }: DeleteStep, now: LiveNode): Verdict {
+function judgeDelete({ expects, unheard }: DeleteStep, now: LiveNode): StepVerdict {
   if (unheard !== undefined) {
     if (now.data === undefined) return failed('NOAUTH');
     if (!isUnheard(unheard, now.data, now.stat)) return { is: 'same' };

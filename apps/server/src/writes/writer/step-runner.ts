@@ -23,7 +23,7 @@ import { ROLLED_BACK } from './atomic-writes.ts';
 import { BusySubtree, racingDelete } from './busy-subtree.ts';
 import { EmptiedParents } from './emptied-parents.ts';
 import { WRITES_AT_ONCE } from './job-writes.ts';
-import { changed, failed, hasAcl, judgeStep, type Obstacle, type Verdict } from './judge-step.ts';
+import { changed, failed, hasAcl, judgeStep, type Obstacle, type StepVerdict } from './judge-step.ts';
 import { NewParents } from './new-parents.ts';
 import type { StepResults } from './outcome.ts';
 import { ReapedParents } from './reaped-parents.ts';
@@ -38,7 +38,7 @@ const CHANGES = ['BADVERSION', 'RECREATED', 'NODEEXISTS', 'NOTEMPTY', 'NONODE'];
 interface StepWithNode<Step extends WriteStep = WriteStep> {
   readonly step: Step;
   readonly now: CurrentNodeResult;
-  readonly verdict: Verdict;
+  readonly verdict: StepVerdict;
 }
 
 /** A change or a delete that is due. */
@@ -159,7 +159,7 @@ export class StepRunner {
     await this.#delete(deletes);
   }
 
-  #verdictOf(step: WriteStep, now: CurrentNodeResult): Verdict {
+  #verdictOf(step: WriteStep, now: CurrentNodeResult): StepVerdict {
     const { author, spec } = this.#job;
     if (step.op === 'create' && now === null && this.#ledger.createdEarlier(step.path))
       return changed('NONODE');
@@ -250,7 +250,7 @@ export class StepRunner {
   #conclude(
     step: WriteStep,
     now: CurrentNodeResult,
-    result: Exclude<Verdict, { is: 'due' }> | 'written',
+    result: Exclude<StepVerdict, { is: 'due' }> | 'written',
   ): void {
     if (result === 'written') this.#outcome.settle(step, result);
     else if ('code' in result && result.code === ROLLED_BACK) this.#outcome.spare(step.path);
