@@ -11,7 +11,7 @@ import {
 import { IndexFullError } from './index/entry-store.ts';
 import { failureOf, isRead } from './index/index-result.ts';
 import type { TreeIndex } from './index/tree-index.ts';
-import type { View } from './index/view.ts';
+import type { IndexView } from './index/view.ts';
 import type { Replica, ReplicaSource } from './replica.ts';
 import { namesOf, orNull, type TreeReader } from './tree-reader.ts';
 import { collect } from './walk.ts';
@@ -35,7 +35,7 @@ interface Listing {
 export class NameFinder {
   readonly #replica: ReplicaSource;
   /** Used while there is no replica. */
-  readonly #listing: View<Listing>;
+  readonly #listing: IndexView<Listing>;
 
   constructor(index: TreeIndex, replica: ReplicaSource) {
     this.#replica = replica;

@@ -6,7 +6,7 @@ import type { Masks } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import { type Age, failureOf, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { Demand, View } from '../../tree/index/view.ts';
+import type { Demand, IndexView } from '../../tree/index/view.ts';
 import { ApplicationOwners } from './ownership/application-owners.ts';
 import { ApplicationSearch } from './search/application-search.ts';
 import type { ApplicationChange } from './tracker/changes.ts';
@@ -50,7 +50,7 @@ export class ApplicationRegistry {
   readonly #listeners = new Set<ChangeListener>();
   #tracked = new Map<string, TrackedApplication>();
   /** Keeps the ancestors of the selected znode in the index, because the next one mostly has the same. */
-  #lastMeanings: View<ZnodeMeanings> | null = null;
+  #lastMeanings: IndexView<ZnodeMeanings> | null = null;
   #updating: Promise<void> | null = null;
   /** The last update; null if there was none, or if it failed or the masks have changed. */
   #last: { readonly atMs: number; readonly isPartial: boolean } | null = null;

@@ -3,7 +3,7 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { detach } from '../../base/detach.ts';
 import type { Hub } from '../../stream/hub.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { View } from '../../tree/index/view.ts';
+import type { IndexView } from '../../tree/index/view.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import { KnownNodes } from './known-nodes.ts';
 import type { Recency } from './recency.ts';
@@ -27,7 +27,7 @@ export interface RedrawerOptions<T> {
 /** Applies the tree's changes to `recency`, and then updates a drawing: one update at a time, and only if seen. */
 export class Redrawer<T> {
   readonly #options: RedrawerOptions<T>;
-  readonly #drawing: View<T>;
+  readonly #drawing: IndexView<T>;
   readonly #unfollow: () => void;
   #isDirty = true;
   /** Set from the scheduling of an update until its end. */

@@ -17,7 +17,7 @@ import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum/quorum-ob
 import type { Hub } from '../../stream/hub.ts';
 import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { Demand, View } from '../../tree/index/view.ts';
+import type { Demand, IndexView } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
@@ -49,7 +49,7 @@ interface RegistryEntry {
   readonly recipe: FollowedRecipe;
   readonly memory: RecipeMemory;
   /** Its value is null if the znode does not exist. */
-  readonly state: View<RecipeView | null>;
+  readonly state: IndexView<RecipeView | null>;
   /** If false, it is read only while that costs the ensemble nothing. */
   isRequested: boolean;
   /** The state that pages have last received; undefined if one of them waits for it. */

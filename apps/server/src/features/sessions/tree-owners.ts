@@ -3,7 +3,7 @@ import type { OwnerSearch } from '@vivarium/contract';
 import { compareNames, joinPath } from '@vivarium/jute';
 import type { MergedSession } from '../../source/sessions/session-sources.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
-import type { View } from '../../tree/index/view.ts';
+import type { IndexView } from '../../tree/index/view.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { namesOf, type TreeReader } from '../../tree/tree-reader.ts';
 import { collect } from '../../tree/walk.ts';
@@ -43,7 +43,7 @@ export interface TreeOwnersDeps {
 /** Finds the sessions that own ephemeral znodes by their stats, which needs no four-letter command. */
 export class TreeOwners {
   readonly #deps: TreeOwnersDeps;
-  readonly #view: View<OwnerSearchResult>;
+  readonly #view: IndexView<OwnerSearchResult>;
 
   constructor(deps: TreeOwnersDeps) {
     this.#deps = deps;

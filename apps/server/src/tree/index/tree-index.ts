@@ -1,6 +1,6 @@
 import type { IndexEntry } from './entry.ts';
 import { EntryStore, type EntryStoreDeps } from './entry-store.ts';
-import { type Demand, type IndexedTree, View } from './view.ts';
+import { type Demand, type IndexedTree, IndexView } from './view.ts';
 
 /** Time between two spot checks, ms. */
 export const SPOT_CHECK_MS = 5_000;
@@ -17,7 +17,7 @@ export interface TreeIndexDeps extends EntryStoreDeps {
 
 /** A group of znodes that takes its turn in the spot checks. */
 interface SpotCheckGroup {
-  readonly view: View<unknown>;
+  readonly view: IndexView<unknown>;
   readonly kind: (typeof KINDS)[number];
   /** The number of spot checks in this cycle. A kept iterator would hold on to znodes that the view has released. */
   checked: number;
@@ -32,7 +32,7 @@ export class TreeIndex {
   readonly #deps: TreeIndexDeps;
   readonly #store: EntryStore;
   /** The `keptMs` of each view. */
-  readonly #views = new Map<View<unknown>, number>();
+  readonly #views = new Map<IndexView<unknown>, number>();
   readonly #turns = new Set<SpotCheckGroup>();
   #tendedAtMs: number;
 
@@ -54,8 +54,11 @@ export class TreeIndex {
   }
 
   /** Creates a view. It releases its znodes when it is closed, or has not been read for `keptMs`. */
-  view<T>(compute: (tree: IndexedTree) => Promise<T>, { keptMs = Number.POSITIVE_INFINITY } = {}): View<T> {
-    const view: View<T> = new View(compute, {
+  view<T>(
+    compute: (tree: IndexedTree) => Promise<T>,
+    { keptMs = Number.POSITIVE_INFINITY } = {},
+  ): IndexView<T> {
+    const view: IndexView<T> = new IndexView(compute, {
       store: this.#store,
       patienceMs: this.#deps.patienceMs,
       admits: (demand) => this.#admits(demand),
@@ -113,7 +116,7 @@ export class TreeIndex {
     for (const kind of KINDS) for (const each of view.entries(kind)) this.#store.outdate(each, nowMs, null);
   }
 
-  #nextToCheck(): { view: View<unknown>; entry: IndexEntry } | null {
+  #nextToCheck(): { view: IndexView<unknown>; entry: IndexEntry } | null {
     for (const turn of [...this.#turns]) {
       const { view, kind, checked } = turn;
       this.#turns.delete(turn);

@@ -41,7 +41,7 @@ export interface ViewDeps {
 }
 
 /** A function of the tree, whose result is kept until a znode that it has read changes. */
-export class View<T> {
+export class IndexView<T> {
   readonly #compute: (tree: IndexedTree) => Promise<T>;
   readonly #deps: ViewDeps;
   readonly #terms = { priority: 'background' as Demand['priority'], fromMs: -NEVER };

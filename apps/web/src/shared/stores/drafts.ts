@@ -3,13 +3,13 @@ import { tabStorage } from '../browser-storage.ts';
 import { compareNames, isWithin } from '../path.ts';
 import { createStore, useStore } from '../store.ts';
 import { usePastMoment } from '../url/past-moment.ts';
-import type { View } from '../url/tree-search.ts';
+import type { ViewParam } from '../url/tree-search.ts';
 import { keyHere } from '../wire/address.ts';
 
 /** Text that is being edited, and the state of the node when editing began. */
 export interface Draft {
   /** The view in which the data is edited. Its steps determine how `text` is encoded. */
-  readonly view: View;
+  readonly view: ViewParam;
   readonly text: string;
   /** Whether an empty `text` stands for no data (null) instead of empty data. */
   readonly isNull?: boolean;

@@ -23,14 +23,14 @@ const VIEWS: readonly string[] = [
   'hex',
 ];
 /** Decoding steps and a format, with commas between them, such as `base64,gzip,json`. */
-export type View = string;
+export type ViewParam = string;
 export const SORTS = ['name', 'newest', 'oldest', 'changed'] as const;
 export type ChildSort = (typeof SORTS)[number];
 export const CHILD_COLUMNS = ['name', 'value', 'size', 'children', 'created', 'changed', 'owner'] as const;
 const PANES = ['tree', 'node'] as const;
 export type Pane = (typeof PANES)[number];
 
-const view: Parser<View> = (value) =>
+const view: Parser<ViewParam> = (value) =>
   value.split(',').every((name) => VIEWS.includes(name)) ? value : undefined;
 const partOfCopy: Parser = (value, { copy, source, target }) =>
   [copy, source, target].includes(undefined) ? undefined : value;

@@ -2,7 +2,7 @@ import { type ApplicationInstance, idOf, MANY_NAMES, type TreeSample } from '@vi
 import { isWithin } from '@vivarium/jute';
 import { type Age, ageOf, failureOf } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
-import type { Demand, View } from '../../../tree/index/view.ts';
+import type { Demand, IndexView } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { LimitedSample } from '../../../tree/tree-sample.ts';
 import { byRoot, type DetectedApplications, findApplications } from './find-applications.ts';
@@ -16,7 +16,7 @@ const AT_REST = { pauseMs: 30_000, pollMs: 600_000 };
 /** Knows which applications a tree has, and searches again when a znode that it has examined changes. */
 export class ApplicationSearch {
   readonly #index: TreeIndex;
-  readonly #view: View<DetectedApplications>;
+  readonly #view: IndexView<DetectedApplications>;
   #last: DetectedApplications | null = null;
   #age: Age | null = null;
   #didReadFromMemory = false;

@@ -8,7 +8,7 @@ import {
 import { memoized } from '../../../base/memoized.ts';
 import type { PartSource } from '../../../tree/index/parts.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
-import type { View } from '../../../tree/index/view.ts';
+import type { IndexView } from '../../../tree/index/view.ts';
 import type { TreeReader } from '../../../tree/tree-reader.ts';
 import { sampleOf } from '../../../tree/tree-sample.ts';
 import type { Coverage } from './state.ts';
@@ -23,7 +23,10 @@ interface ReadPart<T> extends Pick<Coverage, 'unlisted'> {
 }
 
 /** Creates the view of the index that computes an application's model. */
-export function modelView(index: TreeIndex, { application, root }: ApplicationInstance): View<ReadModel> {
+export function modelView(
+  index: TreeIndex,
+  { application, root }: ApplicationInstance,
+): IndexView<ReadModel> {
   return index.view(async (tree) => {
     const unlisted: string[] = [];
     const coverage = { parts: 0, unreadParts: 0, unlisted };

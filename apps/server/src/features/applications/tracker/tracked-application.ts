@@ -10,7 +10,7 @@ import {
 } from '@vivarium/applications';
 import { ageOf, failureOf, type IndexResult, isRead } from '../../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../../tree/index/tree-index.ts';
-import type { Demand, View } from '../../../tree/index/view.ts';
+import type { Demand, IndexView } from '../../../tree/index/view.ts';
 import { type ApplicationChange, changesOf, type ProcessChanges, unitChangesOf } from './changes.ts';
 import { ModelHistory } from './model-history.ts';
 import { modelView, type ReadModel } from './model-view.ts';
@@ -24,7 +24,7 @@ const NO_MOVES: ProcessChanges = { left: [], joined: [] };
 export class TrackedApplication {
   readonly id: string;
   located: ApplicationInstance;
-  readonly #view: View<ReadModel>;
+  readonly #view: IndexView<ReadModel>;
   readonly #retirement: Retirement;
   #memory: ProcessMemory;
   readonly #history = new ModelHistory();

@@ -7,7 +7,7 @@ import { useStore } from '../../../shared/store.ts';
 import { type Draft, drafts, edited } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
-import type { View } from '../../../shared/url/tree-search.ts';
+import type { ViewParam } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
@@ -43,7 +43,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
   const { loaded, refusal, onFile, onRefuse } = useLoading(node);
   const shows = useShows(opened, show);
-  const choose = (view: View | undefined): Promise<void> => {
+  const choose = (view: ViewParam | undefined): Promise<void> => {
     rememberView(node.path, view);
     return go({ as: view, show: undefined }, true).then(redraw);
   };

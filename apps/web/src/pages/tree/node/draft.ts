@@ -3,7 +3,7 @@ import { type Bytes, editsAlike, encodeText, openValue, replacement, stepsOf } f
 import { isMultiline } from '../../../shared/line-end.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
-import type { View } from '../../../shared/url/tree-search.ts';
+import type { ViewParam } from '../../../shared/url/tree-search.ts';
 import { base64OfBytes, bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import type { Caret } from './plain-area.tsx';
 
@@ -50,7 +50,7 @@ export function isStored(draft: Draft, bytes: Bytes, node: NodeView): boolean {
   return savesNull(draft) === (node.isNull === true) && base64OfBytes(bytes) === node.data;
 }
 
-export function draftOf(node: NodeView, text: string, view: View): Draft {
+export function draftOf(node: NodeView, text: string, view: ViewParam): Draft {
   const isNull = node.isNull === true;
   const { version, czxid } = node.stat;
   const baseData = stepsOf(view).length > 0 ? node.data : undefined;

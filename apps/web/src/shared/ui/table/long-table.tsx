@@ -3,7 +3,7 @@ import { useIsPhone } from '../use-is-phone.ts';
 import { useRowWindow } from '../use-row-window.ts';
 import { linesOf } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
-import { isGridOf, TableLine, type TableLineProps, type View } from './table-line.tsx';
+import { isGridOf, TableLine, type TableLineProps, type TableView } from './table-line.tsx';
 import type { CommonProps, Lines } from './types.ts';
 import { type Cursor, useCursor } from './use-cursor.ts';
 import { type TableModel, useModel } from './use-model.ts';
@@ -99,7 +99,7 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   });
   const cursor = useCursor(props, lines, reveal);
   useImperativeHandle(props.cursorRef, () => cursor);
-  const view: View<Row> = { props, model, cursor, isGrid: isGridOf(props) };
+  const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to), [onRange, from, to]);
   const keptTop = useRef<number | null>(null);

@@ -8,7 +8,7 @@ import { useScrollEdges } from '../scroll-edges.ts';
 import edges from '../scroller.module.css';
 import { useTableTexts } from './en.ts';
 import css from './table.module.css';
-import { classOf, type View } from './table-line.tsx';
+import { classOf, type TableView } from './table-line.tsx';
 import type { CommonProps } from './types.ts';
 import type { TableModel } from './use-model.ts';
 import type { PointerHold } from './use-pointer-hold.ts';
@@ -65,7 +65,7 @@ export function Loading({ children }: { readonly children: ReactNode }) {
 }
 
 interface FrameProps<Row> {
-  readonly view: View<Row>;
+  readonly view: TableView<Row>;
   readonly box: RefObject<HTMLDivElement | null>;
   readonly hold: PointerHold<Row>;
   /** Set for a long table. */
@@ -141,7 +141,13 @@ export function TableFrame<Row>({ view, box, hold, long, children }: FrameProps<
   );
 }
 
-function Head<Row>({ view, long }: { readonly view: View<Row>; readonly long: FrameProps<Row>['long'] }) {
+function Head<Row>({
+  view,
+  long,
+}: {
+  readonly view: TableView<Row>;
+  readonly long: FrameProps<Row>['long'];
+}) {
   const t = useTableTexts();
   const { selection, menu, onMenu } = view.props;
   const { columns, sort, sortBy } = view.model;

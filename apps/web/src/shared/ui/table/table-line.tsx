@@ -7,7 +7,7 @@ import type { Cursor } from './use-cursor.ts';
 import type { TableModel } from './use-model.ts';
 
 /** The parts of a table that its heading and its lines share. */
-export interface View<Row> {
+export interface TableView<Row> {
   readonly props: CommonProps<Row>;
   readonly model: TableModel<Row>;
   readonly cursor: Cursor<Row>;
@@ -19,7 +19,7 @@ export function isGridOf<Row>({ onOpen, selection, menu }: CommonProps<Row>): bo
   return (onOpen ?? selection ?? menu) !== undefined;
 }
 
-export function spanOf<Row>({ props, model }: View<Row>): number {
+export function spanOf<Row>({ props, model }: TableView<Row>): number {
   return model.columns.length + (props.selection ? 1 : 0) + ((props.menu ?? props.onMenu) ? 1 : 0);
 }
 
@@ -29,7 +29,7 @@ export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = fal
 }
 
 export interface TableLineProps<Row> {
-  readonly view: View<Row>;
+  readonly view: TableView<Row>;
   readonly line: CursorLine<Row>;
   readonly at: number;
   readonly isGroupHead?: boolean;
@@ -92,7 +92,15 @@ export function TableLine<Row>({ view, line, at, isGroupHead, isCounted, measure
 /** One element for all rows, which React does not render again. */
 const MENU_ICON = <Ellipsis size={15} />;
 
-function Cells<Row>({ view, row, at }: { readonly view: View<Row>; readonly row: Row; readonly at: number }) {
+function Cells<Row>({
+  view,
+  row,
+  at,
+}: {
+  readonly view: TableView<Row>;
+  readonly row: Row;
+  readonly at: number;
+}) {
   const t = useTableTexts();
   const { selection, menu, onMenu } = view.props;
   return (

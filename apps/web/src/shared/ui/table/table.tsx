@@ -1,7 +1,7 @@
 import { Fragment, type ReactNode, useRef } from 'react';
 import css from './table.module.css';
 import { TableFrame, TableStates } from './table-frame.tsx';
-import { classOf, isGridOf, spanOf, TableLine, type View } from './table-line.tsx';
+import { classOf, isGridOf, spanOf, TableLine, type TableView } from './table-line.tsx';
 import type { CommonProps, CursorLine, Lines, RowGroup } from './types.ts';
 import { useCursor } from './use-cursor.ts';
 import { type TableEntry, useModel } from './use-model.ts';
@@ -51,7 +51,7 @@ export function Table<Row>(props: TableProps<Row>) {
   });
   const lines = sections.flat();
   const cursor = useCursor(props, linesOf(lines));
-  const view: View<Row> = { props, model, cursor, isGrid: isGridOf(props) };
+  const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const box = useRef<HTMLDivElement>(null);
   let at = 0;
   return (
@@ -90,7 +90,7 @@ function Foot<Row>({
   view,
   lines,
 }: {
-  readonly view: View<Row>;
+  readonly view: TableView<Row>;
   readonly lines: readonly CursorLine<Row>[];
 }) {
   const { columns } = view.model;

@@ -3,7 +3,7 @@ import { Fragment } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
-import type { View } from '../../../../shared/url/tree-search.ts';
+import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import { useValueTexts } from './en.ts';
 import css from './value.module.css';
 
@@ -13,7 +13,7 @@ export interface ChainBarProps {
   readonly storedBytes: number | null;
   readonly isChosen: boolean;
   /** Undefined returns to detection. */
-  readonly onChoose: (view: View | undefined) => void;
+  readonly onChoose: (view: ViewParam | undefined) => void;
 }
 
 const ARROW = <span aria-hidden="true">→</span>;

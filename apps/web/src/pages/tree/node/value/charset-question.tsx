@@ -2,7 +2,7 @@ import { type Bytes, decode, type Step, utf8, viewOf } from '@vivarium/values';
 import { useMemo } from 'react';
 import { visible } from '../../../../shared/path.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
-import type { View } from '../../../../shared/url/tree-search.ts';
+import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import css from '../node.module.css';
 import { useValueTexts } from './en.ts';
 
@@ -10,7 +10,7 @@ interface CharsetQuestionProps {
   readonly stored: Bytes;
   /** The detected steps, up to the character set that is a guess. */
   readonly steps: readonly Step[];
-  readonly onChoose: (view: View) => Promise<void>;
+  readonly onChoose: (view: ViewParam) => Promise<void>;
 }
 
 /** Asks for the character set, and shows how each one reads the first word that is not ASCII. */

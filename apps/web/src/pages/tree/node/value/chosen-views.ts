@@ -1,5 +1,5 @@
 import { keptValue } from '../../../../shared/stores/kept-choice.ts';
-import type { View } from '../../../../shared/url/tree-search.ts';
+import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import { keyHere } from '../../../../shared/wire/address.ts';
 
 const PATHS_MAX = 200;
@@ -10,7 +10,7 @@ const kept = keptValue<string>(keyHere('vivarium.views'), (text) => text ?? '');
 const isOf = (line: string, path: string): boolean => line.slice(line.indexOf(' ') + 1) === path;
 
 /** Returns the view that was chosen by hand for a path. */
-export function chosenView(path: string): View | undefined {
+export function chosenView(path: string): ViewParam | undefined {
   return kept
     .get()
     .split('\n')
@@ -18,7 +18,7 @@ export function chosenView(path: string): View | undefined {
     ?.split(' ', 1)[0];
 }
 
-export function rememberView(path: string, view: View | undefined): void {
+export function rememberView(path: string, view: ViewParam | undefined): void {
   const others = kept
     .get()
     .split('\n')
