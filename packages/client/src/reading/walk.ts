@@ -12,7 +12,7 @@ const SAMPLED_FROM = 16;
 const SIBLINGS_PER_SAMPLE = 128;
 const SAMPLES_MAX = 32;
 
-export interface Visited<T, P = string> {
+export interface VisitResult<T, P = string> {
   readonly found: T;
   /** The znodes to visit below this one. */
   readonly next: readonly P[];
@@ -21,7 +21,7 @@ export interface Visited<T, P = string> {
 }
 
 /** Reads one znode; resolves to null to skip it. `P` is its path, or a record that contains the path. */
-export type Visit<T, P = string> = (place: P) => Promise<Visited<T, P> | null>;
+export type Visit<T, P = string> = (place: P) => Promise<VisitResult<T, P> | null>;
 
 export interface WalkOptions<P = string> {
   /** Default: level by level. Depth first, each znode is followed by its own subtree. */
@@ -165,7 +165,7 @@ class Frontier<T, P> {
   /** Runs the visits, and samples the size of the values in each large family that they find. */
   private async visitAll(due: readonly PendingVisit<P>[]) {
     const visits = await Promise.all(due.map(({ place }) => this.visit(place)));
-    const sizes = new Map<Visited<T, P>, number>();
+    const sizes = new Map<VisitResult<T, P>, number>();
     const { sizeOf } = this.options;
     if (sizeOf === undefined) return { visits, sizes };
     const parents = visits.filter((each) => each !== null).filter(({ next }) => next.length >= SAMPLED_FROM);
