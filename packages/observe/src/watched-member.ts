@@ -14,7 +14,7 @@ export interface PolledMember extends Where {
 }
 
 /** A four-letter command queued by `inTurn`, to be sent in place of a `srvr` poll. */
-interface Waiting {
+interface QueuedCommand {
   readonly word: string;
   readonly ask: Ask;
   readonly answered: (answer: Answer) => void;
@@ -54,7 +54,7 @@ export interface Watched {
   wasDropped: boolean;
   linesPerCommand: number;
   turns: number;
-  waiting: Waiting[];
+  waiting: QueuedCommand[];
 }
 
 export function watch(member: PolledMember): Watched {

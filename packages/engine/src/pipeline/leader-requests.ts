@@ -6,8 +6,8 @@ import type { Connection } from '../session/connection.ts';
 import {
   isSent,
   sessionOf,
-  type Waiting,
   type WaitingForward,
+  type WaitingRequest,
   type WaitingSync,
 } from '../session/request.ts';
 import type { SessionTable } from '../session/session-table.ts';
@@ -16,7 +16,7 @@ import type { Ensemble } from './ensemble.ts';
 
 interface Callbacks {
   /** Appends a request to the connection's queue of unanswered requests. */
-  wait(connection: Connection, waiting: Waiting): void;
+  wait(connection: Connection, waiting: WaitingRequest): void;
   /** Proposes a request as if a learner had forwarded it. */
   propose(request: ForwardedRequest, at: Instant, outbox: Outbox): void;
 }

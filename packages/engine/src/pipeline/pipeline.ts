@@ -18,7 +18,13 @@ import type { Outbox } from '../ports/outbox.ts';
 import type { ForwardedRequest } from '../ports/replica.ts';
 import { RingQueue } from '../ports/ring-queue.ts';
 import type { Connection } from '../session/connection.ts';
-import { firstWrite, isAnswerable, type Proposal, sessionOf, type Waiting } from '../session/request.ts';
+import {
+  firstWrite,
+  isAnswerable,
+  type Proposal,
+  sessionOf,
+  type WaitingRequest,
+} from '../session/request.ts';
 import { Session } from '../session/session.ts';
 import { applyTxn } from '../tree/apply-txn.ts';
 import type { TxnBody } from '../tree/txn.ts';
@@ -339,7 +345,7 @@ export class Pipeline {
 
   private noteAnswer(
     connection: Connection,
-    { op, xid, arrivedMs }: Waiting,
+    { op, xid, arrivedMs }: WaitingRequest,
     header: TxnHeader,
     at: Instant,
   ): void {
@@ -350,7 +356,7 @@ export class Pipeline {
     connection.answer(named, xid, header.zxid, arrivedMs, at.monotonicMs);
   }
 
-  private wait(connection: Connection, waiting: Waiting): void {
+  private wait(connection: Connection, waiting: WaitingRequest): void {
     connection.waiting.push(waiting);
     this.outstanding++;
   }

@@ -6,7 +6,7 @@ import type { ConnectionView } from '../ports/view.ts';
 import type { AuthId } from '../tree/acl.ts';
 import { FrameBuffer } from './frames.ts';
 import { opName } from './op-name.ts';
-import type { Waiting } from './request.ts';
+import type { WaitingRequest } from './request.ts';
 import type { Session } from './session.ts';
 
 /**
@@ -25,7 +25,7 @@ export class Connection {
   readonly establishedWallMs: number;
   readonly frames = new FrameBuffer();
   /** Requests without a reply, oldest first. */
-  readonly waiting = new RingQueue<Waiting>();
+  readonly waiting = new RingQueue<WaitingRequest>();
   state: ConnectionState = 'fresh';
   session: Session | null = null;
   /** Session timeout from this connection's handshake, ms. */

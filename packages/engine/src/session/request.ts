@@ -53,15 +53,15 @@ export interface WaitingRead {
   readonly ids: readonly AuthId[];
 }
 
-export type Waiting = Proposal | WaitingRead | WaitingForward | WaitingSync;
+export type WaitingRequest = Proposal | WaitingRead | WaitingForward | WaitingSync;
 
 /** True if a request can be answered now, that is, if it is a read or a confirmed sync. */
-export function isAnswerable(waiting: Waiting): waiting is WaitingRead | WaitingSync {
+export function isAnswerable(waiting: WaitingRequest): waiting is WaitingRead | WaitingSync {
   return waiting.kind === 'read' || (waiting.kind === 'sync' && waiting.confirmed);
 }
 
 /** False for a request that waits until the next leader can handle it. */
-export function isSent(waiting: Waiting): boolean {
+export function isSent(waiting: WaitingRequest): boolean {
   return (waiting.kind !== 'forwarded' && waiting.kind !== 'sync') || waiting.isSent;
 }
 
@@ -74,7 +74,7 @@ export function sessionOf({ session }: Connection): Session {
 /** Returns the connection's oldest unanswered write, whether proposed or forwarded; null if there is no such write. */
 export function firstWrite(connection: Connection): Proposal | WaitingForward | null {
   for (let at = 0; at < connection.waiting.length; at++) {
-    const waiting = connection.waiting.at(at) as Waiting;
+    const waiting = connection.waiting.at(at) as WaitingRequest;
     if (waiting.kind === 'proposal' || waiting.kind === 'forwarded') return waiting;
   }
   return null;

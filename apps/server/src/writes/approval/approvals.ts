@@ -19,7 +19,7 @@ export interface ApprovalsOptions {
   readonly onAlone: (job: Job, author: Author, reason: string) => void;
 }
 
-interface Waiting {
+interface PendingApproval {
   readonly job: Job;
   readonly decide: () => void;
 }
@@ -27,7 +27,7 @@ interface Waiting {
 /** Holds back jobs that write to whole subtrees until a second person approves them. */
 export class Approvals {
   readonly #options: ApprovalsOptions;
-  readonly #waiting = new Map<string, Waiting>();
+  readonly #waiting = new Map<string, PendingApproval>();
 
   constructor(options: ApprovalsOptions) {
     this.#options = options;

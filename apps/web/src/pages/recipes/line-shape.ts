@@ -13,7 +13,7 @@ export interface Arrow {
   readonly isSeen: boolean;
 }
 
-interface Waiting {
+interface Waiter {
   readonly path: string;
   readonly watches: string | null;
   readonly watchesHow: 'inferred' | 'observed' | null;
@@ -27,7 +27,7 @@ export function middleOf(row: number): number {
  * Returns an arrow from each client to the node that it watches: straight if that node is in the adjacent row,
  * otherwise curved. There is no arrow if the watched node is not in `rows`.
  */
-export function arrowsOf(rows: readonly Waiting[]): Arrow[] {
+export function arrowsOf(rows: readonly Waiter[]): Arrow[] {
   const at = new Map(rows.map(({ path }, row) => [path, row]));
   return rows.flatMap(({ path, watches, watchesHow }, row) => {
     const target = watches === null ? undefined : at.get(watches);
