@@ -17,7 +17,7 @@ export interface WalkedNode {
   readonly data: Uint8Array | null | undefined;
 }
 
-export interface WalkOptions {
+export interface ReplicaWalkOptions {
   readonly ids: () => readonly AuthId[];
   readonly wantsData: boolean;
   readonly signal?: AbortSignal;
@@ -30,7 +30,7 @@ export interface WalkOptions {
 export async function* walkTree(
   tree: () => DataTree,
   top: string,
-  { ids, wantsData, signal }: WalkOptions,
+  { ids, wantsData, signal }: ReplicaWalkOptions,
 ): AsyncGenerator<WalkedNode[]> {
   let level = [top];
   while (level.length > 0) {
