@@ -18,7 +18,7 @@ import { refuse } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
-import { readNode, type Walked } from '../jobs/read-subtree.ts';
+import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
 import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import type { Uploads } from '../jobs/uploads.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
@@ -104,7 +104,7 @@ async function* linesOf(
 ): AsyncGenerator<{ found: object[] }> {
   const { here, other, compared, withAcls, zxids } = choice;
   const now = await readNode(here, top, { data: false, acl: true });
-  const hasChanged = ({ stat }: Walked, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
+  const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
   if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw refuse('SUBTREE_CHANGED');
   const keptAcl = withAcls ? null : await nearestAcl(here, top);
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;

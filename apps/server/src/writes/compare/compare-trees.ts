@@ -6,7 +6,7 @@ import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { refuse } from '../../base/faults.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
-import { catchUp, readNode, type Walked } from '../jobs/read-subtree.ts';
+import { catchUp, readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
 import { type Side, type Sides, systemPathOf } from '../jobs/sides.ts';
 import { nodeDifference } from './node-difference.ts';
 
@@ -19,8 +19,8 @@ interface OneSidedSubtree {
 
 interface Pair {
   readonly path: string;
-  readonly here: Walked | null;
-  readonly other: Walked | null;
+  readonly here: SubtreeNode | null;
+  readonly other: SubtreeNode | null;
 }
 
 /** Compares two subtrees: data, ACLs, sequence counters and kinds. It reads both ensembles, not their replicas. */

@@ -1,5 +1,5 @@
 import { counterBoundsOf, isSameAcl } from '@vivarium/contract';
-import type { Walked } from '../jobs/read-subtree.ts';
+import type { SubtreeNode } from '../jobs/read-subtree.ts';
 
 export interface NodeDifference {
   readonly what: 'equal' | 'differs' | 'uncompared';
@@ -7,7 +7,7 @@ export interface NodeDifference {
 }
 
 /** Compares two znodes, without their children. `isHidden` says that the value of either is masked. */
-export function nodeDifference(a: Walked, b: Walked, isHidden: boolean): NodeDifference {
+export function nodeDifference(a: SubtreeNode, b: SubtreeNode, isHidden: boolean): NodeDifference {
   const data = isDataSame(a, b, isHidden);
   const acl = a.acl === undefined || b.acl === undefined ? null : isSameAcl(a.acl, b.acl);
   const aspects = { data, acl, counter: isCounterSame(a, b), kind: isKindSame(a, b) };
@@ -18,7 +18,7 @@ export function nodeDifference(a: Walked, b: Walked, isHidden: boolean): NodeDif
 }
 
 /** Returns null if it is unknown. Everybody sees the size of a masked value, but its equality could confirm a guess. */
-function isDataSame({ data: a }: Walked, { data: b }: Walked, isHidden: boolean): boolean | null {
+function isDataSame({ data: a }: SubtreeNode, { data: b }: SubtreeNode, isHidden: boolean): boolean | null {
   if (a === undefined || b === undefined) return null;
   if (a === null || b === null || a.length !== b.length) return a === b;
   return isHidden && a.length > 0 ? null : Buffer.compare(a, b) === 0;
@@ -28,7 +28,7 @@ function isDataSame({ data: a }: Walked, { data: b }: Walked, isHidden: boolean)
  * Ignores a difference that only follows from the number of children: those children are listed themselves. A counter
  * of ClickHouse Keeper differs only if no value within its bounds would be the same.
  */
-function isCounterSame(a: Walked, b: Walked): boolean | null {
+function isCounterSame(a: SubtreeNode, b: SubtreeNode): boolean | null {
   if (!a.hasStat || !b.hasStat) return null;
   const [ofA, ofB] = [counterBoundsOf(a.stat), counterBoundsOf(b.stat)];
   const mayBeAhead = (by: number): boolean => ofA.least - ofB.most <= by && by <= ofA.most - ofB.least;
@@ -36,7 +36,7 @@ function isCounterSame(a: Walked, b: Walked): boolean | null {
 }
 
 /** Without a replica, containers and TTL nodes look persistent. */
-function isKindSame({ made: a }: Walked, { made: b }: Walked): boolean {
+function isKindSame({ made: a }: SubtreeNode, { made: b }: SubtreeNode): boolean {
   if (a.isKnown && b.isKnown) return a.kind === b.kind && a.ttlMs === b.ttlMs;
   return (a.kind === 'ephemeral') === (b.kind === 'ephemeral');
 }

@@ -42,7 +42,7 @@ export const NO_STAT: Stat = {
   numChildren: 0,
 };
 
-export interface Walked {
+export interface SubtreeNode {
   readonly path: string;
   readonly stat: Stat;
   /** False if the stat was not wanted, or was refused, as ZooKeeper does since 3.9.2. All its fields are 0 then. */
@@ -81,11 +81,11 @@ export interface WalkWants {
 export const STATS_ONLY: WalkWants = { data: false, acl: false, mayUseReplica: true };
 
 /** Returns the size of a znode's data; null if it is unknown. */
-export function sizeOf({ stat, hasStat }: Walked): number | null {
+export function sizeOf({ stat, hasStat }: SubtreeNode): number | null {
   return hasStat ? stat.dataLength : null;
 }
 
-export function sourceNodeOf({ path, stat, made }: Pick<Walked, 'path' | 'stat' | 'made'>): SourceNode {
+export function sourceNodeOf({ path, stat, made }: Pick<SubtreeNode, 'path' | 'stat' | 'made'>): SourceNode {
   return { path, kind: made.kind, hasChildren: stat.numChildren > 0, counter: sequenceCounterOf(stat) };
 }
 
@@ -110,7 +110,7 @@ export async function* readSubtree(
   sources: Sources,
   top: string,
   wants: WalkWants,
-): AsyncGenerator<Walked[]> {
+): AsyncGenerator<SubtreeNode[]> {
   const replica = wants.mayUseReplica === true ? await upToDate(job, sources, top) : null;
   if (replica !== null) {
     // The replica's own walk reads a whole chunk synchronously, without a promise for each of a million znodes.
@@ -120,7 +120,7 @@ export async function* readSubtree(
   }
   await catchUp(job, sources);
   const reading = { kindOf: sources.kindOf, tree: inBulk(sources.tree, job.reading()) };
-  const visit: Visit<Walked> = async (path) => {
+  const visit: Visit<SubtreeNode> = async (path) => {
     const read = await readNode(reading, path, wants);
     if (read === null && path === top) throw refuse('NONODE');
     if (read === null) return null;
@@ -164,7 +164,7 @@ export async function upToDate(job: Job, { client, replica }: Sources, top: stri
   return source !== null && (await source.reaches(newest, CATCH_UP_MS)) ? source : null;
 }
 
-function fromReplica(replica: Replica): (node: ReplicaNode) => Walked {
+function fromReplica(replica: Replica): (node: ReplicaNode) => SubtreeNode {
   return ({ path, stat, isReadable, data }) => {
     const made = kindIn(replica, path, stat);
     return { path, stat, hasStat: true, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
@@ -176,7 +176,7 @@ export async function readNode(
   { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
   path: string,
   wants: WalkWants,
-): Promise<{ node: Walked; children: string[] } | null> {
+): Promise<{ node: SubtreeNode; children: string[] } | null> {
   const first = wants.aclFirst === true ? orNull(await tree.acl(path)) : null;
   // ClickHouse Keeper does not count the children of its own znodes, whose czxid is 0.
   if (first !== null && first.stat.numChildren === 0 && first.stat.czxid > 0 && isOpenAcl(first.acl)) {

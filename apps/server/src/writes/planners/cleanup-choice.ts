@@ -12,7 +12,7 @@ import { collect, type Visit } from '../../tree/walk.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { catchUp, readSubtree, STATS_ONLY, upToDate, type Walked } from '../jobs/read-subtree.ts';
+import { catchUp, readSubtree, STATS_ONLY, type SubtreeNode, upToDate } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import { everythingOf, mismatch } from '../plans/step.ts';
 import { CleanupNotes } from './cleanup-notes.ts';
@@ -23,7 +23,7 @@ const IN_FLIGHT = 16;
 /** Number of znodes elsewhere in the tree that are read to date changes of children. */
 const SAMPLE_NODES = 2_000;
 
-export type CleanupCandidate = Pick<Walked, 'path' | 'stat' | 'made'>;
+export type CleanupCandidate = Pick<SubtreeNode, 'path' | 'stat' | 'made'>;
 
 /** The common part of the two ways to choose znodes. */
 interface Survey {
@@ -102,7 +102,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
   const times = new ChangeTimes();
   const judge = new UnusedJudge(rule, times, tools.wallMs());
   const leaves: CleanupCandidate[] = [];
-  const see = ({ path, stat, made, fault, hasStat }: Walked): void => {
+  const see = ({ path, stat, made, fault, hasStat }: SubtreeNode): void => {
     if (hasStat) times.see(stat);
     if (path === top && fault !== null) throw refuse('NOAUTH');
     if (path === top) return;

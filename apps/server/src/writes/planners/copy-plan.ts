@@ -3,7 +3,7 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { refuse } from '../../base/faults.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { readSubtree, STATS_ONLY, sourceNodeOf, type Walked } from '../jobs/read-subtree.ts';
+import { readSubtree, STATS_ONLY, type SubtreeNode, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import { systemPathOf } from '../jobs/sides.ts';
@@ -79,7 +79,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   report.add('delete', source.length);
 }
 
-function copyOf(node: Walked, path: string, aliasOf: JobContext['aliasOf'] | null): WantedNode {
+function copyOf(node: SubtreeNode, path: string, aliasOf: JobContext['aliasOf'] | null): WantedNode {
   const { data, acl, stat, made } = node;
   const isEphemeral = made.kind === 'ephemeral';
   const { hasChildren, counter } = sourceNodeOf(node);

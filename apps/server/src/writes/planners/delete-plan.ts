@@ -3,7 +3,7 @@ import { type DeleteTreeBody, type JobView, TYPED_NAME_ABOVE } from '@vivarium/c
 import { hex64, nameOf } from '@vivarium/jute';
 import { refuse } from '../../base/faults.ts';
 import { countOf } from '../jobs/job-counts.ts';
-import { readSubtree, STATS_ONLY, sizeOf, sourceNodeOf, type Walked } from '../jobs/read-subtree.ts';
+import { readSubtree, STATS_ONLY, type SubtreeNode, sizeOf, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { isTooFar, SequenceCounters } from '../jobs/sequence-counters.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { contentOf } from '../plans/step.ts';
@@ -66,7 +66,7 @@ export function checkDeleteIntent(
   if (countOf({ counts }, 'ephemeral') > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
 }
 
-function digestNode(digest: Hash, { path, stat, fault }: Walked): void {
+function digestNode(digest: Hash, { path, stat, fault }: SubtreeNode): void {
   // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
   const [czxid, mzxid] = fault === null ? [hex64(stat.czxid), hex64(stat.mzxid)] : ['', ''];
   digest.update(`${path}\0${czxid}\0${mzxid}\0`);

@@ -1,6 +1,6 @@
 import { lineName } from '@vivarium/base';
 import { nameOf, parentOf } from '@vivarium/jute';
-import type { Walked } from '../jobs/read-subtree.ts';
+import type { SubtreeNode } from '../jobs/read-subtree.ts';
 
 /**
  * Finds the znodes of unknown kind that look like containers. Curator creates containers without data, as the parents
@@ -10,7 +10,7 @@ export class LikelyContainers {
   readonly #emptyParents = new Set<string>();
 
   /** Notes the next znode of a walk, parents first. Returns true for the first child that gives its parent away. */
-  see({ path, stat, made }: Walked): boolean {
+  see({ path, stat, made }: SubtreeNode): boolean {
     if (!made.isKnown && stat.dataLength === 0 && stat.numChildren > 0 && stat.isKeeper !== true)
       this.#emptyParents.add(path);
     const parent = parentOf(path);

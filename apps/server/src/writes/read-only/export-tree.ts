@@ -18,7 +18,7 @@ import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadingTools } from '../jobs/job-context.ts';
-import type { Walked } from '../jobs/read-subtree.ts';
+import type { SubtreeNode } from '../jobs/read-subtree.ts';
 import { base64 } from '../plans/step.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
 import { exportedNodes } from './exported-nodes.ts';
@@ -78,7 +78,7 @@ export async function exportTree(job: Job<'export'>, tools: ReadingTools): Promi
 }
 
 /** Masks the hashes that the author may not see, and lists each ACL without them, because an import refuses it. */
-function withShownAcl(job: Job<'export'>, tools: ReadingTools, node: Walked): Walked {
+function withShownAcl(job: Job<'export'>, tools: ReadingTools, node: SubtreeNode): SubtreeNode {
   const { path, acl } = node;
   if (acl === undefined || !acl.some(({ scheme }) => scheme === 'digest')) return node;
   const shown = tools.showsHashes(job.author, path) ? acl : maskDigests(acl);
@@ -104,7 +104,10 @@ export async function containsMasked(file: string, hides: MaskPredicate): Promis
   }
 }
 
-function textLineOf({ path, data, acl, stat, made }: Walked, tools: ReadingTools): TextExportedNode | null {
+function textLineOf(
+  { path, data, acl, stat, made }: SubtreeNode,
+  tools: ReadingTools,
+): TextExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
   const owner = ownerOf(stat, kind, tools);
@@ -120,7 +123,7 @@ function textLineOf({ path, data, acl, stat, made }: Walked, tools: ReadingTools
 }
 
 /** Converts a node to a line of the export format, version 1; null if the node could not be read. */
-function lineOf({ path, data, acl, stat, made }: Walked, tools: ReadingTools): ExportedNode | null {
+function lineOf({ path, data, acl, stat, made }: SubtreeNode, tools: ReadingTools): ExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
   const owner = ownerOf(stat, kind, tools);

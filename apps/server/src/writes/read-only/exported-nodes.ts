@@ -1,7 +1,7 @@
 import { isWithin, isWithinAny, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
 import type { ReadingTools } from '../jobs/job-context.ts';
-import { readSubtree, type Walked } from '../jobs/read-subtree.ts';
+import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
 import { markedBy, selectedTops } from '../jobs/selection.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import { releasedCleanupSteps } from '../plans/cleanup-file.ts';
@@ -15,7 +15,7 @@ export async function exportedNodes(
   job: Job<'export'>,
   tools: ReadingTools,
   onProtected: (path: string) => void,
-): Promise<AsyncGenerator<Walked[]>> {
+): Promise<AsyncGenerator<SubtreeNode[]>> {
   const { path: root } = job.spec;
   const isChosen = await chosenPaths(job, tools);
   const isTicked = markedBy(job.spec.body.marks);

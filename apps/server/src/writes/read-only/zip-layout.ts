@@ -3,7 +3,7 @@ import { type CountName, isOpenEntry } from '@vivarium/contract';
 import { nameOf, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
 import type { ReadingTools } from '../jobs/job-context.ts';
-import type { Walked } from '../jobs/read-subtree.ts';
+import type { SubtreeNode } from '../jobs/read-subtree.ts';
 import { DATA_FILE, isHiddenName } from '../transfer/folder-layout.ts';
 
 const FILE_NAME_BYTES_MAX = 255;
@@ -28,7 +28,7 @@ export class ZipLayout {
     this.#tools = tools;
   }
 
-  entriesOf(node: Walked): FileOrFolder[] {
+  entriesOf(node: SubtreeNode): FileOrFolder[] {
     const { path, stat, made } = node;
     const isTop = path === this.#job.spec.path;
     const name = isTop ? topNameOf(path) : this.#placeOf(path);
@@ -66,7 +66,7 @@ export class ZipLayout {
   }
 
   /** Returns the bytes to store; null if they are masked or cannot be read. */
-  #dataOf({ path, data, acl, made, fault }: Walked): Uint8Array | null {
+  #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
     const isMasked = this.#tools.hides(this.#job.author, path);
     if (isMasked || data === undefined) {
       this.list('missed', path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));

@@ -10,7 +10,7 @@ import { maskedTree } from '../../../src/tree/masked-tree.ts';
 import { kindsOf } from '../../../src/tree/node-kind.ts';
 import { Job } from '../../../src/writes/jobs/job.ts';
 import type { JobSpec } from '../../../src/writes/jobs/job-spec.ts';
-import { readSubtree, type Walked, type WalkWants } from '../../../src/writes/jobs/read-subtree.ts';
+import { readSubtree, type SubtreeNode, type WalkWants } from '../../../src/writes/jobs/read-subtree.ts';
 
 const KINDS = ['stat', 'data', 'names', 'children', 'acl'] as const;
 const PATHS = ['/top', '/top/a', '/top/denied', '/top/secret', '/top/a/leaf'];
@@ -45,7 +45,7 @@ async function read(wants: WalkWants, options: ZooKeeperOptions = {}) {
     (path) => path === '/top/secret',
   );
   const sources = { client: () => client, tree, replica: () => null, kindOf: kindsOf(() => null) };
-  const nodes: Walked[] = [];
+  const nodes: SubtreeNode[] = [];
   for await (const chunk of readSubtree(job, sources, '/top', wants)) nodes.push(...chunk);
   await client.close();
   expect(nodes.map(({ path, fault }) => [path, fault])).toEqual(
