@@ -26,7 +26,7 @@ interface WalkPosition {
   readonly isLast: boolean;
 }
 
-export interface WalkedNode extends WalkPosition {
+export interface ShellWalkNode extends WalkPosition {
   /** Null if the ACL forbids reading the znode. */
   readonly content: NodeContent | null;
 }
@@ -64,7 +64,7 @@ export class Walk {
   }
 
   /** Passes each znode to `use`. @throws ZooKeeperError if the root cannot be read */
-  async each(use: (node: WalkedNode) => void): Promise<void> {
+  async each(use: (node: ShellWalkNode) => void): Promise<void> {
     const { root } = this;
     const top = { path: root, name: root.slice(root.lastIndexOf('/') + 1), depth: 0, isLast: true };
     const sizeOf = this.options.needs === undefined ? undefined : this.sizeOf;
@@ -88,7 +88,7 @@ export class Walk {
   }
 
   // A leaf costs one callback here. Async functions would allocate twice as much for each znode.
-  private readonly visit: Visit<WalkedNode, WalkPosition> = (place) => {
+  private readonly visit: Visit<ShellWalkNode, WalkPosition> = (place) => {
     const { path } = place;
     const needs = this.options.needs?.(path);
     if (needs !== 'data') return this.list(place, needs === 'size', null);
@@ -105,7 +105,7 @@ export class Walk {
     place: WalkPosition,
     withStat: boolean,
     read: NodeRead | null,
-  ): ReturnType<Visit<WalkedNode, WalkPosition>> {
+  ): ReturnType<Visit<ShellWalkNode, WalkPosition>> {
     const use = (listed: string[] | ChildrenRead | Refusal) => {
       if (typeof listed === 'string') return this.visited(place, listed);
       const children = (Array.isArray(listed) ? listed : listed.children).sort(byUnits);

@@ -8,7 +8,7 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { sayCommon } from '../engine/say.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
-import { LISTED_MAX, type TreeWalk, treeWalk, type WalkedNode } from './tree-walk.ts';
+import { LISTED_MAX, type ScannedNode, type TreeWalk, treeWalk } from './tree-walk.ts';
 
 /** Znodes that are reread between two walks: this many with the highest counters, and as many with the most children. */
 const FOLLOWED_MAX = 50;
@@ -29,7 +29,7 @@ export interface FollowedNode {
   /** Of the number of children, since it last fell. */
   readonly growth: Trend | null;
   /** The children that the last walk has read. */
-  readonly sample: readonly WalkedNode[];
+  readonly sample: readonly ScannedNode[];
   /** The application that the znode and its children belong or may belong to. */
   readonly owner: OwningApplication | null;
 }
@@ -88,7 +88,7 @@ export const treeTrends: Collector<TreeTrends> = {
         if (!isRead(known)) throw failureOf(known);
         const stats = known.value;
         chosenIn = walk;
-        const samples = new Map(stats.map(({ path }) => [path, [] as WalkedNode[]]));
+        const samples = new Map(stats.map(({ path }) => [path, [] as ScannedNode[]]));
         for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
         trends.nextRound();
         const followed = stats.flatMap(({ path, stat, owner }): FollowedNode[] => {
@@ -117,7 +117,7 @@ export const treeTrends: Collector<TreeTrends> = {
   },
 };
 
-function notableIn(nodes: readonly WalkedNode[]): string[] {
+function notableIn(nodes: readonly ScannedNode[]): string[] {
   const highest = (stat: Stat): number => Math.max(...countersOf(stat).map(({ value }) => value));
   const widest = top(nodes, ({ numChildren }) => numChildren, CHILDREN_MIN);
   return [...new Set([...top(nodes, highest, COUNTER_MIN), ...widest])];
@@ -138,7 +138,7 @@ function countersOf(stat: Stat): { name: StatCounterName; value: number }[] {
 }
 
 /** Leaves out the built-in znodes: /zookeeper/config has versions of -1. */
-function top(nodes: readonly WalkedNode[], size: (stat: Stat) => number, least: number): string[] {
+function top(nodes: readonly ScannedNode[], size: (stat: Stat) => number, least: number): string[] {
   return nodes
     .filter(({ path, stat }) => size(stat) >= least && !/^\/zookeeper(\/|$)/.test(path))
     .sort((a, b) => size(b.stat) - size(a.stat))

@@ -24,7 +24,7 @@ const BATCH = 500;
 /** At rest, a znode without any event is checked at this age, ms. */
 const RECHECK_MS = DAY_MS;
 
-export interface WalkedNode {
+export interface ScannedNode {
   readonly path: string;
   readonly stat: Stat;
   /** Null if it may not be read. */
@@ -33,7 +33,7 @@ export interface WalkedNode {
 
 export interface TreeWalk {
   /** Parents come before their children. Of a large family there is an even sample. */
-  readonly nodes: readonly WalkedNode[];
+  readonly nodes: readonly ScannedNode[];
   /** Whether every znode that may be listed is there. */
   readonly isWhole: boolean;
   /** Paths whose ACL forbids listing them. */
@@ -84,7 +84,7 @@ async function walkWithin(
   tree: TreeReader,
   budget: number,
 ): Promise<Pick<TreeWalk, 'nodes' | 'isWhole' | 'refused'>> {
-  const nodes: WalkedNode[] = [];
+  const nodes: ScannedNode[] = [];
   const refused: string[] = [];
   let isWhole = true;
   const visit = async ({ path, rank }: Candidate): Promise<Candidate[]> => {

@@ -6,7 +6,7 @@ import { UnusedJudge } from '../../../tree/unused.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
-import type { WalkedNode } from '../../facts/tree-walk.ts';
+import type { ScannedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
@@ -114,7 +114,7 @@ function leakOf(node: FollowedNode, limit: number, trends: TreeTrends): Leak | n
     return children < DOUBT_FACTOR * limit ? null : { level, idle: 0, isGrowing, isWaste: false };
   }
   const { judge, weight } = judgeOf(node, trends);
-  const isOld = (each: WalkedNode): boolean => trends.walkedAtMs - each.stat.ctime >= IDLE_DAYS * DAY_MS;
+  const isOld = (each: ScannedNode): boolean => trends.walkedAtMs - each.stat.ctime >= IDLE_DAYS * DAY_MS;
   const locks = sample.filter((each) => judge.isLockParent(each));
   const idle = locks.filter((each) => judge.verdictOf(each, null) === 'unused').length;
   const old = locks.filter(isOld).length;

@@ -3,13 +3,13 @@ import { CANARY_PATH } from '@vivarium/observe';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { isDemoOn } from '../../facts/demo.ts';
-import { treeWalk, type WalkedNode } from '../../facts/tree-walk.ts';
+import { type ScannedNode, treeWalk } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { say } from './say.ts';
 
 const SHOWN_MAX = 5;
 /** The rule runs every second, but a walk lasts for minutes. */
-const foundByWalk = new WeakMap<readonly WalkedNode[], FindingDraft[]>();
+const foundByWalk = new WeakMap<readonly ScannedNode[], FindingDraft[]>();
 
 export const openAcls = defineRule({
   id: 'open-acls',
@@ -26,7 +26,7 @@ export const openAcls = defineRule({
   },
 });
 
-function findOpen(nodes: readonly WalkedNode[]): FindingDraft[] {
+function findOpen(nodes: readonly ScannedNode[]): FindingDraft[] {
   const topOf = new Map<string, string>();
   const sizes = new Map<string, number>();
   for (const { path, acl } of nodes) {
