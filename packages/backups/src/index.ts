@@ -3,9 +3,9 @@ export { fromStore } from './choose/from-backups.ts';
 export { namesIn } from './choose/from-dashboard.ts';
 export {
   pointLines,
+  type RestoreMoment,
   type RestorePoint,
   timeText,
-  type Wanted,
   warningLines,
 } from './choose/restore-point.ts';
 export { checksOf } from './examine/checks.ts';

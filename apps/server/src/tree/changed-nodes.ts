@@ -21,7 +21,7 @@ const REFUSED = { NONODE: { stat: null }, NOAUTH: { stat: null, isDenied: true }
 export type ChangedNode = Omit<Extract<Change, { kind: 'znode' }>, 'kind' | 'change' | 'path'>;
 
 /** What the pages show of a znode besides its stat: the beginning of its value, and all of it. */
-interface Wanted {
+interface RequestedFields {
   readonly text?: boolean;
   readonly data?: boolean;
 }
@@ -31,7 +31,11 @@ interface Wanted {
  * @param zxid a transaction that the result must include; null if the server does not report it
  * @throws ZooKeeperError
  */
-export type ChangedNodes = (path: string, zxid: number | null, wanted: Wanted) => Promise<ChangedNode>;
+export type ChangedNodes = (
+  path: string,
+  zxid: number | null,
+  wanted: RequestedFields,
+) => Promise<ChangedNode>;
 
 /** Reads changed znodes from the replica if it receives the change in time, otherwise from the ensemble. */
 export function changedNodes(
@@ -41,7 +45,7 @@ export function changedNodes(
 ): ChangedNodes {
   /** Znodes whose value was small when it was last read. They are read without asking for their size first. */
   const small = new Set<string>();
-  const fromEnsemble = async (path: string, wanted: Wanted): Promise<ChangedNode> => {
+  const fromEnsemble = async (path: string, wanted: RequestedFields): Promise<ChangedNode> => {
     if (!wanted.text || !small.delete(path)) {
       const stat = await ensemble.stat(path);
       if (typeof stat === 'string') return REFUSED[stat];
@@ -66,7 +70,7 @@ export function changedNodes(
   };
 }
 
-function withValue(stat: StatView, { data, isMasked }: DataRead, wanted: Wanted): ChangedNode {
+function withValue(stat: StatView, { data, isMasked }: DataRead, wanted: RequestedFields): ChangedNode {
   if (isMasked) return wanted.text ? { stat, text: null, isMasked } : { stat };
   const isSent = wanted.data && data !== null && stat.dataLength <= DATA_MAX;
   return {

@@ -1,7 +1,13 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { folderPlace, fromStore, ManagedStore, type StoredBackup, type Wanted } from '@vivarium/backups';
+import {
+  folderPlace,
+  fromStore,
+  ManagedStore,
+  type RestoreMoment,
+  type StoredBackup,
+} from '@vivarium/backups';
 import { parseBackupKeep } from '@vivarium/config';
 import { DataTree } from '@vivarium/engine';
 import { ZERO_ZXID } from '@vivarium/jute';
@@ -78,7 +84,7 @@ async function backUp(): Promise<StoredBackup> {
 /** Returns whether a restore from a backup lacks writes, and the letters in its tree. Default: the present. */
 async function restored(
   { manifest: { id } }: StoredBackup,
-  wanted: Wanted = { timeMs: nowMs },
+  wanted: RestoreMoment = { timeMs: nowMs },
 ): Promise<string> {
   const { state, losses } = await fromStore(store, { id, wanted, acceptsLoss: true, signal: RUN.signal });
   const letters = [...'abcdefgh'].filter((letter) => state.tree.find(`/${letter}`) >= 0);

@@ -6,7 +6,13 @@ import { type FileHistory, type FileState, type HistoryFiles, highestZxid } from
 import { DAY_MS } from '@vivarium/timeline';
 import { firstLoss, type Loss } from '../examine/first-loss.ts';
 import { historyOf } from '../files/member-files.ts';
-import { accepted, type RestorePoint, type RestoreTarget, timeText, type Wanted } from './restore-point.ts';
+import {
+  accepted,
+  type RestoreMoment,
+  type RestorePoint,
+  type RestoreTarget,
+  timeText,
+} from './restore-point.ts';
 
 const LAST = Number.MAX_SAFE_INTEGER as Zxid;
 
@@ -128,7 +134,7 @@ export class Recording {
     return (await this.#history.timeOfTxn(zxid))?.zxid === zxid;
   }
 
-  async #untilOf(wanted: Wanted): Promise<Zxid> {
+  async #untilOf(wanted: RestoreMoment): Promise<Zxid> {
     if (wanted === null) return LAST;
     if (!('timeMs' in wanted)) return ('zxid' in wanted ? wanted.zxid : wanted.before - 1) as Zxid;
     const zxid = (await this.stampAt(wanted.timeMs))?.zxid ?? (0 as Zxid);
@@ -206,7 +212,10 @@ export async function fromHistory(
   };
 }
 
-async function covering(recordings: readonly Recording[], wanted: Wanted): Promise<readonly Recording[]> {
+async function covering(
+  recordings: readonly Recording[],
+  wanted: RestoreMoment,
+): Promise<readonly Recording[]> {
   if (wanted === null) return recordings.slice(0, 1);
   if ('timeMs' in wanted) {
     const stamps = await Promise.all(recordings.map((each) => each.stampAt(wanted.timeMs)));

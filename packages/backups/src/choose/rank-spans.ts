@@ -1,6 +1,6 @@
 import { covers, extended, isAfter, SKEW_MS, type Span } from '../store/spans.ts';
 import { isOtherTree } from '../verify/tree-changes.ts';
-import type { Wanted } from './restore-point.ts';
+import type { RestoreMoment } from './restore-point.ts';
 
 /**
  * Returns the extended spans from which a moment could be restored, best first: those that cover it, then those that
@@ -8,7 +8,7 @@ import type { Wanted } from './restore-point.ts';
  *
  * @param spans of one ensemble, newest first
  */
-export function rankSpans(spans: readonly Span[], wanted: Wanted): Span[] {
+export function rankSpans(spans: readonly Span[], wanted: RestoreMoment): Span[] {
   const candidates = extended(spans).filter(({ from }) => !isAfter(from, wanted));
   // A tree that was lost begins again with low zxids, so the time does not say which backup is nearest to a zxid.
   const isByZxid = wanted !== null && !('timeMs' in wanted);
@@ -34,7 +34,7 @@ export function contains(span: Span, { backup, stored }: Span): boolean {
 }
 
 /** Returns a span in which the wanted zxid belongs to another transaction than in `taken`. */
-export function rivalOf(taken: Span, spans: readonly Span[], wanted: Wanted): Span | undefined {
+export function rivalOf(taken: Span, spans: readonly Span[], wanted: RestoreMoment): Span | undefined {
   if (wanted === null || 'timeMs' in wanted) return undefined;
   const zxid = 'zxid' in wanted ? wanted.zxid : wanted.before - 1;
   return spans

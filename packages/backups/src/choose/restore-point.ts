@@ -3,7 +3,7 @@ import { hex64 } from '@vivarium/jute';
 import type { FileState } from '@vivarium/observe';
 
 /** The moment to restore. `before` ends just before that transaction; `timeMs` includes its millisecond. */
-export type Wanted =
+export type RestoreMoment =
   | { readonly zxid: number }
   | { readonly before: number }
   | { readonly timeMs: number }
@@ -39,7 +39,7 @@ export interface RestorePoint {
 
 /** The part of a command that chooses a tree. */
 export interface RestoreTarget {
-  readonly wanted: Wanted;
+  readonly wanted: RestoreMoment;
   /** The only subtree that is restored, with the connection's chroot. Znodes that lack elsewhere are no loss. */
   readonly subtree?: string | undefined;
   /** Allows a tree that lacks acknowledged writes. */

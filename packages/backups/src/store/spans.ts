@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import type { BackupProblem, LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
-import type { Wanted } from '../choose/restore-point.ts';
+import type { RestoreMoment } from '../choose/restore-point.ts';
 import { treeTimeOf } from '../files/manifest.ts';
 import { sayBackup, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
 import type { StoredBackup } from './backup-store.ts';
@@ -104,14 +104,17 @@ export function extended(spans: readonly Span[]): Span[] {
   });
 }
 
-export function isAfter({ zxid, timeMs }: Position, wanted: Wanted): boolean {
+export function isAfter({ zxid, timeMs }: Position, wanted: RestoreMoment): boolean {
   if (wanted === null) return false;
   if ('timeMs' in wanted) return timeMs > wanted.timeMs;
   return 'zxid' in wanted ? zxid > wanted.zxid : zxid >= wanted.before;
 }
 
 /** Whether a span gives exactly the tree of a moment. A backup that was read while the tree changed has no moment. */
-export function covers({ backup, from, until, completeMs }: Span, wanted: NonNullable<Wanted>): boolean {
+export function covers(
+  { backup, from, until, completeMs }: Span,
+  wanted: NonNullable<RestoreMoment>,
+): boolean {
   const { isExact, loaded } = backup.manifest;
   if (isAfter(from, wanted) || (!isExact && Number(loaded?.highestZxid) > from.zxid)) return false;
   if ('timeMs' in wanted) return wanted.timeMs <= completeMs;

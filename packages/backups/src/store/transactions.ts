@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { FILE_HEADER_BYTES } from '@vivarium/jute';
 import { firstRecordAfter } from '@vivarium/observe';
 import { openScratch, type Scratch, sweepScratch } from '@vivarium/platform';
-import type { Wanted } from '../choose/restore-point.ts';
+import type { RestoreMoment } from '../choose/restore-point.ts';
 import type { ManagedStore } from './backup-store.ts';
 import { type Piece, PieceError, readPiece, startOf } from './pieces.ts';
 import { isAfter, type Span } from './spans.ts';
@@ -20,7 +20,7 @@ const IN_FLIGHT = 8;
 export async function assembleMoment(
   store: ManagedStore,
   { backup, from, pieces }: Span,
-  wanted: Wanted,
+  wanted: RestoreMoment,
   signal: AbortSignal,
 ): Promise<Scratch> {
   await sweepScratch(tmpdir());

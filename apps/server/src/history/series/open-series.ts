@@ -3,7 +3,7 @@ import { systemClock } from '@vivarium/observe';
 import { givenName } from '../../source/ensemble/members/pod-names.ts';
 import { type BesideDeps, BesideFacts } from './beside-facts.ts';
 import type { MemberSample } from './member-sample.ts';
-import { dropUnused, Recorder, type Wanted } from './recorder.ts';
+import { dropUnused, type QueryRange, Recorder } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
 import { SubtreeGrowth } from './subtree-growth.ts';
 
@@ -12,7 +12,7 @@ export interface Series {
   /** Calls `listener` with each new sample, every ten seconds per member. Returns a function that unsubscribes. */
   onSample(listener: (sample: MemberSample) => void): () => void;
   /** Returns the recorded metrics of the current members for a time range. */
-  read(wanted: Wanted): Promise<SeriesPage>;
+  read(wanted: QueryRange): Promise<SeriesPage>;
   /** Returns the subtrees that are growing. Requires the observer tap, which receives the leader's transactions. */
   growth(): Promise<GrowthView>;
   close(): Promise<void>;

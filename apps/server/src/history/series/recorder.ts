@@ -21,7 +21,7 @@ export interface RecordedMember {
 }
 
 /** Time range of a metrics query. */
-export interface Wanted {
+export interface QueryRange {
   readonly from: number;
   readonly to: number;
   /** Maximum number of time steps in the result. Default: 360. */
@@ -57,7 +57,10 @@ export class Recorder {
     }
   }
 
-  async page(members: readonly RecordedMember[], { from, to, points = 360 }: Wanted): Promise<SeriesPage> {
+  async page(
+    members: readonly RecordedMember[],
+    { from, to, points = 360 }: QueryRange,
+  ): Promise<SeriesPage> {
     const resolution = pickRing(from, to, this.#options.wallMs(), points);
     const found = await Promise.all(members.map((member) => this.#read(member, resolution)));
     const known = found.filter((each) => each !== null);
