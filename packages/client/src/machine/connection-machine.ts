@@ -23,7 +23,7 @@ import { ReadWriteSearch } from './read-write-search.ts';
 import type { Request } from './request.ts';
 import type { ServerAbilities } from './server-abilities.ts';
 import { SessionTicket } from './session-ticket.ts';
-import type { WatchTable } from './watch-table.ts';
+import type { ClientWatchTable } from './watch-table.ts';
 
 /**
  * If a connection lasted this long, reconnect at once when it ends. A shorter connection counts as a failed attempt.
@@ -112,7 +112,7 @@ export class ConnectionMachine<R extends Request> {
     return this.talk.outgoing;
   }
 
-  get watches(): WatchTable {
+  get watches(): ClientWatchTable {
     return this.talk.watches;
   }
 

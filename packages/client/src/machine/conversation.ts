@@ -19,7 +19,7 @@ import { RequestQueues } from './request-queues.ts';
 import { VersionGate } from './version-gate.ts';
 import { WatchLag } from './watch-lag.ts';
 import { WatchRestore } from './watch-restore.ts';
-import { WatchTable } from './watch-table.ts';
+import { ClientWatchTable } from './watch-table.ts';
 
 const MAX_XID = 0x7fff_ffff;
 
@@ -33,7 +33,7 @@ export type DisconnectCause = 'closed' | 'auth-refused' | 'too-old' | 'login-req
  */
 export class Conversation<R extends Request> {
   readonly outgoing = new ByteWriter(16 * 1024);
-  readonly watches = new WatchTable();
+  readonly watches = new ClientWatchTable();
   readonly queues: RequestQueues<R>;
   readonly gate = new VersionGate();
   readonly confirmation = new Confirmation();

@@ -9,7 +9,7 @@ import {
 import { writeRestore } from './frames.ts';
 import type { Watcher, WatchKind } from './request.ts';
 import type { VersionGate } from './version-gate.ts';
-import { LASTING_KINDS, type WatchTable } from './watch-table.ts';
+import { type ClientWatchTable, LASTING_KINDS } from './watch-table.ts';
 
 /**
  * Largest request that restores watches. Apache's Java client uses the same size, which is below any sensible
@@ -37,11 +37,11 @@ export interface RestoreNotice {
 export class WatchRestore {
   /** True until the setWatches requests for the current connection have been written. */
   isDue = false;
-  private readonly table: WatchTable;
+  private readonly table: ClientWatchTable;
   private readonly gate: VersionGate;
   private unanswered = 0;
 
-  constructor(table: WatchTable, gate: VersionGate) {
+  constructor(table: ClientWatchTable, gate: VersionGate) {
     this.table = table;
     this.gate = gate;
   }
@@ -99,7 +99,7 @@ function emptyChunk(relativeZxid: Zxid): SetWatches2Request {
  * Creates the requests that set all watches of the table on a new connection, each below the chunk size. `relativeZxid`
  * is the last zxid seen: the server sends an event for each node that has changed since.
  */
-export function restoreRequests(table: WatchTable, relativeZxid: Zxid): SetWatches2Request[] {
+export function restoreRequests(table: ClientWatchTable, relativeZxid: Zxid): SetWatches2Request[] {
   const chunks: SetWatches2Request[] = [];
   let chunk = emptyChunk(relativeZxid);
   let bytes = 0;

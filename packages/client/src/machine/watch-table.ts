@@ -14,7 +14,7 @@ const FEW = 16;
  * The watches of this client, by kind and path. Decides which watchers receive an event, and which watches to set again
  * after a reconnect.
  */
-export class WatchTable {
+export class ClientWatchTable {
   private readonly byKind = new Map<WatchKind, Map<string, Set<Watcher>>>(
     KINDS.map((kind) => [kind, new Map()]),
   );

@@ -5,21 +5,21 @@ import { runs } from '../../../../e2e/harness/runs.ts';
 import { writeRestore } from '../../src/machine/frames.ts';
 import type { WatchKind } from '../../src/machine/request.ts';
 import { RESTORE_CHUNK_BYTES, restoreRequests } from '../../src/machine/watch-restore.ts';
-import { WatchTable } from '../../src/machine/watch-table.ts';
+import { ClientWatchTable } from '../../src/machine/watch-table.ts';
 
 const KINDS: readonly WatchKind[] = ['data', 'exist', 'child', 'persistent', 'persistentRecursive'];
 
-function tableWith(...watches: [WatchKind, string][]): WatchTable {
-  const table = new WatchTable();
+function tableWith(...watches: [WatchKind, string][]): ClientWatchTable {
+  const table = new ClientWatchTable();
   for (const [kind, path] of watches) table.add({ kind, path, watcher: { at: `${kind} ${path}` } });
   return table;
 }
 
-function heard(table: WatchTable, type: number, path: string): string[] {
+function heard(table: ClientWatchTable, type: number, path: string): string[] {
   return table.fire(type, path).map((watcher) => (watcher as { at: string }).at);
 }
 
-describe('WatchTable', () => {
+describe('ClientWatchTable', () => {
   it('removes a one-shot watch after its first event', () => {
     const table = tableWith(['data', '/a'], ['persistent', '/a']);
     expect(heard(table, EventType.nodeDataChanged, '/a')).toEqual(['data /a', 'persistent /a']);
@@ -56,7 +56,7 @@ describe('WatchTable', () => {
   });
 
   it('removes one watcher and reports whether the path is still watched', () => {
-    const table = new WatchTable();
+    const table = new ClientWatchTable();
     const [one, two] = [{}, {}];
     table.add({ kind: 'data', path: '/a', watcher: one });
     table.add({ kind: 'data', path: '/a', watcher: two });
@@ -92,6 +92,6 @@ describe('restoring watches', () => {
   });
 
   it('sends nothing when nothing is watched', () => {
-    expect(restoreRequests(new WatchTable(), 7 as Zxid)).toEqual([]);
+    expect(restoreRequests(new ClientWatchTable(), 7 as Zxid)).toEqual([]);
   });
 });
