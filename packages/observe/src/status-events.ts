@@ -5,7 +5,7 @@ import type { EstimatedStart } from './estimated-start.ts';
 import type { Answer } from './four-letter-word.ts';
 import { parseFaults, parseFullDisk } from './parse-faults.ts';
 import { parseSrvr } from './parse-srvr.ts';
-import type { Watched } from './watched-member.ts';
+import type { PollState } from './watched-member.ts';
 
 /**
  * Number of lines that a 3.4 server logs per four-letter command; later versions log one. To compensate, the poll
@@ -37,7 +37,7 @@ export class StatusEvents {
     onEvent({ seq: this.seq, atMs: clock.nowMs(), wallMs: clock.wallMs(), member, ...since, ...body });
   }
 
-  tell(each: Watched, answer: Answer, answerMs: number, seen: EstimatedStart): void {
+  tell(each: PollState, answer: Answer, answerMs: number, seen: EstimatedStart): void {
     const { id } = each.member;
     const nowMs = this.options.clock.nowMs();
     // The session's silence dates the end of the member's role, but not a later restart or loss of sight.
@@ -79,7 +79,7 @@ export class StatusEvents {
   }
 
   /** Emits the member's configuration problems if they changed. If it did not answer, the previous list stays valid. */
-  private tellFaults(each: Watched, answer: Answer): void {
+  private tellFaults(each: PollState, answer: Answer): void {
     const text = answer.outcome === 'text' ? answer.text : answer.rest;
     if (this.options.tellsFaults === false || text === undefined) return;
     const faults = parseFaults(text);
@@ -90,7 +90,7 @@ export class StatusEvents {
   }
 
   /** Reports a full disk once. Returns true while a full disk keeps the member from serving. */
-  private tellFullDisk(each: Watched, rest: string, since: EstimatedStart): boolean {
+  private tellFullDisk(each: PollState, rest: string, since: EstimatedStart): boolean {
     const reason = this.options.tellsFaults === false ? null : parseFullDisk(rest);
     if (reason !== null && !each.isDiskFull)
       this.emit(each.member.id, { type: 'diskFailed', ...because(reason) }, since);
@@ -98,7 +98,7 @@ export class StatusEvents {
     return each.isDiskFull;
   }
 
-  private changeMode(each: Watched, mode: Mode, since: EstimatedStart): void {
+  private changeMode(each: PollState, mode: Mode, since: EstimatedStart): void {
     if (each.mode === mode) return;
     each.mode = mode;
     this.emit(each.member.id, { type: 'modeChanged', mode, ...because({ code: 'statusPoll' }) }, since);

@@ -5,7 +5,7 @@ import { between, type EstimatedStart } from './estimated-start.ts';
 import type { Answer, Ask } from './four-letter-word.ts';
 import { PollPace } from './poll-pace.ts';
 import { isAbsent, StatusEvents } from './status-events.ts';
-import { type PolledMember, type Watched, watch } from './watched-member.ts';
+import { type PolledMember, type PollState, watch } from './watched-member.ts';
 
 export type { PolledMember };
 
@@ -70,7 +70,7 @@ const SAME_MOMENT_MS = 150;
  */
 export class StatusPoller {
   private readonly options: StatusPollerOptions;
-  private watched: readonly Watched[];
+  private watched: readonly PollState[];
   private readonly pace: PollPace;
   private sourceState: DataSourceState = { name: 'off' };
   private readonly events: StatusEvents;
@@ -174,24 +174,24 @@ export class StatusPoller {
     return this.watched.find(({ member }) => member.id === id)?.mntr.answer ?? null;
   }
 
-  private shake(each: Watched): void {
+  private shake(each: PollState): void {
     each.backOff.reset();
     each.shakenAtMs = this.options.clock.nowMs();
     this.pace.restart();
   }
 
-  private isUnsettled(each: Watched): boolean {
+  private isUnsettled(each: PollState): boolean {
     if (each.absentAtMs !== null || each.mntrDueAtMs !== null) return true;
     const isChanging =
       each.last === 'not-serving' || (each.last === 'text' && this.sessionSign(each) === 'broken');
     return isChanging && this.options.clock.nowMs() - each.shakenAtMs < UNSETTLED_MS;
   }
 
-  private isWatching(each: Watched): boolean {
+  private isWatching(each: PollState): boolean {
     return this.pace.isRunning && this.watched.includes(each);
   }
 
-  private async poll(each: Watched, isBusy: boolean): Promise<void> {
+  private async poll(each: PollState, isBusy: boolean): Promise<void> {
     if (each.busy || !each.backOff.isDue(this.options.clock.nowMs())) return;
     const isSpared = this.options.busyIntervalMs !== undefined;
     if (!isBusy) each.turns += 1;
@@ -218,7 +218,7 @@ export class StatusPoller {
   }
 
   /** Asks out of turn for what no session shows: the return of a member that does not serve, or that of clients. */
-  private askAgainSoon(each: Watched): void {
+  private askAgainSoon(each: PollState): void {
     each.cancelRetry?.();
     const { clock } = this.options;
     const isStopped = each.closedAtMs !== null && clock.nowMs() - each.closedAtMs < STARTING_MS;
@@ -236,7 +236,7 @@ export class StatusPoller {
         : null;
   }
 
-  private async askStatus({ member }: Watched): Promise<PollResult> {
+  private async askStatus({ member }: PollState): Promise<PollResult> {
     const { ask, clock } = this.options;
     const askedAtMs = clock.nowMs();
     const given = await ask(member, 'srvr');
@@ -248,7 +248,7 @@ export class StatusPoller {
   }
 
   /** Repeats a request that hangs. Apache's standalone server can leave one from its start open while it answers others. */
-  private askStarting(each: Watched): Promise<PollResult> {
+  private askStarting(each: PollState): Promise<PollResult> {
     return new Promise((resolve) => {
       const timers = ASK_AGAIN_MS.map((ms) =>
         this.options.clock.after(ms, () => {
@@ -264,11 +264,11 @@ export class StatusPoller {
     });
   }
 
-  private sessionSign({ session }: Watched): SessionSign {
+  private sessionSign({ session }: PollState): SessionSign {
     return session.signAt(this.options.clock.nowMs());
   }
 
-  private tellShared(each: Watched, isShared: boolean): void {
+  private tellShared(each: PollState, isShared: boolean): void {
     if (each.isShared === isShared) return;
     each.isShared = isShared;
     each.mntr.forget();
@@ -276,7 +276,7 @@ export class StatusPoller {
   }
 
   /** Whether to send `mntr` right after a `srvr` that the member has answered. */
-  private isMntrDue({ mntr, last }: Watched): boolean {
+  private isMntrDue({ mntr, last }: PollState): boolean {
     const { busyIntervalMs, mntrIntervalMs = 0, clock } = this.options;
     if (busyIntervalMs !== undefined) return mntr.answer === null;
     return (
@@ -285,7 +285,7 @@ export class StatusPoller {
   }
 
   /** If a queued command or `mntr` is due, sends it in place of `srvr`. Returns true if the member answered it. */
-  private async tookTurn(each: Watched): Promise<boolean> {
+  private async tookTurn(each: PollState): Promise<boolean> {
     if (each.last !== 'text') {
       if (each.last !== null) this.dropWaiting(each);
       return false;
@@ -304,7 +304,7 @@ export class StatusPoller {
     return each.mntr.answer !== before && hasAnswered(each.mntr.answer);
   }
 
-  private take(each: Watched, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
+  private take(each: PollState, answer: Answer, askedAtMs: number, answeredAtMs: number): void {
     if (this.awaitsOthers(each, answer, askedAtMs)) return;
     // A server that stops serving closes our session, so "not serving" beside a live session came from another server.
     const isOfAnother = answer.outcome === 'not-serving' && this.options.surveyOf !== undefined;
@@ -335,7 +335,7 @@ export class StatusPoller {
   }
 
   /** Backs off from a member whose handshake has failed. When one member serves again, the others may do so too. */
-  private space(each: Watched, answer: Answer, askedAtMs: number): void {
+  private space(each: PollState, answer: Answer, askedAtMs: number): void {
     const isStarting = each.closedAtMs !== null && askedAtMs - each.closedAtMs < STARTING_MS;
     if (isMissed(answer) && !isStarting) each.backOff.failed(askedAtMs);
     else if (answer.outcome !== 'text' || each.last === 'text') each.backOff.reset();
@@ -343,7 +343,7 @@ export class StatusPoller {
   }
 
   /** A member that leaves its role closes a pending command unanswered, so ask once more before calling it silent. */
-  private mayBeLeaving(each: Watched, { outcome, ...answer }: Answer): boolean {
+  private mayBeLeaving(each: PollState, { outcome, ...answer }: Answer): boolean {
     const isDropped =
       outcome === 'unreachable' && 'reason' in answer && answer.reason.code !== 'nothingListens';
     each.wasDropped =
@@ -356,10 +356,10 @@ export class StatusPoller {
    * Holds back the news that a member is absent until the other absent members were asked again. They may be back, as
    * in a rolling restart, and the old answers together with the new one would look like a lost quorum.
    */
-  private awaitsOthers(each: Watched, { outcome }: Answer, askedAtMs: number): boolean {
+  private awaitsOthers(each: PollState, { outcome }: Answer, askedAtMs: number): boolean {
     const isNews = isAbsent(outcome) && !isAbsent(each.last) && this.options.busyIntervalMs !== undefined;
     const sinceAtMs = each.absentAtMs ?? askedAtMs;
-    const isOutdated = (other: Watched): boolean =>
+    const isOutdated = (other: PollState): boolean =>
       isAbsent(other.last) && (other.askedAtMs ?? 0) < sinceAtMs - SAME_MOMENT_MS;
     const isWaiting = isNews && this.watched.some(isOutdated);
     each.absentAtMs = isWaiting ? sinceAtMs : null;
@@ -368,7 +368,7 @@ export class StatusPoller {
   }
 
   /** Schedules a reading of `mntr` for a member that serves again, so that its figures reach the failover's record. */
-  private planMntr(each: Watched, { outcome }: Answer): void {
+  private planMntr(each: PollState, { outcome }: Answer): void {
     if (outcome !== 'text') {
       each.mntrDueAtMs = null;
       if (outcome !== 'not-serving') each.mntr.forget();
@@ -382,7 +382,7 @@ export class StatusPoller {
   }
 
   /** Reads the values that only `mntr` contains. */
-  private async monitor(each: Watched): Promise<void> {
+  private async monitor(each: PollState): Promise<void> {
     const { ask, clock, busyIntervalMs } = this.options;
     const isAfterElection = each.mntrDueAtMs !== null;
     each.mntrDueAtMs = null;
@@ -401,7 +401,7 @@ export class StatusPoller {
       busyIntervalMs === undefined ? ROUNDS_BETWEEN_REFUSED_ASKS : SPARED_ROUNDS_BETWEEN_REFUSED_ASKS;
   }
 
-  private dropWaiting(each: Watched): void {
+  private dropWaiting(each: PollState): void {
     for (const { word, answered } of each.waiting.splice(0)) answered(notAsked(word));
   }
 
@@ -422,7 +422,7 @@ export class StatusPoller {
   }
 }
 
-function isStoppedStandalone({ mode, closedAtMs, last }: Watched): boolean {
+function isStoppedStandalone({ mode, closedAtMs, last }: PollState): boolean {
   return mode === 'standalone' && closedAtMs !== null && last !== 'timeout';
 }
 

@@ -21,7 +21,7 @@ interface QueuedCommand {
 }
 
 /** What the status poller remembers of one member. */
-export interface Watched {
+export interface PollState {
   member: PolledMember;
   busy: boolean;
   mode: Mode | null;
@@ -57,7 +57,7 @@ export interface Watched {
   waiting: QueuedCommand[];
 }
 
-export function watch(member: PolledMember): Watched {
+export function watch(member: PolledMember): PollState {
   return {
     member,
     busy: false,
