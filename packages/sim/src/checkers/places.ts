@@ -5,15 +5,15 @@ import type { InvariantId } from '../run/violation.ts';
  * after everything has recovered and is idle. `history`: on the clients' records and the final committed log. `unit`:
  * by a unit test, because a simulated run cannot check the invariant, or only in part.
  */
-type When = 'each step' | 'end' | 'history' | 'unit';
+type CheckTiming = 'each step' | 'end' | 'history' | 'unit';
 
 export interface CheckLocation {
-  readonly when: When;
+  readonly when: CheckTiming;
   /** Path from the root of the repository. */
   readonly file: string;
 }
 
-const checker = (when: When, file: string): CheckLocation => ({
+const checker = (when: CheckTiming, file: string): CheckLocation => ({
   when,
   file: `packages/sim/src/checkers/${file}`,
 });
