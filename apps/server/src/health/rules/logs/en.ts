@@ -4,13 +4,13 @@ import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
 
 /** The member's name or else its log, the log, and the entry. */
-export type Where = Readonly<Record<'name' | 'path' | 'line', string>> & {
+export type LogLocation = Readonly<Record<'name' | 'path' | 'line', string>> & {
   /** Set if no known member serves. */
   readonly isOutage?: boolean;
 };
-type ProblemOfKind<Kind> = Where & Extract<LogProblem, { kind: Kind }>;
+type ProblemOfKind<Kind> = LogLocation & Extract<LogProblem, { kind: Kind }>;
 
-const out = ({ isOutage }: Where): string =>
+const out = ({ isOutage }: LogLocation): string =>
   isOutage
     ? 'No known member serves, so their clients are cut off.'
     : 'The member does not serve, so the ensemble can lose one member fewer.';
@@ -86,7 +86,7 @@ const WARNINGS = {
 export type Warning = keyof typeof WARNINGS;
 
 export const quoted = (
-  { line, path }: Where,
+  { line, path }: LogLocation,
   rate?: RecurrenceRate,
 ): Pick<Wording, 'evidence' | 'source'> => ({
   evidence: rate ? `Logged ${many(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
@@ -117,7 +117,7 @@ export const en = {
   },
   cannotLoad: {
     title: 'Members can load their data',
-    noSnapshot: (v: Where): Wording => ({
+    noSnapshot: (v: LogLocation): Wording => ({
       text: `${v.name} cannot start: it has transaction logs, but no snapshot`,
       ...quoted(v),
       consequence: `${out(v)} After an upgrade from 3.4 nothing is missing, because 3.4 could run without a snapshot.`,
@@ -147,7 +147,7 @@ export const en = {
   },
   peerUnreachable: {
     title: 'Members reach each other',
-    found: (v: Where & { addresses: string; cause: keyof typeof PEER_FIXES | null }): Wording => ({
+    found: (v: LogLocation & { addresses: string; cause: keyof typeof PEER_FIXES | null }): Wording => ({
       text: `${v.name} cannot connect to peers at ${v.addresses}`,
       ...quoted(v),
       consequence: 'A member that cannot elect or find a leader serves no clients.',
@@ -156,14 +156,16 @@ export const en = {
           ? 'Check that these members run, and that the server.N lines name addresses that they listen on.'
           : PEER_FIXES[v.cause],
     }),
-    inbound: (v: Where & { target: string; address: string }): Pick<Wording, 'text' | 'consequence'> => ({
+    inbound: (
+      v: LogLocation & { target: string; address: string },
+    ): Pick<Wording, 'text' | 'consequence'> => ({
       text: `${v.name} cannot connect to ${v.target} at ${v.address}`,
       consequence: `${v.target} does not learn who leads, so it serves no clients. Of two members, the one with the higher id must open the connection.`,
     }),
   },
   oversizedTransaction: {
     title: 'Members can read every transaction',
-    found: (v: Where & { size: number }): Wording => ({
+    found: (v: LogLocation & { size: number }): Wording => ({
       text: `${v.name} cannot read a transaction of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       ...quoted(v),
       consequence: 'Each member that receives or replays it drops out, and may not start again.',
@@ -172,7 +174,7 @@ export const en = {
   },
   oversizedRequest: {
     title: 'Requests fit jute.maxbuffer',
-    found: (v: Where & { client: string | null; size: number; times: number }): Wording => ({
+    found: (v: LogLocation & { client: string | null; size: number; times: number }): Wording => ({
       text: `${v.client ?? `A client of ${v.name}`} sent a request of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       evidence: `Its connection was closed ${many(v.times, 'time')}. ${v.name} logged: ${v.line}`,
       source: v.path,
@@ -195,12 +197,12 @@ export const en = {
   },
   logWarnings: {
     title: "No known warnings in the members' logs",
-    found: (kind: Warning, v: Where & { ms: number }, rate?: RecurrenceRate): Wording => {
+    found: (kind: Warning, v: LogLocation & { ms: number }, rate?: RecurrenceRate): Wording => {
       const [what, consequence, fix] = WARNINGS[kind];
       const length = v.ms === 0 ? '' : `, which took ${count(v.ms)} ms`;
       return { text: `${v.name} logged ${what}${length}`, ...quoted(v, rate), consequence, fix };
     },
-    tlsOnPlainPort: (v: Where & { hosts: readonly string[] }, rate?: RecurrenceRate): Wording => ({
+    tlsOnPlainPort: (v: LogLocation & { hosts: readonly string[] }, rate?: RecurrenceRate): Wording => ({
       text: `${v.name} logged repeated TLS on the plain port${v.hosts.length === 0 ? '' : ` from ${listing(v.hosts, 'en')}`}`,
       ...quoted(v, rate),
       consequence: 'That client never connects. The length in the entry is not the size of a request.',
@@ -209,13 +211,13 @@ export const en = {
   },
   memberFault: {
     title: 'Members have disk space, memory and ports',
-    diskFull: (v: Where): Wording => ({
+    diskFull: (v: LogLocation): Wording => ({
       text: `${v.name} ran out of disk space`,
       ...quoted(v),
       consequence: 'A member that cannot write its transaction log stops, and may leave a damaged file.',
       fix: 'The disk needs free space. Delete no snapshot or transaction log by hand: they may be the only copy of the data, and the newest may be broken. Before 3.6, do not run zkCleanup.sh or turn on autopurge now: they can delete the last snapshot that loads.',
     }),
-    outOfMemory: (v: Where): Wording => ({
+    outOfMemory: (v: LogLocation): Wording => ({
       text: `${v.name} ran out of memory`,
       ...quoted(v),
       consequence: 'The member stops, or keeps running with threads that have died.',

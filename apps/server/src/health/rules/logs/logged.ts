@@ -12,7 +12,7 @@ import type { FindingDraft, RuleOutcome } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
-import type { Where } from './en.ts';
+import type { LogLocation } from './en.ts';
 import { say } from './say.ts';
 
 type Kind = LogProblem['kind'];
@@ -35,7 +35,7 @@ export interface LogFindingInput<K extends Kind>
   readonly member: MemberView | null;
   readonly isPasted: boolean;
   readonly about: FindingTarget;
-  readonly where: Where;
+  readonly where: LogLocation;
 }
 
 /** Returns a log's member as a subject; the ensemble if that member is not known. */

@@ -1,9 +1,9 @@
 import { bytes, count, span, type Wording } from '@vivarium/base';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
-import type { en, Warning, Where } from './en.ts';
+import type { en, LogLocation, Warning } from './en.ts';
 
-const out = ({ isOutage }: Where): string =>
+const out = ({ isOutage }: LogLocation): string =>
   isOutage
     ? '已知的成员都不提供服务，它们的客户端全部无法连接。'
     : '该成员不提供服务，集群可容忍的故障成员少了一个。';
@@ -76,7 +76,7 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
 };
 
 export const quoted = (
-  { line, path }: Where,
+  { line, path }: LogLocation,
   rate?: RecurrenceRate,
 ): Pick<Wording, 'evidence' | 'source'> => ({
   evidence: rate ? `${span(rate.spanMs, 'zh')}内记录了 ${count(rate.count)} 次：${line}` : line,

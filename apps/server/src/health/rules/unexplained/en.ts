@@ -1,11 +1,11 @@
 import { many, type Wording } from '@vivarium/base';
 import type { LogLineKind } from '../../../source/server-logs/meanings.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
-import { quoted, type Where } from '../logs/en.ts';
+import { type LogLocation, quoted } from '../logs/en.ts';
 
 /** The cause, and what to look at. */
 export type Meanings = Readonly<Record<LogLineKind, readonly [string, string]>>;
-type QuotedLine = Where & {
+type QuotedLine = LogLocation & {
   readonly meaning: LogLineKind | null;
   readonly isSeveral: boolean;
 };
@@ -190,7 +190,7 @@ export const en = {
   oldError: (name: string, line: string): string =>
     `${name} may have restarted since its log ended with this error: ${line}`,
   repeatedTitle: 'No warning keeps coming',
-  repeated: (v: Where, meaning: LogLineKind | null, rate: RecurrenceRate): Wording => ({
+  repeated: (v: LogLocation, meaning: LogLineKind | null, rate: RecurrenceRate): Wording => ({
     text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
     ...quoted(v, rate),
     consequence: 'The member serves, but some clients or some of its own work may be failing.',
