@@ -56,7 +56,7 @@ const REBASE_MS = 300_000;
 const CHECK_AGAIN_MS = HOUR_MS;
 const RETENTION = { who: 'retention', from: 'Vivarium' };
 
-type Who = Pick<Author, 'who' | 'from'>;
+type BackupAuthor = Pick<Author, 'who' | 'from'>;
 type Failure = NonNullable<BackupsView['lastFailure']>;
 
 export interface BackupServiceDeps extends Omit<BackupDeps, 'place'> {
@@ -182,26 +182,26 @@ export class BackupService {
   }
 
   /** Starts a backup, unless one is being made. */
-  start(source: BackupSource | undefined, author: Who): Promise<void> {
+  start(source: BackupSource | undefined, author: BackupAuthor): Promise<void> {
     return this.#audited('backup start', '', author, async () => void this.#run('manual', source));
   }
 
-  pin(id: string, isPinned: boolean, author: Who): Promise<void> {
+  pin(id: string, isPinned: boolean, author: BackupAuthor): Promise<void> {
     return this.#audited(isPinned ? 'backup pin' : 'backup unpin', id, author, () =>
       this.store.pin(id, isPinned),
     );
   }
 
-  accept(id: string, author: Who): Promise<void> {
+  accept(id: string, author: BackupAuthor): Promise<void> {
     return this.#audited('backup accept', id, author, () => this.store.accept(id));
   }
 
-  remove(id: string, author: Who): Promise<void> {
+  remove(id: string, author: BackupAuthor): Promise<void> {
     return this.#audited('backup delete', id, author, () => this.store.remove(id));
   }
 
   /** Returns a .tar.gz with every value of the tree, encrypted if the backup is. The caller checks the masks. */
-  download(id: string, author: Who): Promise<Readable> {
+  download(id: string, author: BackupAuthor): Promise<Readable> {
     return this.#audited('backup download', id, author, async () =>
       archiveOf(await this.store.fetchStored(id)),
     );
@@ -404,7 +404,12 @@ export class BackupService {
   }
 
   /** Acts only after the audit record is on disk. */
-  async #audited<T>(op: ControlOp, about: string, { who, from }: Who, act: () => Promise<T>): Promise<T> {
+  async #audited<T>(
+    op: ControlOp,
+    about: string,
+    { who, from }: BackupAuthor,
+    act: () => Promise<T>,
+  ): Promise<T> {
     const { audit, connection, log } = this.#deps;
     const record = await audit.beginControl({ who, from, connection, op, about, members: [], forMs: null });
     let outcome = 'ok';

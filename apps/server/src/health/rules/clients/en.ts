@@ -5,13 +5,13 @@ import { limitsEn } from './limits-en.ts';
 import { listing } from './listing.ts';
 import type { Cuts } from './repeated-cuts.ts';
 
-export interface Who {
+export interface ClientHost {
   readonly host: string;
   readonly processes: readonly LocalText[];
 }
 
 /** Names the processes of applications if they are known, and otherwise only their host. */
-const who = ({ host, processes }: Who, the = 'The'): string =>
+const who = ({ host, processes }: ClientHost, the = 'The'): string =>
   `${processes.length === 0 ? `${the} client` : listing(processes, 'en')} at ${host}`;
 
 const SILENCE: Record<SilentSessionState, { evidence: string; fix: string }> = {
@@ -240,7 +240,7 @@ export const en = {
   },
   failedWrites: {
     title: 'Failed writes',
-    found: (v: Who & { perSecond: number; failed: number | null; isCertain: boolean }): Wording => ({
+    found: (v: ClientHost & { perSecond: number; failed: number | null; isCertain: boolean }): Wording => ({
       text: `${who(v)} ${v.isCertain ? 'keeps' : 'probably keeps'} sending writes that fail`,
       evidence: `It sends ${count(v.perSecond)} requests/s, ${v.isCertain ? 'and its last one is usually a failed write' : 'and no other client is busy enough'}.${v.failed === null ? '' : ` An estimated ${count(v.failed)} writes/s fail in the ensemble.`} ZooKeeper does not record their path.`,
       source: v.failed === null ? 'cons' : 'cons and mntr',
@@ -268,7 +268,7 @@ export const en = {
     title: 'Requests of each client succeed',
     alike: (n: number) =>
       `The writes of ${many(n, 'session')} keep failing. That is normal if they create a znode that exists, but members do not report the error.`,
-    found: (v: Who & { perSecond: number; error: string | null }): Wording => ({
+    found: (v: ClientHost & { perSecond: number; error: string | null }): Wording => ({
       text: `${who(v)} keeps failing to write${v.error === null ? '' : `, with ${v.error}`}`,
       evidence: `It sends ${v.perSecond.toFixed(1)} requests/s, and nearly every time its last one was a failed write.${v.error === null ? ' Members do not report the error: NoAuth if an ACL denies it, InvalidACL if it sets one without a login, Unimplemented for a TTL that the members do not allow, or else QuotaExceeded, NodeExists, NoNode or BadVersion.' : ''}`,
       source: v.error === null ? 'cons' : 'cons and the tap',
