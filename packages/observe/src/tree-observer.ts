@@ -9,7 +9,7 @@ import { ErrorCode, indexAfterName, parentOf, type Stat, sortByName } from '@viv
 import { type Clock, systemClock } from './clock.ts';
 import { Gate } from './gate.ts';
 import { type ChangeEvent, OneShotWatches } from './tree-one-shots.ts';
-import { Widening } from './tree-widening.ts';
+import { WatchWidener } from './tree-widening.ts';
 
 /** Number of stats requested at the same time. */
 export const STAT_CONCURRENCY = 16;
@@ -91,7 +91,7 @@ export class TreeObserver {
   private readonly oneShots: OneShotWatches;
   /** The watches of `watchNode` and `watchChildren` that have not fired yet, by path. */
   private readonly watched = { data: new Set<string>(), children: new Set<string>() };
-  private readonly widening = new Widening();
+  private readonly widening = new WatchWidener();
   /** `reloadedAtMs` is null until the listener has learnt of the narrowing. */
   private narrowed: { reloadedAtMs: number | null; readonly stopSampling: () => void } | null = null;
   private client: ZooKeeper;

@@ -12,7 +12,7 @@ const ANYWAY_MS = 900_000;
  * Decides when to set the recursive watch again after it has fallen behind. A failed attempt costs the connection, so
  * this first compares the ensemble's write rate, which its zxids show for free, with what the connection delivered.
  */
-export class Widening {
+export class WatchWidener {
   private readonly backOff = new BackOff();
   private window = { fromMs: 0, events: 0 };
   /** Events per second in the last complete window. While the connection is behind, that is its capacity. */

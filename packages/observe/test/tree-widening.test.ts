@@ -1,11 +1,11 @@
 import { beforeEach, expect, it } from 'vitest';
-import { Widening } from '../src/tree-widening.ts';
+import { WatchWidener } from '../src/tree-widening.ts';
 
-let widening: Widening;
+let widening: WatchWidener;
 let nowMs: number;
 
 beforeEach(() => {
-  widening = new Widening();
+  widening = new WatchWidener();
   nowMs = 0;
 });
 
