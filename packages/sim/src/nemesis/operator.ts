@@ -20,14 +20,14 @@ import { SUPER_PASSWORD } from '../run/settings.ts';
 import type { World } from '../run/world.ts';
 
 type Role = 'participant' | 'observer';
-type Wish = Omit<TypeOf<typeof reconfigRequest>, 'curConfigId'>;
+type ReconfigChange = Omit<TypeOf<typeof reconfigRequest>, 'curConfigId'>;
 
 const EVERY_MS_MAX = 8000;
 const PATIENCE_US = 5_000_000;
 const SESSION_TIMEOUT_MS = 4000;
 /** Minimum number of voters that the simulated administrator keeps, so that most single faults leave a quorum. */
 export const VOTERS_MIN = 3;
-const NOTHING: Wish = { joiningServers: null, leavingServers: null, newMembers: null };
+const NOTHING: ReconfigChange = { joiningServers: null, leavingServers: null, newMembers: null };
 const CHANGE_XID = 1;
 const CLOSE_XID = 2;
 
@@ -118,19 +118,19 @@ export class Operator {
   }
 
   /** Replaces the whole member list at once, so an old quorum and a new quorum may have no member in common. */
-  private wholeList(): Partial<Wish> {
+  private wholeList(): Partial<ReconfigChange> {
     const hosts = this.prng.shuffled(this.world.hosts);
     const voters = this.prng.between(VOTERS_MIN, hosts.length);
     const lines = hosts.map((host, at) => lineOf(host, at < voters ? 'participant' : 'observer'));
     return { newMembers: lines.slice(0, this.prng.between(voters, hosts.length)).join() };
   }
 
-  private oneMember(): Partial<Wish> {
+  private oneMember(): Partial<ReconfigChange> {
     const { prng, roles } = this;
     const host = prng.pick(this.world.hosts);
     const role = roles.get(host.sid);
     const leaving = { leavingServers: `${host.sid}` };
-    const join = (as: Role): Partial<Wish> => ({ joiningServers: lineOf(host, as) });
+    const join = (as: Role): Partial<ReconfigChange> => ({ joiningServers: lineOf(host, as) });
     if (role === undefined) return join(prng.chance(1, 2) ? 'observer' : 'participant');
     if (role === 'observer') return prng.chance(1, 4) ? leaving : join('participant');
     const voters = [...roles.values()].filter((each) => each === 'participant').length;

@@ -11,7 +11,7 @@ export interface Offer extends ServiceKey {
 }
 
 /** A consumer's request for an interface. */
-export interface Wish extends ServiceKey {
+export interface ConsumerRequest extends ServiceKey {
   readonly application: string;
 }
 
@@ -19,7 +19,7 @@ export interface Interface {
   readonly name: string;
   readonly path: string;
   readonly offers: readonly Offer[];
-  readonly wishes: readonly Wish[];
+  readonly wishes: readonly ConsumerRequest[];
   /** Addresses of instances that may provide it, in a version that is unknown. */
   readonly maybe?: readonly string[];
   /** Set if providers may exist that could not be read. */
@@ -34,7 +34,7 @@ const BUILT_IN = /^(org\.apache|com\.alibaba)\.dubbo\.(monitor|metadata|registry
 interface Row {
   readonly key: ServiceKey;
   readonly offers: Offer[];
-  readonly wishes: Wish[];
+  readonly wishes: ConsumerRequest[];
 }
 
 const works = ({ state }: Offer): boolean => state === 'working';
