@@ -15,13 +15,13 @@ import { monitorValues } from './monitor-values.ts';
 const ANSWER_MAX_CHARS = 1024 * 1024;
 const NOT_SERVING = 'This ZooKeeper instance is not currently serving requests';
 
-type Word = (member: MemberPort, context: WordContext, asker: CommandSender) => string;
+type CommandHandler = (member: MemberPort, context: WordContext, asker: CommandSender) => string;
 
 /**
  * Answers of a serving member. Text and line breaks are exactly Apache's.
  * Source: the command classes of Apache's server, and recordings of a 3.8.0 server.
  */
-const WORDS: Readonly<Record<string, Word>> = {
+const WORDS: Readonly<Record<string, CommandHandler>> = {
   srvr: (member, context) => serverLines(member.view(), context),
   stat: (member, context, asker) =>
     `${versionLine()}Clients:\n${connectionLines(member, asker, true)}\n${statLines(member.view(), context)}`,
