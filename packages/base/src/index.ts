@@ -17,12 +17,12 @@ export {
   type ByLanguage,
   bytes,
   count,
+  type FindingText,
   many,
   plain,
   reasonText,
   sayIn,
   span,
   type TextLanguage,
-  type Wording,
 } from './texts.ts';
 export { dueIn, type Trend, Trends } from './trends.ts';

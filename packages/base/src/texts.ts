@@ -5,7 +5,7 @@ export type TextLanguage = keyof LocalText;
 export type ByLanguage<T> = Readonly<Record<TextLanguage, T>>;
 
 /** The texts of one finding. `text` names the cause in one line, without a full stop; `source` is a short phrase. */
-export interface Wording {
+export interface FindingText {
   readonly text: string;
   readonly evidence: string;
   readonly source: string;

@@ -1,4 +1,4 @@
-import type { ByLanguage, Wording } from '@vivarium/base';
+import type { ByLanguage, FindingText } from '@vivarium/base';
 import type {
   CopyState,
   FindingLevel,
@@ -116,7 +116,7 @@ export interface OwnProblem {
   readonly key: string;
   readonly level: FindingLevel;
   readonly path: string;
-  readonly words: ByLanguage<Wording>;
+  readonly words: ByLanguage<FindingText>;
   readonly copy?: string;
   /** The names of the units or processes that it sums up. One that is added later escapes its mute. */
   readonly units?: readonly string[];

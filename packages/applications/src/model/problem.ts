@@ -1,4 +1,4 @@
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 import type { Backlog, Leadership, Model, Unit } from './model.ts';
 import type { ProcessStates } from './unit-status.ts';
 
@@ -33,8 +33,8 @@ export interface RuleInput {
  * An application's words for a problem. The shared rules word `text` and `evidence` from its nouns unless it does.
  * `fix` says what should be different. `copy` is a command that only reads, which only the English advice needs to give.
  */
-export type Advice = Pick<Wording, 'consequence' | 'fix'> &
-  Partial<Pick<Wording, 'text' | 'evidence'>> & { readonly copy?: string | undefined };
+export type Advice = Pick<FindingText, 'consequence' | 'fix'> &
+  Partial<Pick<FindingText, 'text' | 'evidence'>> & { readonly copy?: string | undefined };
 
 /** Advice for each problem that the application can have. */
 export type Adviser = {

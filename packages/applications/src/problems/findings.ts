@@ -1,4 +1,4 @@
-import { type ByLanguage, bytes, span, type TextLanguage, type Wording } from '@vivarium/base';
+import { type ByLanguage, bytes, type FindingText, span, type TextLanguage } from '@vivarium/base';
 import type { FindingLevel } from '@vivarium/contract';
 import { type Application, productOf } from '../application.ts';
 import type { Unit } from '../model/model.ts';
@@ -19,7 +19,7 @@ export interface ApplicationFinding {
   /** Distinguishes the findings of one kind. */
   readonly key?: string;
   readonly level: FindingLevel;
-  readonly words: ByLanguage<Wording>;
+  readonly words: ByLanguage<FindingText>;
   /** A command that only reads: the application's own, or else one of ZooKeeper's shell. */
   readonly copy: string;
   readonly value?: number;
@@ -31,7 +31,7 @@ export interface Subject extends RuleInput {
 }
 
 type CheckOfKind<Kind extends CheckKind> = FailedCheck & { readonly kind: Kind };
-type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: TextLanguage) => Omit<Wording, 'source'>;
+type DefaultTextBuilder = (t: typeof en, nouns: Nouns, language: TextLanguage) => Omit<FindingText, 'source'>;
 
 export const unitName = ({ name, part }: Unit): string => (part === undefined ? name : `${name} ${part}`);
 
@@ -79,7 +79,7 @@ function advised<Kind extends keyof Problems>(
     const adviser: Adviser[Kind] = application.words[language].advice[kind];
     return adviser?.({ ...problem, root, model, lives });
   });
-  const words = say((t, language): Wording => {
+  const words = say((t, language): FindingText => {
     const all = general(t, nounsOf(application.words[language], t), language);
     const { text = all.text, evidence = all.evidence, consequence, fix } = own[language] ?? all;
     return { text: titled(subject, text, t, language), evidence, source: t.source(root), consequence, fix };

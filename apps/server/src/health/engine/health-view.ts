@@ -1,4 +1,4 @@
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 import type {
   Finding,
   FindingLevel,
@@ -136,7 +136,7 @@ function withFinding(
 export function findingOf(rule: Rule, check: HealthCheck): Finding {
   const { id, found, sinceMs, units, partialMutes, isUnconfirmed } = check;
   const { subject, words, level = rule.level } = found;
-  const part = (name: keyof Wording): LocalText => ({ en: words.en[name], zh: words.zh[name] });
+  const part = (name: keyof FindingText): LocalText => ({ en: words.en[name], zh: words.zh[name] });
   return {
     id,
     rule: rule.id,

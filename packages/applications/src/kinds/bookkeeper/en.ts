@@ -1,4 +1,4 @@
-import { many, type Wording } from '@vivarium/base';
+import { type FindingText, many } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -101,7 +101,7 @@ export const en = {
   words,
   writable: 'writable',
   readOnly: 'read-only',
-  noWritable: (readOnly: number): Wording => ({
+  noWritable: (readOnly: number): FindingText => ({
     text: 'no bookie accepts writes',
     evidence:
       readOnly === 0
@@ -111,7 +111,7 @@ export const en = {
     consequence: 'No ledger can be created or written.',
     fix: 'The bookies that are gone should run. A bookie becomes read-only when its disks are nearly full, so enlarge them or add a bookie.',
   }),
-  bookieDown: (name: string, isRecovered: boolean): Wording => ({
+  bookieDown: (name: string, isRecovered: boolean): FindingText => ({
     text: `the bookie ${name} is down`,
     evidence: `It has a cookie, but is not registered.${isRecovered ? ' No ledger is marked as under-replicated.' : ''}`,
     source: 'children of the znodes cookies and available',

@@ -1,4 +1,4 @@
-import { many, type Wording } from '@vivarium/base';
+import { type FindingText, many } from '@vivarium/base';
 import type { MeaningWords, Names, Words } from '../../application.ts';
 import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
 import { atEachDepth, type Znode } from './znodes.ts';
@@ -130,7 +130,7 @@ const words: Words<Znode> = {
 export const en = {
   words,
   markedLost: (replicas: readonly string[]) => `marked as lost: ${few(replicas)}`,
-  lostParts: (parts: number, tables: readonly string[]): Wording => ({
+  lostParts: (parts: number, tables: readonly string[]): FindingText => ({
     text: `ClickHouse has lost ${many(parts, 'data part')}`,
     evidence: `The count of lost parts is above 0 for ${few(tables)}. It covers the whole life of a table.`,
     source: 'lost_part_count of the tables',

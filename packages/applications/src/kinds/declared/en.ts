@@ -1,4 +1,4 @@
-import { count, many, type Wording } from '@vivarium/base';
+import { count, type FindingText, many } from '@vivarium/base';
 import type { MeaningWords, Words } from '../../application.ts';
 import type { Advice } from '../../model/problem.ts';
 
@@ -59,7 +59,7 @@ export const en = {
     consequence: 'Work is delayed, and the entries take memory on every ZooKeeper server.',
     fix: `Check the processes of ${name} that consume ${path}, and whether there are enough. If this length is normal, raise its limit in vivarium.yaml.`,
   }),
-  tooFew: (name: string, path: string, n: number, atLeast: number): Wording => ({
+  tooFew: (name: string, path: string, n: number, atLeast: number): FindingText => ({
     text: `${many(n, 'member')} ${n === 1 ? 'is' : 'are'} running, but it needs at least ${count(atLeast)}`,
     evidence: `${path} has ${many(n, 'ephemeral child', 'ephemeral children')}.`,
     source: `children of ${path}`,

@@ -1,4 +1,4 @@
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 import type { Words } from '../../application.ts';
 import type { Znode } from './znodes.ts';
 
@@ -88,13 +88,13 @@ export const en = {
       source: SOURCE,
       consequence: 'Queries fail.',
       fix: 'A broker should run. It registers after it has loaded the list of segments.',
-    } as Wording,
+    } as FindingText,
     historical: {
       text: 'no Historical server is running',
       evidence: 'Other servers are registered, but no Historical server.',
       source: SOURCE,
       consequence: 'Queries miss all published segments, and ingestion tasks cannot hand theirs off.',
       fix: 'A Historical server should run. It registers after it has loaded its cached segments.',
-    } as Wording,
+    } as FindingText,
   },
 };

@@ -1,4 +1,4 @@
-import { count, many, type Wording } from '@vivarium/base';
+import { count, type FindingText, many } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
@@ -8,7 +8,7 @@ import type { Znode } from './znodes.ts';
 export const enTexts = {
   disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled`,
   unproven: 'A persistent registration does not show whether its provider runs.',
-  persistent: (n: number, first: string): Wording => ({
+  persistent: (n: number, first: string): FindingText => ({
     text: `${many(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
     evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives the provider.`,
     source: 'Stat of the registration',

@@ -1,11 +1,11 @@
-import { count, type Wording } from '@vivarium/base';
+import { count, type FindingText } from '@vivarium/base';
 import type { Names, Words } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import type { Znode } from './znodes.ts';
 
 export const enTexts = {
   starting: 'starting',
-  checkpointsFail: (job: string, last: number, failed: number): Wording => ({
+  checkpointsFail: (job: string, last: number, failed: number): FindingText => ({
     text: `the job ${job} completes no checkpoints`,
     evidence: `${count(failed)} checkpoints were started after number ${last}, and none has completed.`,
     source: "the job's checkpoint counter",

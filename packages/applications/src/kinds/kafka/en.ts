@@ -1,4 +1,4 @@
-import { count, many, type Wording } from '@vivarium/base';
+import { count, type FindingText, many } from '@vivarium/base';
 import type { Words } from '../../application.ts';
 import { LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED, neededBrokers } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -225,14 +225,14 @@ export const en = {
   movingTo: (target: readonly string[]) => `being reassigned to ${target.join(', ')}`,
   lowEpoch: (epoch: number, kraft: number) =>
     `Before a rollback, raise controller_epoch (${epoch}) above the KRaft epoch (${kraft}), or partitions may go offline (KAFKA-20488).`,
-  offline: (n: number, path: string): Wording => ({
+  offline: (n: number, path: string): FindingText => ({
     text: `${many(n, 'partition is', 'partitions are')} recorded without a leader`,
     evidence: `${path} names no leader.`,
     source: 'the znodes that the KRaft controller writes during a migration',
     consequence: 'Their producers and consumers fail. If the migration is finished, this record is outdated.',
     fix: 'Ask Kafka which partitions are unavailable. If it lists none, mute this finding.',
   }),
-  leftover: (path: string): Wording => ({
+  leftover: (path: string): FindingText => ({
     text: 'a rollback from KRaft left the znode “migration” behind',
     evidence: `${path} says that the metadata was copied, but no KRaft controller leads.`,
     source: 'the znodes controller and migration',

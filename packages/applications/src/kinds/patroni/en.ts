@@ -1,4 +1,4 @@
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 import type { Words } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
@@ -23,7 +23,7 @@ function recovery(last: Process | undefined, isPaused: boolean): string {
 export const enTexts = {
   bootstrapping: 'A member is creating the database.',
   notStreaming: (name: string, leader: string) => `${name} does not replicate from ${leader}`,
-  replicaDown: (name: string, isGone: boolean): Wording => ({
+  replicaDown: (name: string, isGone: boolean): FindingText => ({
     text: `replica ${name} is down`,
     evidence: isGone
       ? `The cluster still lists ${name}, but it has no session.`
@@ -40,15 +40,15 @@ export const enTexts = {
     source,
     consequence: 'If the leader fails, no replica is promoted.',
     fix: 'Check that a replica streams from the leader, and that it has neither the tag nosync nor nofailover.',
-  } satisfies Wording,
+  } satisfies FindingText,
   noCandidate: {
     text: 'no replica can take over',
     evidence: 'Every replica has the tag nofailover, or a failover_priority of 0.',
     source,
     consequence: 'If the leader fails, no replica is promoted.',
     fix: 'Unless that is intended, add a replica that may lead. List the members with their tags:',
-  } satisfies Wording,
-  writesWait: (name: string | undefined): Wording => ({
+  } satisfies FindingText,
+  writesWait: (name: string | undefined): FindingText => ({
     text: 'there is no synchronous standby, so commits wait',
     evidence: 'synchronous_mode_strict is on, but the znode sync names no standby.',
     source,

@@ -1,4 +1,4 @@
-import { count, type Wording } from '@vivarium/base';
+import { count, type FindingText } from '@vivarium/base';
 import type { Words } from '../../application.ts';
 import { listCandidates, neededNodes, statusOf } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -12,7 +12,7 @@ export const enTexts = {
   split: (phase: string): string => (phase === 'inactive' ? 'inactive after a split' : 'being built'),
   empty: 'the collection has no replicas',
   newest: (nodes: readonly string[]) => `newest data on ${listed(nodes)}`,
-  missingConfig: (config: string, collections: readonly string[]): Wording => ({
+  missingConfig: (config: string, collections: readonly string[]): FindingText => ({
     text: `the configset ${config} is missing`,
     evidence: `It is used by ${listed(collections)}, but is not below configs.`,
     source: 'the znodes of the collections',

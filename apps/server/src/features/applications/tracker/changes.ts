@@ -36,8 +36,10 @@ export interface ProcessChanges {
   readonly joined: readonly { readonly process: Process; readonly isBack: boolean }[];
 }
 
-type Wording = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
-type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & { readonly words: Wording };
+type ChangeTextBuilder = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
+type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & {
+  readonly words: ChangeTextBuilder;
+};
 
 /** Returns the changes of processes and leaders. */
 export function changesOf(
@@ -94,7 +96,7 @@ function leaderChange(
   const [old, by] = [then.holder, holder].map((each) => (each.is === 'held' ? each.by : null));
   if (old === by && (by === null || then.sinceMs === now.sinceMs)) return [];
   const session = before.model.processes?.find(({ name }) => name === old)?.sessions[0] ?? null;
-  const words: Wording = (t, language, isMasked) => {
+  const words: ChangeTextBuilder = (t, language, isMasked) => {
     const noun = application.words[language].leaders?.[role] ?? role;
     return by == null ? t.change.noLeader(noun) : t.change.leader(isMasked ? null : by, noun);
   };

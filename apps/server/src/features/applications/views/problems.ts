@@ -1,5 +1,5 @@
 import { type CheckKind, type FailedCheck, findingsOf } from '@vivarium/applications';
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 import type { ApplicationDetails, FindingLevel } from '@vivarium/contract';
 import { memoized } from '../../../base/memoized.ts';
 import type { ApplicationState } from '../tracker/state.ts';
@@ -35,7 +35,7 @@ export function aboutOf(state: ApplicationState, kind: CheckKind, key: string | 
 const worded = memoized((checks: readonly FailedCheck[], state: ApplicationState) =>
   findingsOf(state, checks, state.readAtMs).map((finding) => {
     const { kind, level, words, copy = null } = finding;
-    const part = (name: keyof Wording) => ({ en: words.en[name], zh: words.zh[name] });
+    const part = (name: keyof FindingText) => ({ en: words.en[name], zh: words.zh[name] });
     const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, finding.key)}`;
     return {
       id,

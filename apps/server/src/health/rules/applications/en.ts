@@ -1,4 +1,4 @@
-import { count, many, type Wording } from '@vivarium/base';
+import { count, type FindingText, many } from '@vivarium/base';
 
 export const en = {
   titles: {
@@ -14,7 +14,7 @@ export const en = {
   },
   replicationQueue: 'ClickHouse replicas keep up',
   shrunkIsr: 'Kafka replicas are in sync',
-  leftovers: (name: string, n: number, roots: readonly string[]): Wording => ({
+  leftovers: (name: string, n: number, roots: readonly string[]): FindingText => ({
     text: `${name}: no process is running at ${count(n)} roots`,
     evidence: `Vivarium has not seen them alive. They include ${roots.join(', ')}.`,
     source: 'znodes below these roots',
@@ -28,7 +28,7 @@ export const en = {
     `Reads the znodes that have changed. Without the tap, a changed ACL of a single znode can stay unnoticed for days.${isPartial ? ' The tree is too large to be searched whole, so an application may be missing.' : ''}`,
   unmaskedSecrets: {
     title: 'Secrets of applications are masked',
-    found: (names: readonly string[]): Wording => ({
+    found: (names: readonly string[]): FindingText => ({
       text: `Everybody who may view this ensemble can read the secrets of ${names.join(', ')}`,
       evidence: 'They can store keys and passwords in znodes, and maskSecrets is not set.',
       source: 'vivarium.yaml',
@@ -38,14 +38,14 @@ export const en = {
   },
   heldLock: {
     title: 'Locks are released',
-    found: (v: { path: string; name: string; waiting: number }): Wording => ({
+    found: (v: { path: string; name: string; waiting: number }): FindingText => ({
       text: `The lock ${v.path} is not being released`,
       evidence: `${v.name} has held it for more than 5 minutes. Before that, it changed hands regularly.`,
       source: 'children of the lock',
       consequence: `${many(v.waiting, 'client is', 'clients are')} waiting.`,
       fix: 'The holder should release the lock. Its log, or a dump of its threads, shows what it waits for.',
     }),
-    unclear: (v: { path: string; name: string; waiting: number }): Wording => ({
+    unclear: (v: { path: string; name: string; waiting: number }): FindingText => ({
       text: `${v.path} is a lock that is held for long, or an election`,
       evidence: `${v.name} is first in line, and its znode is more than 5 minutes old. Znodes do not show whether that is intended.`,
       source: 'children of the lock',
@@ -56,7 +56,7 @@ export const en = {
   growingQueue: {
     title: 'Queues are drained',
     tooEarly: 'A long queue must be watched for 5 minutes to know whether it grows.',
-    found: (v: { path: string; depth: number; perMinute: number }): Wording => ({
+    found: (v: { path: string; depth: number; perMinute: number }): FindingText => ({
       text: `Queue ${v.path} keeps growing`,
       evidence: `${many(v.depth, 'item waits', 'items wait')}; it grows by ${count(v.perMinute)} a minute.`,
       source: 'Stat of the queue',

@@ -1,4 +1,4 @@
-import { bytes, count, many, span, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { SilentSessionState } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
@@ -54,7 +54,7 @@ export const en = {
       silentMs: number;
       timeoutMs: number;
       ephemerals: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.process?.en ?? (v.host === null ? 'A client without a known address' : 'The client')}${v.host === null ? '' : ` at ${v.host}`} has gone silent`,
       evidence: `Session ${v.alias} was not heard for ${span(v.silentMs, 'en')}; its timeout is ${span(v.timeoutMs, 'en')}.${v.isClosed ? ' Its connection has closed.' : ''}`,
       source: 'dump of the leader',
@@ -64,7 +64,7 @@ export const en = {
           : `If its session expires, ${many(v.ephemerals, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
       fix: SILENCE[v.isClosed ? 'closed' : 'open'].fix,
     }),
-    many: (hosts: readonly string[]): Wording => ({
+    many: (hosts: readonly string[]): FindingText => ({
       text: `${count(hosts.length)} clients have gone silent`,
       evidence: `They are ${listing(hosts, 'en')}. None was heard for two thirds of its session timeout.`,
       source: 'dump of the leader',
@@ -80,7 +80,7 @@ export const en = {
       connections: number;
       limit: number;
       refused: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.host} has ${many(v.connections, 'connection')} to ${v.name}, ${v.connections >= v.limit ? 'and further ones are refused' : 'near the limit'}`,
       evidence: `maxClientCnxns allows ${count(v.limit)} from one host.${v.refused > 0 ? ` The member has just refused ${many(v.refused, 'connection')}.` : ''}`,
       source: 'cons and conf',
@@ -90,14 +90,14 @@ export const en = {
           : 'At the limit, the member refuses further clients on that host.',
       fix: 'Look for a program there that opens clients and does not close them, or for a proxy through which many clients share this address.',
     }),
-    logged: (v: { host: string | null; name: string; limit: number }): Wording => ({
+    logged: (v: { host: string | null; name: string; limit: number }): FindingText => ({
       text: `${v.name} keeps refusing connections${v.host === null ? '' : ` from ${v.host}`}`,
       evidence: `Its log says "Too many connections". ${v.host === null ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from one host`}.`,
       source: 'server log',
       consequence: 'The refused clients cannot work unless another member accepts them.',
       fix: LEAK,
     }),
-    own: (v: { name: string; hosts: readonly string[]; limit: number }): Wording => ({
+    own: (v: { name: string; hosts: readonly string[]; limit: number }): FindingText => ({
       text: `The limit of connections is reached at ${v.name}, so Vivarium is refused too`,
       evidence: `Vivarium's connections are closed at once, and the log says "Too many connections". ${v.hosts.length === 0 ? `maxCnxns allows ${count(v.limit)} in all` : `maxClientCnxns allows ${count(v.limit)} from ${listing(v.hosts, 'en')}`}.`,
       source: 'srvr and server log',
@@ -105,7 +105,7 @@ export const en = {
         'Further clients on this host are refused. Those that are connected keep their connections.',
       fix: LEAK,
     }),
-    hint: (v: { name: string; connections: number; refused: number; isBlocked: boolean }): Wording => ({
+    hint: (v: { name: string; connections: number; refused: number; isBlocked: boolean }): FindingText => ({
       text:
         v.refused > 0
           ? `${v.name} refuses connections`
@@ -128,7 +128,7 @@ export const en = {
       silence: SilentSessionState;
       timeoutMs: number | null;
       ephemerals: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${many(v.n, 'session')} of ${who(v, 'the')} expired`,
       evidence: `It was not heard within its timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}.${SILENCE[v.silence].evidence}`,
       source: 'dump of the leader, and the last cons',
@@ -141,35 +141,40 @@ export const en = {
       n: number;
       open: number;
       isLogged: boolean;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${count(v.n)} sessions of ${count(v.hosts.length)} hosts expired`,
       evidence: `The hosts are ${listing(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They ran ${listing(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected while silent, as after a pause or the loss of a network.`}`,
       source: v.isLogged ? 'server log' : 'dump of the leader, and the last cons',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
       fix: 'Check what they have in common: a deployment, a machine or a network. Processes that are killed leave their sessions to expire.',
     }),
-    late: (v: { host: string; n: number; timeoutMs: number | null; paths: readonly string[] }): Wording => ({
+    late: (v: {
+      host: string;
+      n: number;
+      timeoutMs: number | null;
+      paths: readonly string[];
+    }): FindingText => ({
       text: `${many(v.n, 'session')} of the client at ${v.host} expired while it was running`,
       evidence: `It was not heard within its timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}, and then tried to resume the expired session.`,
       source: v.paths.join(', '),
       consequence: 'It lost its watches and ephemeral znodes, with any lock or role that they stood for.',
       fix: SILENCE.open.fix,
     }),
-    owners: (v: { path: string; n: number; spanMs: number; others: readonly string[] }): Wording => ({
+    owners: (v: { path: string; n: number; spanMs: number; others: readonly string[] }): FindingText => ({
       text: `${v.path} keeps vanishing and coming back with another session`,
       evidence: `This ephemeral znode had ${count(v.n)} owners within ${span(v.spanMs, 'en')}.${v.others.length === 0 ? '' : ` The owners of ${listing(v.others, 'en')} keep changing too.`} The tree does not show their hosts, or whether their sessions expired.`,
       source: 'watch events and ephemeralOwner',
       consequence: 'While it is missing, other clients take its owner for dead.',
       fix: 'Check the program that creates it for restarts, long pauses and a broken network. If it is the lock of a job that runs again and again, mute this finding.',
     }),
-    unclosed: (n: number): Wording => ({
+    unclosed: (n: number): FindingText => ({
       text: 'Sessions keep expiring although their clients did not close their connections',
       evidence: `${many(n, 'session has', 'sessions have')} just expired. A process that exits closes its connection, but the members have counted hardly any such drops.`,
       source: 'mntr: stale_sessions_expired against connection_drop_count',
       consequence: 'These clients probably cannot work, and lose their watches and ephemeral znodes.',
       fix: "Look for failed logins in the members' logs, because a member then closes the connection itself. Otherwise check the clients for long pauses, and their network.",
     }),
-    unnamed: (n: number): Wording => ({
+    unnamed: (n: number): FindingText => ({
       text: `${many(n, 'session')} of unknown clients expired`,
       evidence: `The leader counted ${count(n)} whose address Vivarium had not seen.`,
       source: 'mntr: stale_sessions_expired',
@@ -188,7 +193,7 @@ export const en = {
       limit: number;
       n: number;
       isAssumed: boolean;
-    }): Wording => ({
+    }): FindingText => ({
       text: `The end of one session${v.process === null && v.host === null ? '' : ` of ${v.process?.en ?? v.host}`} could stop the ensemble`,
       evidence: `Session ${v.alias} owns ${many(v.n, 'ephemeral znode')} below ${v.path}. Their paths total ${bytes(v.size)}, ${count((100 * v.size) / v.limit)} % of jute.maxbuffer (${bytes(v.limit)}${v.isAssumed ? ' unless it was changed' : ''}).`,
       source: 'dump',
@@ -205,7 +210,7 @@ export const en = {
       host: string | null;
       process: LocalText | null;
       n: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: `The owner of ${v.path}${v.process === null ? '' : `, ${v.process.en},`} is gone, but its session has not expired`,
       evidence: `Session ${v.alias}${v.host === null ? '' : `, last seen at ${v.host},`} is connected to no member and sends no heartbeats. It owns ${many(v.n, 'ephemeral znode')}.`,
       source: 'dump of the leader, and cons of all members',
@@ -213,7 +218,7 @@ export const en = {
         'Until it expires, others take the owner for alive, and a restarted process gets NodeExists.',
       fix: `Check whether the process still runs. ${WAIT}`,
     }),
-    many: (paths: readonly string[]): Wording => ({
+    many: (paths: readonly string[]): FindingText => ({
       text: `${count(paths.length)} owners of ephemeral znodes are gone, but their sessions have not expired`,
       evidence: `They own ${listing(paths, 'en')}. They are connected to no member and send no heartbeats.`,
       source: 'dump of the leader, and cons of all members',
@@ -230,7 +235,7 @@ export const en = {
       perSecond: number;
       typical: number | null;
       paths: readonly string[];
-    }): Wording => ({
+    }): FindingText => ({
       text: `${who(v)} sends a storm of reads${v.paths.length === 1 ? `, probably to ${v.paths[0]}` : ''}`,
       evidence: `It sends ${count(v.perSecond)} requests/s${v.typical === null ? '' : `; the median client sends ${v.typical.toFixed(1)}`}.${v.paths.length === 0 ? '' : ` Its member serves most reads below ${v.paths.join(', ')}.`}`,
       source: v.paths.length === 0 ? 'cons' : 'cons and mntr',
@@ -240,7 +245,9 @@ export const en = {
   },
   failedWrites: {
     title: 'Failed writes',
-    found: (v: ClientHost & { perSecond: number; failed: number | null; isCertain: boolean }): Wording => ({
+    found: (
+      v: ClientHost & { perSecond: number; failed: number | null; isCertain: boolean },
+    ): FindingText => ({
       text: `${who(v)} ${v.isCertain ? 'keeps' : 'probably keeps'} sending writes that fail`,
       evidence: `It sends ${count(v.perSecond)} requests/s, ${v.isCertain ? 'and its last one is usually a failed write' : 'and no other client is busy enough'}.${v.failed === null ? '' : ` An estimated ${count(v.failed)} writes/s fail in the ensemble.`} ZooKeeper does not record their path.`,
       source: v.failed === null ? 'cons' : 'cons and mntr',
@@ -249,14 +256,14 @@ export const en = {
     }),
     unattributed: (failed: number) =>
       `An estimated ${count(failed)} writes/s fail, and it is not known who sends them. That is normal only if many clients create a znode that exists.`,
-    unchanged: (v: { perSecond: number; isWhole: boolean }): Wording => ({
+    unchanged: (v: { perSecond: number; isWhole: boolean }): FindingText => ({
       text: `Most transactions change no znode${v.isWhole ? '' : ' that Vivarium can see'}`,
       evidence: `The zxid rises by ${count(v.perSecond)} a second more than the changes in the tree explain. Writes that fail look like this, and so do short sessions${v.isWhole ? ' and changes of ACLs' : ', changes of ACLs and writes to unreadable znodes'}.`,
       source: 'zxid against watch events',
       consequence: 'Every member logs these transactions, so they use disk and delay other writes.',
       fix: 'Look for a client that retries a write without waiting, or that opens a session for each request. On a member, the command lists the connections that have just closed.',
     }),
-    unnamed: (failed: number): Wording => ({
+    unnamed: (failed: number): FindingText => ({
       text: 'Most writes fail',
       evidence: `On the members that answer mntr, an estimated ${count(failed)} writes/s change no znode.`,
       source: 'mntr: updatelatency against write_per_namespace',
@@ -268,7 +275,7 @@ export const en = {
     title: 'Requests of each client succeed',
     alike: (n: number) =>
       `The writes of ${many(n, 'session')} keep failing. That is normal if they create a znode that exists, but members do not report the error.`,
-    found: (v: ClientHost & { perSecond: number; error: string | null }): Wording => ({
+    found: (v: ClientHost & { perSecond: number; error: string | null }): FindingText => ({
       text: `${who(v)} keeps failing to write${v.error === null ? '' : `, with ${v.error}`}`,
       evidence: `It sends ${v.perSecond.toFixed(1)} requests/s, and nearly every time its last one was a failed write.${v.error === null ? ' Members do not report the error: NoAuth if an ACL denies it, InvalidACL if it sets one without a login, Unimplemented for a TTL that the members do not allow, or else QuotaExceeded, NodeExists, NoNode or BadVersion.' : ''}`,
       source: v.error === null ? 'cons' : 'cons and the tap',
@@ -276,7 +283,7 @@ export const en = {
         'The client probably cannot do its work, unless it is a standby that keeps trying to take a role.',
       fix: "Look for the error and the path in the client's log. For NoAuth, compare the znode's ACL with the client's login.",
     }),
-    many: (hosts: readonly string[]): Wording => ({
+    many: (hosts: readonly string[]): FindingText => ({
       text: `Clients on ${count(hosts.length)} hosts keep failing to write`,
       evidence: `The hosts are ${listing(hosts, 'en')}. Nearly every time, their last request was a failed write.`,
       source: 'cons',
@@ -287,7 +294,7 @@ export const en = {
   },
   sessionChurn: {
     title: 'Clients keep their sessions',
-    found: (v: { hosts: readonly string[]; count: number; spanMs: number }): Wording => ({
+    found: (v: { hosts: readonly string[]; count: number; spanMs: number }): FindingText => ({
       text: `Clients${v.hosts.length === 0 ? '' : ` at ${listing(v.hosts, 'en')}`} keep opening and closing sessions`,
       evidence: `${count(v.count)} sessions came and went in ${span(v.spanMs, 'en')}. ${v.hosts.length === 0 ? 'Their hosts are unknown.' : 'The hosts are those whose short sessions cons caught.'}`,
       source: v.hosts.length === 0 ? 'mntr: connection_request_count' : 'mntr and cons',
@@ -304,7 +311,7 @@ export const en = {
       reply: number | null;
       paused: string;
       hasLogs: boolean;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.host === null ? 'A client' : `The client at ${v.host}`} reconnects in a loop`,
       evidence: [
         v.host === null ? [] : 'Its session keeps appearing with another connection.',
@@ -325,7 +332,7 @@ export const en = {
           ? 'Clients leave a member that pauses. Look for long garbage collections, swapping and a CPU limit there.'
           : `The usual causes are a member that pauses, and a request or a reply above jute.maxbuffer. For a request, "Len error" in the member's log names the client${logHint(v)}; for a reply, the client logs "Packet len". Otherwise check the network and any proxy.`,
     }),
-    cut: (v: Cuts): Wording => ({
+    cut: (v: Cuts): FindingText => ({
       text: `Clients${v.hosts.length === 0 ? '' : ` at ${listing(v.hosts, 'en')}`} keep losing their connections`,
       evidence: `Sessions ${v.paths.length === 0 ? 'reconnected' : 'lost a connection'} ${count(v.count)} times in ${span(v.spanMs, 'en')}.`,
       source: v.paths.length === 0 ? 'mntr: connection_revalidate_count' : v.paths.join(', '),
@@ -337,7 +344,7 @@ export const en = {
   refusedClients: {
     title: 'Clients get a session',
     maybeOwn: "Requests for a session are refused, but they may be Vivarium's own.",
-    found: (v: { count: number; spanMs: number; names: string; hasLogs: boolean }): Wording => ({
+    found: (v: { count: number; spanMs: number; names: string; hasLogs: boolean }): FindingText => ({
       text: 'Clients keep asking for a session and are refused',
       evidence: `${many(v.count, 'request')} to ${v.names} in ${span(v.spanMs, 'en')} neither opened nor resumed a session.`,
       source: 'mntr: connection_request_count',

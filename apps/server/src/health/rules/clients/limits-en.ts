@@ -1,8 +1,8 @@
-import { bytes, count, many, span, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many, span } from '@vivarium/base';
 import { listing } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
-export type LimitText = Pick<Wording, 'text' | 'consequence' | 'fix'>;
+export type LimitText = Pick<FindingText, 'text' | 'consequence' | 'fix'>;
 
 const MEANINGS: Record<RefusalCounterName, LimitText> = {
   ensemble_auth_fail: {
@@ -95,7 +95,7 @@ export const limitsEn = {
       members: string;
       by: number;
       spanMs: number;
-    }): Wording {
+    }): FindingText {
       const meaning = v.known === null ? UNKNOWN : MEANINGS[v.known];
       return {
         ...meaning,
@@ -110,7 +110,7 @@ export const limitsEn = {
       path: string;
       line: string;
       hosts: readonly string[];
-    }): Wording => ({
+    }): FindingText => ({
       ...MEANINGS[v.known],
       text: `${MEANINGS[v.known].text} at ${v.name}${v.hosts.length === 0 ? '' : `, for ${listing(v.hosts, 'en')}`}`,
       evidence: `The log keeps saying: ${v.line}`,
@@ -123,7 +123,7 @@ export const limitsEn = {
       path: string;
       refused: number;
       usage: { unit: 'count' | 'bytes'; used: number; limit: number } | null;
-    }): Wording {
+    }): FindingText {
       const { usage } = v;
       const amount = (n: number): string => (usage?.unit === 'bytes' ? bytes(n) : many(n, 'znode'));
       return {
@@ -150,7 +150,7 @@ export const limitsEn = {
   },
   timeoutCapped: {
     title: 'Clients get the session timeout that they ask for',
-    granted(v: { setting: string; limitMs: number; names: string }): Omit<Wording, 'fix'> {
+    granted(v: { setting: string; limitMs: number; names: string }): Omit<FindingText, 'fix'> {
       const isMax = v.setting === 'maxSessionTimeout';
       return {
         text: `${v.setting} allows no session timeout ${isMax ? 'above' : 'below'} ${span(v.limitMs, 'en')}`,
@@ -166,7 +166,7 @@ export const limitsEn = {
       limitMs: number;
       hosts: readonly string[];
       expired: number;
-    }): Wording {
+    }): FindingText {
       const isMax = v.setting === 'maxSessionTimeout';
       return {
         text: `${v.setting} probably ${isMax ? 'shortens' : 'lengthens'} the timeouts of clients to ${span(v.limitMs, 'en')}`,

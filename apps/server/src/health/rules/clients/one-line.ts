@@ -1,4 +1,4 @@
-import type { ByLanguage, Wording } from '@vivarium/base';
+import type { ByLanguage, FindingText } from '@vivarium/base';
 import { LEVELS } from '../../engine/levels.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
 import { aboutClients, distinct } from '../logs/logged.ts';
@@ -7,7 +7,7 @@ import { aboutClients, distinct } from '../logs/logged.ts';
 export function inOneLine(
   found: readonly FindingDraft[],
   hosts: readonly string[],
-  words: ByLanguage<Wording>,
+  words: ByLanguage<FindingText>,
 ): readonly FindingDraft[] {
   const level = LEVELS.find((each) => found.some((part) => part.level === each));
   if (found.length < 2 || level === undefined) return found;

@@ -1,8 +1,8 @@
-import { bytes, type Wording } from '@vivarium/base';
+import { bytes, type FindingText } from '@vivarium/base';
 
 export const en = {
   title: 'Free space for Vivarium’s data',
-  found: (freeBytes: number, isFull: boolean): Wording => ({
+  found: (freeBytes: number, isFull: boolean): FindingText => ({
     text: `The disk of Vivarium’s data folder is ${isFull ? 'full' : 'almost full'}`,
     evidence: `It has ${bytes(freeBytes)} free.`,
     source: 'Vivarium’s data folder',

@@ -1,10 +1,10 @@
-import { bytes, type Wording } from '@vivarium/base';
+import { bytes, type FindingText } from '@vivarium/base';
 
 export const en = {
   title: 'Data folders are not empty',
   sizes: (name: string, dataBytes: number, logBytes: number) =>
     `${name} reports datadir_size ${bytes(dataBytes)} and logdir_size ${bytes(logBytes)}.`,
-  found: (names: string, sizes: readonly string[]): Wording => ({
+  found: (names: string, sizes: readonly string[]): FindingText => ({
     text: `Do not restart ${names}: the tree is there only in memory`,
     evidence: `${sizes.join(' ')} That is too little for a snapshot and a transaction log, so files were deleted.`,
     source: 'dirs, mntr',
@@ -13,7 +13,7 @@ export const en = {
   }),
   undecided: (name: string) =>
     `${name} has either a low preAllocSize or no transaction log. Do not restart it unless "ls version-2/log.*" in its dataDir lists a file; otherwise make a backup now.`,
-  doubt: (name: string, size: number): Wording => ({
+  doubt: (name: string, size: number): FindingText => ({
     text: `Do not restart ${name} yet: its transaction logs may be deleted`,
     evidence: `Its data folder holds ${bytes(size)}. That is less than its tree, or what remains after whole logs of 64 MiB have disappeared.`,
     source: 'dirs, mntr',

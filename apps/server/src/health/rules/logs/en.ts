@@ -1,4 +1,4 @@
-import { bytes, count, many, span, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many, span } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
@@ -88,7 +88,7 @@ export type Warning = keyof typeof WARNINGS;
 export const quoted = (
   { line, path }: LogLocation,
   rate?: RecurrenceRate,
-): Pick<Wording, 'evidence' | 'source'> => ({
+): Pick<FindingText, 'evidence' | 'source'> => ({
   evidence: rate ? `Logged ${many(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
   source: path,
 });
@@ -97,7 +97,7 @@ export const en = {
   noLog: (names: string): string => `Needs the log of ${names}.`,
   restarts: {
     title: 'Members keep running',
-    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): Wording => ({
+    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): FindingText => ({
       text: `${name} restarts again and again`,
       evidence: `It started ${many(count, 'time')} in ${span(spanMs, 'en')}.`,
       source: path,
@@ -107,7 +107,7 @@ export const en = {
   },
   repeatedElections: {
     title: 'Elections in the logs',
-    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): Wording => ({
+    found: (name: string, path: string, { count, spanMs }: RecurrenceRate): FindingText => ({
       text: 'Leader elections happen again and again',
       evidence: `${name} went through ${many(count, 'election')} in ${span(spanMs, 'en')}, without a restart.`,
       source: path,
@@ -117,13 +117,13 @@ export const en = {
   },
   cannotLoad: {
     title: 'Members can load their data',
-    noSnapshot: (v: LogLocation): Wording => ({
+    noSnapshot: (v: LogLocation): FindingText => ({
       text: `${v.name} cannot start: it has transaction logs, but no snapshot`,
       ...quoted(v),
       consequence: `${out(v)} After an upgrade from 3.4 nothing is missing, because 3.4 could run without a snapshot.`,
       fix: `Check whether the logs begin with log.1 or log.100000001. Only then do they hold everything, which is the case that Apache's setting snapshot.trust.empty is for. ${OPEN}`,
     }),
-    found: (v: ProblemOfKind<'cannot-load'>): Wording => ({
+    found: (v: ProblemOfKind<'cannot-load'>): FindingText => ({
       text: `${v.name} cannot load ${v.file ?? (v.part === null ? 'its data' : v.part === 'log' ? 'a transaction log' : 'a snapshot')}${v.damage === null ? '' : `: ${DAMAGES[v.damage]}`}`,
       ...quoted(v),
       consequence: out(v),
@@ -132,13 +132,13 @@ export const en = {
   },
   epochFiles: {
     title: 'Epoch files fit the data',
-    found: (v: ProblemOfKind<'epoch-files'>): Wording => ({
+    found: (v: ProblemOfKind<'epoch-files'>): FindingText => ({
       text: `${v.name} cannot start: ${v.epoch === null ? `its file ${v.file} holds no epoch` : `its file ${v.file} says ${v.epoch}, but its data are of epoch ${v.atLeast}`}`,
       ...quoted(v),
       consequence: out(v),
       fix: OPEN,
     }),
-    ahead: (v: ProblemOfKind<'epoch-ahead'>): Wording => ({
+    ahead: (v: ProblemOfKind<'epoch-ahead'>): FindingText => ({
       text: `${v.name} cannot join: it has accepted epoch ${v.epoch}, but the leader is in epoch ${v.leaderEpoch}`,
       ...quoted(v),
       consequence: out(v),
@@ -147,7 +147,7 @@ export const en = {
   },
   peerUnreachable: {
     title: 'Members reach each other',
-    found: (v: LogLocation & { addresses: string; cause: keyof typeof PEER_FIXES | null }): Wording => ({
+    found: (v: LogLocation & { addresses: string; cause: keyof typeof PEER_FIXES | null }): FindingText => ({
       text: `${v.name} cannot connect to peers at ${v.addresses}`,
       ...quoted(v),
       consequence: 'A member that cannot elect or find a leader serves no clients.',
@@ -158,14 +158,14 @@ export const en = {
     }),
     inbound: (
       v: LogLocation & { target: string; address: string },
-    ): Pick<Wording, 'text' | 'consequence'> => ({
+    ): Pick<FindingText, 'text' | 'consequence'> => ({
       text: `${v.name} cannot connect to ${v.target} at ${v.address}`,
       consequence: `${v.target} does not learn who leads, so it serves no clients. Of two members, the one with the higher id must open the connection.`,
     }),
   },
   oversizedTransaction: {
     title: 'Members can read every transaction',
-    found: (v: LogLocation & { size: number }): Wording => ({
+    found: (v: LogLocation & { size: number }): FindingText => ({
       text: `${v.name} cannot read a transaction of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       ...quoted(v),
       consequence: 'Each member that receives or replays it drops out, and may not start again.',
@@ -174,7 +174,7 @@ export const en = {
   },
   oversizedRequest: {
     title: 'Requests fit jute.maxbuffer',
-    found: (v: LogLocation & { client: string | null; size: number; times: number }): Wording => ({
+    found: (v: LogLocation & { client: string | null; size: number; times: number }): FindingText => ({
       text: `${v.client ?? `A client of ${v.name}`} sent a request of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
       evidence: `Its connection was closed ${many(v.times, 'time')}. ${v.name} logged: ${v.line}`,
       source: v.path,
@@ -184,7 +184,7 @@ export const en = {
   },
   laterZxid: {
     title: 'No client is ahead of the members',
-    found: (v: ProblemOfKind<'later-zxid'> & { clients: number }): Wording => ({
+    found: (v: ProblemOfKind<'later-zxid'> & { clients: number }): FindingText => ({
       text:
         v.clients === 1
           ? `${v.client} is refused, because it has seen a later zxid than ${v.name} has`
@@ -197,12 +197,12 @@ export const en = {
   },
   logWarnings: {
     title: "No known warnings in the members' logs",
-    found: (kind: Warning, v: LogLocation & { ms: number }, rate?: RecurrenceRate): Wording => {
+    found: (kind: Warning, v: LogLocation & { ms: number }, rate?: RecurrenceRate): FindingText => {
       const [what, consequence, fix] = WARNINGS[kind];
       const length = v.ms === 0 ? '' : `, which took ${count(v.ms)} ms`;
       return { text: `${v.name} logged ${what}${length}`, ...quoted(v, rate), consequence, fix };
     },
-    tlsOnPlainPort: (v: LogLocation & { hosts: readonly string[] }, rate?: RecurrenceRate): Wording => ({
+    tlsOnPlainPort: (v: LogLocation & { hosts: readonly string[] }, rate?: RecurrenceRate): FindingText => ({
       text: `${v.name} logged repeated TLS on the plain port${v.hosts.length === 0 ? '' : ` from ${listing(v.hosts, 'en')}`}`,
       ...quoted(v, rate),
       consequence: 'That client never connects. The length in the entry is not the size of a request.',
@@ -211,19 +211,19 @@ export const en = {
   },
   memberFault: {
     title: 'Members have disk space, memory and ports',
-    diskFull: (v: LogLocation): Wording => ({
+    diskFull: (v: LogLocation): FindingText => ({
       text: `${v.name} ran out of disk space`,
       ...quoted(v),
       consequence: 'A member that cannot write its transaction log stops, and may leave a damaged file.',
       fix: 'The disk needs free space. Delete no snapshot or transaction log by hand: they may be the only copy of the data, and the newest may be broken. Before 3.6, do not run zkCleanup.sh or turn on autopurge now: they can delete the last snapshot that loads.',
     }),
-    outOfMemory: (v: LogLocation): Wording => ({
+    outOfMemory: (v: LogLocation): FindingText => ({
       text: `${v.name} ran out of memory`,
       ...quoted(v),
       consequence: 'The member stops, or keeps running with threads that have died.',
       fix: 'Its heap (-Xmx) should hold the tree three times, and fit the memory of the machine or container. Check whether the tree or the watches grow.',
     }),
-    cannotListen: (v: ProblemOfKind<'cannot-listen'>): Wording => ({
+    cannotListen: (v: ProblemOfKind<'cannot-listen'>): FindingText => ({
       text: `${v.name} cannot open ${v.port === null ? 'a port' : `port ${v.port}`}: ${v.cause === 'in-use' ? 'it is in use' : 'its machine does not have that address'}`,
       ...quoted(v),
       consequence: out(v),

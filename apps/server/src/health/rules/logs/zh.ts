@@ -1,4 +1,4 @@
-import { bytes, count, span, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, span } from '@vivarium/base';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
 import type { en, LogLocation, Warning } from './en.ts';
@@ -78,7 +78,7 @@ const WARNINGS: Readonly<Record<Warning, readonly [string, string, string]>> = {
 export const quoted = (
   { line, path }: LogLocation,
   rate?: RecurrenceRate,
-): Pick<Wording, 'evidence' | 'source'> => ({
+): Pick<FindingText, 'evidence' | 'source'> => ({
   evidence: rate ? `${span(rate.spanMs, 'zh')}内记录了 ${count(rate.count)} 次：${line}` : line,
   source: path,
 });

@@ -1,4 +1,4 @@
-import { count, many, span, type Wording } from '@vivarium/base';
+import { count, type FindingText, many, span } from '@vivarium/base';
 import { enStates, neededOf, type SeenCause, type StateName, stateClause } from '@vivarium/timeline';
 import type { Stall } from '../../facts/stalls.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
@@ -67,7 +67,9 @@ export const en = {
   noLeader: {
     title: 'A leader serves',
     giveOthers: 'Add the other members to the connect string, because they may still serve. ',
-    found: (v: SilenceDetails & { electing: string; isEnough: boolean; isUncertain: boolean }): Wording => ({
+    found: (
+      v: SilenceDetails & { electing: string; isEnough: boolean; isUncertain: boolean },
+    ): FindingText => ({
       text: v.isUncertain ? 'The observed members have no leader' : 'The ensemble has no leader',
       evidence: [v.electing && `Running but not serving: ${v.electing}.`, v.silent && noAnswer(v)]
         .filter(Boolean)
@@ -78,7 +80,7 @@ export const en = {
         ? 'Enough members run, and should elect a leader within seconds of loading their data. If they do not, search their logs for "Cannot open channel", "Unreasonable length" and "Unable to load database".'
         : `A quorum of the members should run and be reachable. The log of a stopped one says why. ${KEEP_DOWN}`,
     }),
-    alone: (name: string): Wording => ({
+    alone: (name: string): FindingText => ({
       text: `${name} runs, but does not serve`,
       evidence: 'It answers that it is not serving requests.',
       source: 'srvr',
@@ -92,7 +94,7 @@ export const en = {
         hasGoneDown: boolean;
         isUnresolved: boolean;
       },
-    ): Wording => ({
+    ): FindingText => ({
       text:
         v.isUncertain && !v.hasGoneDown
           ? 'The ensemble is not observed: no member is reachable from here'
@@ -145,7 +147,12 @@ export const en = {
   },
   memberSilent: {
     title: 'All members answer',
-    found: (v: { name: string; state: StateName; why: string | null; losable: number | null }): Wording => ({
+    found: (v: {
+      name: string;
+      state: StateName;
+      why: string | null;
+      losable: number | null;
+    }): FindingText => ({
       text: stateClause(enStates, v.state, 'are', v.name),
       evidence: v.why === null ? 'It was stopped.' : `The last poll failed: ${v.why}.`,
       source: 'srvr',
@@ -163,7 +170,7 @@ export const en = {
         : 'It is not known whether it serves its clients and counts towards the quorum.',
     }),
     unresolved: (host: string) => ({ evidence: `DNS returns no address for ${host}.`, fix: CHECK_DNS }),
-    missing: (n: number, names: string): Wording => ({
+    missing: (n: number, names: string): FindingText => ({
       text: `${many(n, 'follower is', 'followers are')} not in sync with the leader`,
       evidence: `The leader does not say which. Not observed from here: ${names}.`,
       source: 'zk_synced_followers in mntr',
@@ -173,7 +180,7 @@ export const en = {
   },
   notServing: {
     title: 'Running members serve',
-    found: (name: string, hasLog: boolean): Wording => ({
+    found: (name: string, hasLog: boolean): FindingText => ({
       text: `${name} runs, but has not joined the leader`,
       evidence: 'It does not serve writes, although the others have a leader.',
       source: 'srvr',
@@ -183,7 +190,7 @@ export const en = {
   },
   noSession: {
     title: 'Vivarium has a session',
-    found: (v: { step: string; server: string; kind: string; about: string | null } | null): Wording => ({
+    found: (v: { step: string; server: string; kind: string; about: string | null } | null): FindingText => ({
       text: 'Vivarium cannot use a session on this ensemble',
       evidence:
         v === null
@@ -200,7 +207,7 @@ export const en = {
   leaderChanges: {
     title: 'Leader changes',
     summary: (n: number, ms: number) => `${n} in ${span(ms, 'en')}`,
-    found: (n: number, limit: number, causes: readonly CauseCount[]): Wording => ({
+    found: (n: number, limit: number, causes: readonly CauseCount[]): FindingText => ({
       text: `${many(n, 'election')} in 10 minutes`,
       evidence: `${causes.map(([cause, times]) => `${ELECTION_CAUSES[cause].seen} ${times === 1 ? 'once' : `${times} times`}.`).join(' ')} The limit is ${limit}.`,
       source: 'recorded elections',
@@ -210,7 +217,7 @@ export const en = {
   },
   lag: {
     title: 'Followers keep up',
-    found: (name: string, txns: number, tolerated: number): Wording => ({
+    found: (name: string, txns: number, tolerated: number): FindingText => ({
       text: `${name} is ${many(txns, 'transaction')} behind the leader`,
       evidence: `At the current write rate, up to ${count(tolerated)} would be normal.`,
       source: 'zxid of each member',
@@ -218,7 +225,7 @@ export const en = {
       fix: 'Check its disk, and its network to the leader.',
     }),
   },
-  stall(v: Stall & { name: string }): Wording {
+  stall(v: Stall & { name: string }): FindingText {
     const [what, source, fix] = STALLS[v.kind];
     return {
       text: `${what} ${v.name} ${v.isEstimate ? 'may have taken about' : 'took'} ${count(v.ms)} ms${v.withinMs === null ? ', at an unknown time' : ''}`,
@@ -237,7 +244,7 @@ export const en = {
     title: 'Disk sync time',
     tooFew: (name: string, ms: number) =>
       `${name} averages ${count(ms)} ms, but has too few recent writes to judge.`,
-    found: (v: { name: string; ms: number; n: number; spanMs: number; limit: number }): Wording => ({
+    found: (v: { name: string; ms: number; n: number; spanMs: number; limit: number }): FindingText => ({
       text: `The disk of ${v.name} is slow: an fsync takes ${count(v.ms)} ms`,
       evidence: `That is the average of ${many(v.n, 'sync')} in ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
       source: 'mntr (fsynctime)',
@@ -256,7 +263,7 @@ export const en = {
       pausedMs: number;
       spanMs: number;
       longestMs: number | null;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.name} pauses: it stood still for ${count(v.percent)} % of the time`,
       evidence: `It was paused for ${count(v.pausedMs)} ms in ${span(v.spanMs, 'en')}.${
         v.longestMs === null ? '' : ` Its longest pause since its start took ${count(v.longestMs)} ms.`
@@ -264,13 +271,13 @@ export const en = {
       source: 'mntr (jvm_pause_time_ms)',
       ...PAUSED,
     }),
-    late: (name: string, n: number, longestMs: number): Wording => ({
+    late: (name: string, n: number, longestMs: number): FindingText => ({
       text: `${name} pauses, or the network to it stalls`,
       evidence: `It answered late ${many(n, 'time')} within 2 min, after up to ${count(longestMs)} ms or more, and promptly otherwise.`,
       source: 'time to answer srvr',
       ...PAUSED,
     }),
-    allLate: (ms: number): Wording => ({
+    allLate: (ms: number): FindingText => ({
       text: 'All members answered late: they paused, or the network from Vivarium to them stalled',
       evidence: `Within the last 2 min, each answered at least ${count(ms)} ms later than usual.`,
       source: 'time to answer srvr',
@@ -280,7 +287,7 @@ export const en = {
   },
   slowRequests: {
     title: 'Request latency',
-    found: (name: string, ms: number, limit: number): Wording => ({
+    found: (name: string, ms: number, limit: number): FindingText => ({
       text: `Requests at ${name} are slow: an estimated ${count(ms)} ms each`,
       evidence: `Requests were waiting in most polls; the limit is ${count(limit)} ms. Its fsync time is not known.`,
       source: 'srvr (latency, outstanding)',
@@ -293,7 +300,7 @@ export const en = {
     found: (
       name: string,
       drifts: readonly { name: string; own: string; usual: string; others: string }[],
-    ): Wording => ({
+    ): FindingText => ({
       text: `The configuration of ${name} differs: ${drifts.map((each) => each.name).join(', ')}`,
       evidence: drifts.map((v) => `${v.name} is ${v.own}, but ${v.usual} on ${v.others}.`).join(' '),
       source: drifts.some((each) => each.name === 'heap') ? 'conf, envi' : 'conf',
@@ -313,7 +320,7 @@ export const en = {
       newer: string | null;
       isUnsupported: boolean;
       cves: readonly string[];
-    }): Wording => ({
+    }): FindingText => ({
       text: `Version ${v.release} on ${v.names} ${
         v.losesData
           ? 'may lose data'
@@ -344,7 +351,7 @@ export const en = {
   ...proxyEn,
   sharedAddress: {
     title: 'One address for each member',
-    found: (address: string): Wording => ({
+    found: (address: string): FindingText => ({
       text: `Several servers answer at ${address}`,
       evidence: 'Its answers come from different servers, as behind a load balancer or a DNS name.',
       source: 'srvr',
@@ -354,7 +361,7 @@ export const en = {
   },
   outstanding: {
     title: 'Waiting requests',
-    found: (name: string, n: number, limit: number): Wording => ({
+    found: (name: string, n: number, limit: number): FindingText => ({
       text: `${name} has ${many(n, 'outstanding request')}`,
       evidence: `The queue stays above the limit of ${count(limit)}.`,
       source: 'srvr',
@@ -364,7 +371,7 @@ export const en = {
   },
   openFiles: {
     title: 'Open files',
-    found: (v: { name: string; open: number; most: number; percent: number }): Wording => ({
+    found: (v: { name: string; open: number; most: number; percent: number }): FindingText => ({
       text: `${v.name} uses ${count(v.percent)} % of its file descriptors`,
       evidence: `${count(v.open)} of ${count(v.most)} are open.`,
       source: 'mntr',
@@ -374,7 +381,7 @@ export const en = {
   },
   certificate: {
     title: 'Certificates',
-    found: (name: string, days: number, end: string): Wording => ({
+    found: (name: string, days: number, end: string): FindingText => ({
       text: `The certificate of ${name} ${days < 0 ? 'has expired' : `expires in ${many(days, 'day')}`}`,
       evidence: `Its validity ends at ${end}.`,
       source: 'TLS certificate',
@@ -390,21 +397,21 @@ export const en = {
       sid: number;
       theirs: string | null;
       ours: string | null;
-    }): Wording => ({
+    }): FindingText => ({
       text: `The configurations disagree about server ${v.sid}`,
       evidence: `${v.name} has ${v.theirs ?? 'no such line'}, but ${v.seers} ${v.ours ?? 'no such line'}.`,
       source: 'server list of each member',
       consequence: 'The members may count the quorum differently, so an election can fail or split them.',
       fix: 'Compare the server lines of all members, and find out which list is intended. If a member has served in another quorum, it has writes that are lost when it joins this one.',
     }),
-    sidTwice: (sid: number, seers: string): Wording => ({
+    sidTwice: (sid: number, seers: string): FindingText => ({
       text: `Two servers use the id ${sid}`,
       evidence: `Seen by ${seers}.`,
       source: 'configuration of each member',
       consequence: 'They displace each other, and count as one voter.',
       fix: 'Compare the file myid of each server with its own server.N line. A copied disk or image brings the id of its source.',
     }),
-    refused: (at: string, seers: string, why: string): Wording => ({
+    refused: (at: string, seers: string, why: string): FindingText => ({
       text: `The member at ${at} and the others refuse each other`,
       evidence: `${seers}: ${why}.`,
       source: 'the members’ own reports',
@@ -414,7 +421,7 @@ export const en = {
   },
   evenVoters: {
     title: 'Odd number of voters',
-    found: (voters: number): Wording => ({
+    found: (voters: number): FindingText => ({
       text: `The ensemble has an even number of voters: ${voters}`,
       evidence: `It survives the loss of ${voters - neededOf(voters)}, as it would with ${voters - 1}.`,
       source: 'server list',

@@ -1,4 +1,4 @@
-import type { Wording } from '@vivarium/base';
+import type { FindingText } from '@vivarium/base';
 
 export const proxyEn = {
   proxyDown: {
@@ -7,7 +7,7 @@ export const proxyEn = {
       text: 'kubectl is waiting for a login',
       fix: 'Follow the login prompt. If the page does not show it, look in the terminal that runs Vivarium.',
     },
-    tunnel: (at: string, why: string, isLogin: boolean): Wording => ({
+    tunnel: (at: string, why: string, isLogin: boolean): FindingText => ({
       text: `Vivarium has no tunnel to ${at}`,
       evidence: `A poll failed: ${why}.`,
       source: 'Vivarium’s own connection',
@@ -16,7 +16,7 @@ export const proxyEn = {
         ? 'Renew the login, and press Retry. A team’s server tries again when its file changes.'
         : 'Remove that cause. Vivarium reconnects by itself.',
     }),
-    found: (at: string, why: string, isLogin: boolean): Wording => ({
+    found: (at: string, why: string, isLogin: boolean): FindingText => ({
       text: `Vivarium cannot use the SOCKS proxy ${at}`,
       evidence: `The last poll failed: ${why}.`,
       source: 'Vivarium’s own connection',

@@ -1,4 +1,4 @@
-import { bytes, count, many, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many } from '@vivarium/base';
 
 export interface HeapUse {
   readonly name: string;
@@ -16,7 +16,7 @@ export interface HeapUse {
 
 export const en = {
   title: 'Tree and watches fit the heap',
-  found: (v: HeapUse): Wording => ({
+  found: (v: HeapUse): FindingText => ({
     text: v.isOfWatches
       ? `Watches fill the heap of ${v.name}${v.perSecond === null ? '' : ', and their number keeps growing'}`
       : `The tree fills the heap of ${v.name}`,

@@ -1,4 +1,4 @@
-import { count, many, span, type Wording } from '@vivarium/base';
+import { count, type FindingText, many, span } from '@vivarium/base';
 
 export type JoinFailure = 'connect' | 'handshake' | 'too-slow' | 'copy';
 
@@ -44,7 +44,7 @@ export const en = {
     title: 'Members join the leader and stay',
     noLog: (name: string): string =>
       `Needs the log of ${name}. Search it for "Exception when following the leader".`,
-    logged: (failure: JoinFailure, v: LogEvidence): Wording => ({
+    logged: (failure: JoinFailure, v: LogEvidence): FindingText => ({
       text: `${v.name} keeps trying to join: ${FAILURES[failure][0]}`,
       evidence: [
         `At least ${many(v.times, 'attempt')} in a row failed.`,
@@ -67,7 +67,7 @@ export const en = {
       everyMs: number;
       limitMs: number | null;
       isAtLimit: boolean;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.name} keeps trying to join${v.isAtLimit ? ': copying the data probably takes longer than initLimit allows' : ', and fails each time'}`,
       evidence: `While only this member was out, the leader sent ${many(v.snapshots, 'snapshot')} and ${many(v.diffs, 'diff')} in ${span(v.spanMs, 'en')}.${
         v.isAtLimit
@@ -80,7 +80,7 @@ export const en = {
         ? FAILURES['too-slow'][1]
         : 'Its log says why: search it for "Exception when following the leader", or pass it with --server-log.',
     }),
-    dropped: (v: { name: string; times: number; line: string | null; path: string }): Wording => ({
+    dropped: (v: { name: string; times: number; line: string | null; path: string }): FindingText => ({
       text: `${v.name} keeps losing the leader and joining again`,
       evidence: `That happened ${many(v.times, 'time')} within 10 min, under the same leader.${v.line === null ? '' : ` ${v.line}`}`,
       source: v.line === null ? 'mntr (looking_count)' : v.path,
@@ -90,7 +90,7 @@ export const en = {
   },
   stalledWrites: {
     title: 'Writes are committed',
-    found: (v: { from: number; to: number; ms: number }): Wording => ({
+    found: (v: { from: number; to: number; ms: number }): FindingText => ({
       text: 'The members serve, but commit nothing',
       evidence: `No zxid has changed for ${span(v.ms, 'en')}, while the waiting requests rose from ${count(v.from)} to ${count(v.to)}.`,
       source: 'srvr (zxid, outstanding)',
@@ -102,28 +102,28 @@ export const en = {
     title: 'Members could elect another leader',
     untested: (names: string): string =>
       `Vivarium cannot test the election port of ${names} from here: it does not know the port, or a firewall, a tunnel or a proxy lies in between.`,
-    byPeer: (v: Readonly<Record<'name' | 'peer' | 'path' | 'line', string>>): Wording => ({
+    byPeer: (v: Readonly<Record<'name' | 'peer' | 'path' | 'line', string>>): FindingText => ({
       text: `${v.peer} cannot connect to the election port of ${v.name}`,
       evidence: `${v.name} was serving when this was logged: ${v.line}`,
       source: v.path,
       consequence: ELECTION,
       fix: `Check DNS and the firewalls between the two. ${LISTENER}`,
     }),
-    cannotLead: (v: Readonly<Record<'name' | 'at' | 'path', string>>): Wording => ({
+    cannotLead: (v: Readonly<Record<'name' | 'at' | 'path', string>>): FindingText => ({
       text: `${v.name} cannot lead: it could not open its quorum port`,
       evidence: `When it was last elected, it could not listen at ${v.at}.`,
       source: v.path,
       consequence: 'It works as a follower. An election that it wins fails, and must be repeated.',
       fix: 'Check that the address in its own server.N line belongs to its machine, and that no other process has the port.',
     }),
-    onLoopback: (v: Readonly<Record<'name' | 'at' | 'path', string>>): Wording => ({
+    onLoopback: (v: Readonly<Record<'name' | 'at' | 'path', string>>): FindingText => ({
       text: `The election port of ${v.name} is open only to its own machine`,
       evidence: `It listens at ${v.at}, but its peers run elsewhere.`,
       source: v.path,
       consequence: ELECTION,
       fix: LISTENER,
     }),
-    refuses: (v: { name: string; at: string; open: number; isSure: boolean }): Wording => ({
+    refuses: (v: { name: string; at: string; open: number; isSure: boolean }): FindingText => ({
       text: `The election port of ${v.name} refuses ${v.isSure ? 'connections' : 'Vivarium, and perhaps its peers too'}`,
       evidence: `Its peers dial ${v.at}. Vivarium can connect to that port of ${many(v.open, 'other voter')}.${v.isSure ? '' : ' A firewall on that host could also be the cause.'}`,
       source: 'a connection to each election port',
@@ -133,28 +133,28 @@ export const en = {
   },
   memberIdentity: {
     title: 'Members agree on who is who',
-    twice: (sid: number, names: string): Wording => ({
+    twice: (sid: number, names: string): FindingText => ({
       text: `Several members have the myid ${sid}`,
       evidence: `${names} each call themselves server ${sid}.`,
       source: 'conf, the members’ logs',
       consequence: 'They displace each other, and count as one voter.',
       fix: `${COMPARE} A copied disk or image brings the myid of its origin along.`,
     }),
-    sameAddress: (v: { name: string; sid: number; twin: number; at: string }): Wording => ({
+    sameAddress: (v: { name: string; sid: number; twin: number; at: string }): FindingText => ({
       text: `${v.name} lists servers ${v.sid} and ${v.twin} at the same address`,
       evidence: `Both lines name the election port ${v.at}.`,
       source: 'conf',
       consequence: WHO,
       fix: COMPARE,
     }),
-    dialsItself: (v: { name: string; sid: number; at: string }): Wording => ({
+    dialsItself: (v: { name: string; sid: number; at: string }): FindingText => ({
       text: `${v.name} takes itself for server ${v.sid}`,
       evidence: `Its line server.${v.sid} names ${v.at}, which is right only in a member’s own line.`,
       source: 'conf',
       consequence: WHO,
       fix: COMPARE,
     }),
-    swapped: (v: { name: string; sid: number; other: string; listed: number }): Wording => ({
+    swapped: (v: { name: string; sid: number; other: string; listed: number }): FindingText => ({
       text: `${v.name} has the myid of another member`,
       evidence: `Its myid is ${v.sid}, but server.${v.sid} names the host of ${v.other}. Its own host is in server.${v.listed}.`,
       source: 'conf',

@@ -1,4 +1,4 @@
-import { bytes, count, many, span, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many, span } from '@vivarium/base';
 import type { MemberComparison, MemberDifference } from '../../facts/compare-members.ts';
 import type { DivergenceSign } from '../../facts/data-signs.ts';
 
@@ -30,7 +30,7 @@ export const en = {
       last: string | null,
       store: string,
       cause: string | null,
-    ): Wording => ({
+    ): FindingText => ({
       text: {
         missing: 'There is no verified backup',
         old: 'The last verified backup is too old',
@@ -44,7 +44,7 @@ export const en = {
         'If the data is lost, whatever was written since the last verified backup cannot be restored.',
       fix: 'Remove the cause, then choose Back up now on the Backups page. The schedule also tries again by itself.',
     }),
-    changed: (evidence: string, store: string): Wording => ({
+    changed: (evidence: string, store: string): FindingText => ({
       text: 'The last backup does not hold the earlier tree',
       evidence,
       source: `backups in ${store}`,
@@ -52,7 +52,7 @@ export const en = {
         'If this is a loss of data, the new backups cannot repair it. The retention keeps the earlier ones.',
       fix: 'Open the last good backup on the Backups page, and compare it with the tree. If the change is intended, accept the new tree there.',
     }),
-    damaged: (ids: readonly string[], store: string): Wording => ({
+    damaged: (ids: readonly string[], store: string): FindingText => ({
       text: ids.length === 1 ? '1 stored backup is damaged' : `${ids.length} stored backups are damaged`,
       evidence: `Damaged since they were verified: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}.`,
       source: `backups in ${store}`,
@@ -60,14 +60,14 @@ export const en = {
         'They or their transactions cannot be restored, and whatever changed them may change other backups too.',
       fix: 'Check the storage. vivarium backup --verify reads all backups again, and the Backups page marks the damaged ones.',
     }),
-    manifests: (ids: readonly string[], store: string): Wording => ({
+    manifests: (ids: readonly string[], store: string): FindingText => ({
       text: `The backup storage has ${ids.length === 1 ? '1 damaged manifest' : `${ids.length} damaged manifests`}`,
       evidence: `Backups with a damaged manifest: ${ids.slice(0, 5).join(', ')}${ids.length > 5 ? ', …' : ''}. If ensembles share this storage, they may belong to another one.`,
       source: `backups in ${store}`,
       consequence: 'These backups are not listed, and whatever changed them may change other backups too.',
       fix: 'Check the storage, and put manifest.json back from a copy. Otherwise delete such a backup there once its ensemble has a newer one.',
     }),
-    late: (last: string | null, cause: string | null, store: string): Wording => ({
+    late: (last: string | null, cause: string | null, store: string): FindingText => ({
       text: 'The transactions in the place of the backups are late',
       evidence:
         `${last === null ? 'None was copied since Vivarium started.' : `They were last complete at ${last}.`} ${cause ?? ''}`.trim(),
@@ -79,7 +79,7 @@ export const en = {
   dataLost: {
     title: 'The tree is the same as before',
     summary: (ms: number) => `watched for ${span(ms, 'en')}`,
-    found: (expected: string, found: string): Wording => ({
+    found: (expected: string, found: string): FindingText => ({
       text: 'The data is lost or replaced: the servers hold another tree than before',
       evidence: `Vivarium had seen zxid ${expected}; this tree was found at zxid ${found}.`,
       source: 'zxid and znodes, compared on reconnecting',
@@ -97,7 +97,7 @@ export const en = {
           ? '"Check now" and vivarium doctor compare znodes instead.'
           : `${many(znodes, 'znode')} were equal, but not all could be read at every member.`
       }`,
-    found: ({ name, sign, named, n, comparison, isSure }: Differing): Wording => ({
+    found: ({ name, sign, named, n, comparison, isSure }: Differing): FindingText => ({
       text: `The data of ${name ?? 'the members'} ${isSure ? 'differs' : 'may differ'}${name === null ? '' : ' from the other members'}${
         named[0] === undefined ? '' : `: ${named[0].path}${n > 1 ? ` and ${count(n - 1)} more` : ''}`
       }`,
@@ -130,7 +130,7 @@ export const en = {
       perSecond: number;
       spanMs: number;
       leftMs: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: Number.isFinite(v.leftMs)
         ? `The zxid counter runs out in an estimated ${span(v.leftMs, 'en')}`
         : 'The zxid counter is nearly used up',
@@ -153,7 +153,7 @@ export const en = {
       written: number;
       treeBytes: number;
       perDay: number;
-    }): Wording => ({
+    }): FindingText => ({
       text: `Snapshots and logs pile up on ${v.name}: ${bytes(v.total)} for a tree of ${bytes(v.treeBytes)}`,
       evidence: `That amounts to an estimated ${many(v.kept, 'snapshot')}, and no purge was seen.${
         v.written > 0 ? ` It has written ${count(v.written)} since its start.` : ''
@@ -166,7 +166,7 @@ export const en = {
   },
   temporaryFolder: {
     title: 'Data in a permanent folder',
-    found: (name: string, lines: string): Wording => ({
+    found: (name: string, lines: string): FindingText => ({
       text: `${name} keeps its data in a temporary folder`,
       evidence: `${lines}.`,
       source: 'conf',
@@ -176,7 +176,13 @@ export const en = {
   },
   smallHeap: {
     title: 'The tree fits the heap',
-    found: (v: { name: string; percent: number; znodes: number; data: number; heap: number }): Wording => ({
+    found: (v: {
+      name: string;
+      percent: number;
+      znodes: number;
+      data: number;
+      heap: number;
+    }): FindingText => ({
       text: `The tree needs an estimated ${count(v.percent)} % of the heap of ${v.name}`,
       evidence: `${many(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',

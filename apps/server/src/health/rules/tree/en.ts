@@ -1,5 +1,5 @@
 import type { OwningApplication } from '@vivarium/applications';
-import { bytes, count, many, type Wording } from '@vivarium/base';
+import { bytes, count, type FindingText, many } from '@vivarium/base';
 import type { StatCounterName } from '../../facts/tree-trends.ts';
 
 export interface SizeDetails {
@@ -44,14 +44,14 @@ export const en = {
   },
   largeZnode: {
     title: 'Largest values and lists of children',
-    data: (v: SizeDetails): Wording => ({
+    data: (v: SizeDetails): FindingText => ({
       text: `Znode ${v.path} holds ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: 'Stat',
       consequence: 'ZooKeeper closes the connection of a client that writes more than the limit.',
       fix: 'Find the client that writes it, and check whether it can compress or split the value.',
     }),
-    children: (v: SizeDetails): Wording => ({
+    children: (v: SizeDetails): FindingText => ({
       text: `The child names of ${v.path} total ${bytes(v.size)}${over(v)}`,
       evidence: limitOf(v),
       source: 'list of children',
@@ -65,7 +65,7 @@ export const en = {
   znodes: {
     title: 'Daily growth of large trees',
     tooEarly: 'It needs the number of znodes a day ago.',
-    found: (v: { now: number; dayAgo: number; percent: number }): Wording => ({
+    found: (v: { now: number; dayAgo: number; percent: number }): FindingText => ({
       text: `The number of znodes grew by ${count(v.percent)} % in a day`,
       evidence: `It rose from ${count(v.dayAgo)} to ${count(v.now)}.`,
       source: 'srvr, hourly',
@@ -83,7 +83,7 @@ export const en = {
       owner: OwningApplication | null;
       /** True if only an upper bound of the counter is known. */
       isBound: boolean;
-    }): Wording => ({
+    }): FindingText => ({
       text: `The ${COUNTERS[v.name].name} of ${v.path} ${v.isBound ? 'may be running out' : v.left > 0 ? 'is running out' : v.left === 0 ? 'is used up' : 'has overflowed'}`,
       evidence: v.isBound
         ? `ClickHouse Keeper does not show it. At least ${count(Math.max(0, v.left))} of 2,147,483,647 are left.`
@@ -115,7 +115,7 @@ export const en = {
       isWaste: boolean;
       owner: OwningApplication | null;
       perSecond: number | null;
-    }): Wording => ({
+    }): FindingText => ({
       text: `${v.path} has ${count(v.children)} children${v.isWaste ? ', and many are left over from locks' : v.perSecond === null ? '' : ', and their number keeps growing'}`,
       evidence: [
         v.sampled === 0
@@ -133,7 +133,7 @@ export const en = {
   },
   openAcls: {
     title: 'Write access needs a login',
-    found: (v: { path: string; n: number; open: number; walked: number }): Wording => ({
+    found: (v: { path: string; n: number; open: number; walked: number }): FindingText => ({
       text: `Anybody may change ${v.path}${v.n > 1 ? ' and znodes below it' : ''}`,
       evidence: `world:anyone has more than the right to read on ${many(v.n, 'znode')} there, and on ${count(v.open)} of all ${count(v.walked)} that were read.`,
       source: 'getAcl',

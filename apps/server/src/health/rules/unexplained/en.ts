@@ -1,4 +1,4 @@
-import { many, type Wording } from '@vivarium/base';
+import { type FindingText, many } from '@vivarium/base';
 import type { LogLineKind } from '../../../source/server-logs/meanings.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { type LogLocation, quoted } from '../logs/en.ts';
@@ -190,21 +190,21 @@ export const en = {
   oldError: (name: string, line: string): string =>
     `${name} may have restarted since its log ended with this error: ${line}`,
   repeatedTitle: 'No warning keeps coming',
-  repeated: (v: LogLocation, meaning: LogLineKind | null, rate: RecurrenceRate): Wording => ({
+  repeated: (v: LogLocation, meaning: LogLineKind | null, rate: RecurrenceRate): FindingText => ({
     text: `A warning keeps coming on ${v.name}${meaning === null ? '' : causeOf(meaning, false)}`,
     ...quoted(v, rate),
     consequence: 'The member serves, but some clients or some of its own work may be failing.',
     fix: meaning === null ? UNKNOWN : MEANINGS[meaning][1],
   }),
   writerOf: (path: string) => `The server that wrote ${path}`,
-  fatal: (v: QuotedLine & { exitCode: number | null; isRestarted: boolean }): Wording => ({
+  fatal: (v: QuotedLine & { exitCode: number | null; isRestarted: boolean }): FindingText => ({
     text: `${v.name} ${v.isSeveral ? 'have' : 'has'} stopped${v.meaning === null ? ' with an error' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `${v.line}${v.exitCode === null ? '' : ` (exit code ${v.exitCode})`}${v.isRestarted ? ' A later start has not got further yet.' : ''}`,
     source: v.path,
     consequence: OUT,
     fix: v.meaning === null ? UNKNOWN : MEANINGS[v.meaning][1],
   }),
-  warning: (v: QuotedLine & { times: number; isSilent: boolean }): Wording => ({
+  warning: (v: QuotedLine & { times: number; isSilent: boolean }): FindingText => ({
     text: `${v.name} ${v.isSeveral ? 'do' : 'does'} not ${v.isSilent ? 'answer' : 'serve'}${v.meaning === null ? ', and keeps logging the same warning' : causeOf(v.meaning, v.isSeveral)}`,
     evidence: `Logged ${many(v.times, 'time')}: ${v.line}`,
     source: v.path,
