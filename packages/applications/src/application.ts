@@ -33,7 +33,7 @@ export interface MeaningWords {
 }
 
 /** Everything that an application says, in one language. */
-export interface Words<Znode extends string = string> {
+export interface ApplicationMessages<Znode extends string = string> {
   /** Its processes together, such as "node". */
   readonly process: Noun;
   /** Such as "shard" and "replica". Absent if it has no units. */
@@ -118,7 +118,7 @@ export interface Application<Znode extends string = string> {
   readonly znodes: Readonly<Record<Znode, ZnodeKind>>;
   /** Returns its command that removes a znode which is visibly out of use, for a clean-up; null for any other. */
   readonly removalOf?: (path: string, tree: TreeSample) => Promise<string | null>;
-  readonly words: ByLanguage<Words<Znode>>;
+  readonly words: ByLanguage<ApplicationMessages<Znode>>;
 }
 
 /** An application in a tree. */

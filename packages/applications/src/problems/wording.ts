@@ -1,6 +1,6 @@
 import { count, sayIn, type TextLanguage } from '@vivarium/base';
 import { isWithin, nameOf } from '@vivarium/jute';
-import { type ApplicationInstance, type Noun, productOf, type Words } from '../application.ts';
+import { type ApplicationInstance, type ApplicationMessages, type Noun, productOf } from '../application.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
@@ -15,7 +15,7 @@ export interface Nouns {
   readonly copy: Noun;
 }
 
-export function nounsOf({ process, unit, copy }: Words, t: typeof en): Nouns {
+export function nounsOf({ process, unit, copy }: ApplicationMessages, t: typeof en): Nouns {
   return { process, unit: unit ?? t.unit, copy: copy ?? t.copy };
 }
 

@@ -4,7 +4,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { FaultError } from '../../base/faults.ts';
 import { contentPolicy } from './policy.ts';
 
-interface Words {
+interface PageTexts {
   readonly title: string;
   readonly says: string;
   readonly next: string;
@@ -14,7 +14,7 @@ interface Words {
 const AGAIN_S = 5;
 
 /** Chinese texts of the error pages, for visitors who have no session and so cannot load the translated web app. */
-const CHINESE = new Map<string, Words>([
+const CHINESE = new Map<string, PageTexts>([
   [
     'NO_SESSION',
     {
@@ -58,7 +58,7 @@ const CHINESE = new Map<string, Words>([
     { title: 'Vivarium 正忙', says: '服务器没有及时响应。', next: `${AGAIN_S} 秒后自动重新加载。` },
   ],
 ]);
-const ENGLISH = new Map<string, Words>([
+const ENGLISH = new Map<string, PageTexts>([
   [
     'NO_SESSION',
     {
@@ -169,7 +169,7 @@ function documentOf(fault: Fault, isChinese: boolean, nonce: string, basePath: s
 }
 
 /** Builds the error page's text from the API's own message. Used for errors that have no page-specific text. */
-function wordsOf({ meaning, next }: Fault): Words {
+function wordsOf({ meaning, next }: Fault): PageTexts {
   return { title: 'Vivarium', says: inert(meaning), next: inert(next) };
 }
 

@@ -1,5 +1,5 @@
 import { type FindingText, many } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: 'The bookie counts as failed, and automatic recovery copies its ledgers to others.',
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['bookie'],
   roles: {
     bookie: { noun: 'bookie', label: 'bookie', impact: 'It counts as failed. Writers choose other bookies.' },

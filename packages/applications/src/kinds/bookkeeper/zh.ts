@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: '该 bookie 会被视为故障，自动恢复会把它的 ledger 复制到其他 bookie。',
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['bookie'],
   roles: { bookie: { noun: 'bookie', label: 'bookie', impact: '它会被视为故障，写入方会改用其他 bookie。' } },
   leaders: { auditor: 'auditor' },

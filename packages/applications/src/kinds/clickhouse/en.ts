@@ -1,5 +1,5 @@
 import { type FindingText, many } from '@vivarium/base';
-import type { MeaningWords, Names, Words } from '../../application.ts';
+import type { ApplicationMessages, MeaningWords, Names } from '../../application.ts';
 import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
 import { atEachDepth, type Znode } from './znodes.ts';
 
@@ -9,7 +9,7 @@ const few = (names: readonly string[]): string =>
 const inactive = (gone: readonly string[]): string =>
   `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `${few(gone)} should run. On servers that run`}, check that the table is attached, and ask why it is read-only:`;
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['server'],
   unit: ['table'],
   copy: ['replica'],

@@ -1,8 +1,8 @@
 import { count, type FindingText, many } from '@vivarium/base';
-import type { MeaningWords, Words } from '../../application.ts';
+import type { ApplicationMessages, MeaningWords } from '../../application.ts';
 import type { Advice } from '../../model/problem.ts';
 
-const nouns: Pick<Words, 'process' | 'roles' | 'leaders'> = {
+const nouns: Pick<ApplicationMessages, 'process' | 'roles' | 'leaders'> = {
   process: ['process', 'processes'],
   roles: {
     declaredMember: {

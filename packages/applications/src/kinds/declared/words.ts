@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Declaration } from './declaration.ts';
 import type { en } from './en.ts';
 
@@ -7,7 +7,7 @@ export function wordsOf(
   t: typeof en,
   { name, leader, election, members }: Declaration,
   kinds: readonly (readonly [key: string, kind: keyof typeof en.znodes])[],
-): Words {
+): ApplicationMessages {
   const paths = [leader ?? election, members?.path].filter((path) => path != null);
   return {
     ...t.nouns,

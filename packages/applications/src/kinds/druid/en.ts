@@ -1,5 +1,5 @@
 import type { FindingText } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Znode } from './znodes.ts';
 
 const NOT_FOUND = 'Clients no longer find it.';
@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `The leader can change, and two ${role}s may lead for a moment.`,
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['server'],
   roles: {
     broker: {

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `leader 可能变更，短时间内可能同时有两个主 ${role}。`,
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['服务器'],
   roles: {
     broker: { noun: 'broker', label: 'broker', impact: '它会离开 Druid，router 会把查询发给其他 broker。' },

@@ -1,5 +1,5 @@
 import { count, type FindingText, many } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
@@ -68,7 +68,7 @@ const rules = ({ service = '' }: Names) => ({
     'The rules stop applying at once, so disabled providers can receive calls. Nothing writes them again.',
 });
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['process', 'processes'],
   unit: ['service', 'services'],
   copy: ['provider', 'providers'],

@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
@@ -68,7 +68,7 @@ const rules = ({ service = '' }: Names) => ({
   ifDeleted: '规则立即失效，已禁用的提供者可能重新收到调用。规则不会自动恢复。',
 });
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['进程'],
   unit: ['服务'],
   copy: ['提供者'],

@@ -1,5 +1,5 @@
 import { count, type FindingText } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import type { Znode } from './znodes.ts';
 
@@ -42,7 +42,7 @@ const latch = () => ({
   ifDeleted: 'Another JobManager can take over, which restarts all jobs from their checkpoints.',
 });
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['JobManager', 'JobManagers'],
   unit: ['job', 'jobs'],
   copy: ['JobManager', 'JobManagers'],

@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Names, Words } from '../../application.ts';
+import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
@@ -40,7 +40,7 @@ const latch = () => ({
   ifDeleted: '其他 JobManager 可能接管，所有作业会从 checkpoint 重启。',
 });
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['JobManager'],
   unit: ['作业'],
   copy: ['JobManager'],

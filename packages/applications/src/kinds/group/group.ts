@@ -1,5 +1,5 @@
 import { joinPath } from '@vivarium/jute';
-import type { Application, Words } from '../../application.ts';
+import type { Application, ApplicationMessages } from '../../application.ts';
 import { recogniseFamily } from '../../model/recipe-shape.ts';
 import { groupAt } from '../../model/recipes.ts';
 
@@ -8,7 +8,7 @@ type Znode = 'root' | 'member';
 /** Minimum size of a group. Two ephemeral siblings are too weak a sign of group membership. */
 const MEMBERS_MIN = 3;
 
-const en: Words<Znode> = {
+const en: ApplicationMessages<Znode> = {
   process: ['group member', 'group members'],
   roles: { member: { noun: 'member', label: 'group member', impact: 'It leaves the group.' } },
   advice: {},
@@ -24,7 +24,7 @@ const en: Words<Znode> = {
   },
 };
 
-const zh: Words<Znode> = {
+const zh: ApplicationMessages<Znode> = {
   process: ['组成员'],
   roles: { member: { noun: '成员', label: '组成员', impact: '它会离开该组。' } },
   advice: {},

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { statesOf } from './commands.ts';
@@ -28,7 +28,7 @@ function nobodyActive({ model, root }: RuleInput): Advice {
   };
 }
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['NameNode', 'NameNodes'],
   roles: {
     nameNode: {

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Problems } from '../../model/problem.ts';
 import { inError, showResource } from './commands.ts';
 import type { Znode } from './znodes.ts';
@@ -27,7 +27,7 @@ const record = (what: string) => () => ({
   ifDeleted: 'Only that record is lost.',
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['process', 'processes'],
   unit: ['partition'],
   copy: ['replica'],

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import { inError } from './commands.ts';
 import type { en } from './en.ts';
@@ -20,7 +20,7 @@ const record = (what: string) => () => ({
   ifDeleted: '只会丢失这条记录。',
 });
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['进程'],
   unit: ['分区'],
   copy: ['副本'],

@@ -1,5 +1,5 @@
 import { count, type FindingText, many } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED, neededBrokers } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
@@ -12,7 +12,7 @@ const ACLS = {
     'Brokers drop these rules at their next start. Clients then lose access, or everybody gets it if allow.everyone.if.no.acl.found is set.',
 };
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['broker'],
   unit: ['partition'],
   copy: ['replica'],

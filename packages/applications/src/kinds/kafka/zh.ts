@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { neededBrokers } from './commands.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
@@ -13,7 +13,7 @@ const ACLS = {
     'broker 下次启动后不再有这些规则。客户端会失去权限；如果设置了 allow.everyone.if.no.acl.found，则所有人都能访问。',
 };
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['broker'],
   unit: ['分区'],
   copy: ['副本'],

@@ -1,5 +1,5 @@
 import type { FindingText } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import { patronictl } from './commands.ts';
@@ -57,7 +57,7 @@ export const enTexts = {
   }),
 };
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['member', 'members'],
   roles: {
     patroniMember: {

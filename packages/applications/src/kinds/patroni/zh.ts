@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import type { enTexts } from './en.ts';
@@ -56,7 +56,7 @@ export const zhTexts: typeof enTexts = {
   }),
 };
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['成员'],
   roles: {
     patroniMember: {

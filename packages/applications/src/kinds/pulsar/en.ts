@@ -1,10 +1,10 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { en as bookkeeper } from '../bookkeeper/en.ts';
 import type { Znode } from './znodes.ts';
 
 const storage = bookkeeper.words;
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['server'],
   roles: {
     broker: {

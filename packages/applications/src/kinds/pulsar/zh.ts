@@ -1,10 +1,10 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { zh as bookkeeper } from '../bookkeeper/zh.ts';
 import type { Znode } from './znodes.ts';
 
 const storage = bookkeeper.words;
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['服务器'],
   roles: {
     broker: { noun: 'broker', label: 'broker', impact: '它会离开集群，其 topic 会转移到其他 broker。' },

@@ -1,5 +1,5 @@
 import { count, type FindingText } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { listCandidates, neededNodes, statusOf } from './commands.ts';
 import type { Znode } from './znodes.ts';
 
@@ -24,7 +24,7 @@ export const enTexts = {
 const ANSWER_DELETED =
   "REQUESTSTATUS then does not find the request. Solr's own command also frees its id for another request.";
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['node', 'nodes'],
   unit: ['shard', 'shards'],
   copy: ['replica', 'replicas'],

@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import { neededNodes } from './commands.ts';
 import type { enTexts } from './en.ts';
 import type { Znode } from './znodes.ts';
@@ -22,7 +22,7 @@ export const zhTexts: typeof enTexts = {
 
 const ANSWER_DELETED = 'REQUESTSTATUS 将查不到这个请求。Solr 自带的命令还会释放请求 id，以便再次使用。';
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['节点'],
   unit: ['分片'],
   copy: ['副本'],

@@ -1,5 +1,5 @@
 import { many } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Znode } from './znodes.ts';
 
 /** LeaderListenerCallback.java gives the leadership up at once if a blob of an active topology is missing. */
@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `The ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} should run, or another one should have free slots.`;
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['daemon'],
   unit: ['topology', 'topologies'],
   copy: ['supervisor'],

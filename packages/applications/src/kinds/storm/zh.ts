@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { en } from './en.ts';
 import type { Znode } from './znodes.ts';
 
@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}应当处于运行状态，否则其他 supervisor 应当有空闲的 slot。`;
 
-const words: Words<Znode> = {
+const words: ApplicationMessages<Znode> = {
   process: ['守护进程'],
   unit: ['拓扑'],
   copy: ['supervisor'],

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { STATES } from './commands.ts';
@@ -18,7 +18,7 @@ function nobodyActive({ model }: RuleInput): Advice {
   };
 }
 
-export const en: Words<Znode> = {
+export const en: ApplicationMessages<Znode> = {
   process: ['ResourceManager', 'ResourceManagers'],
   roles: {
     resourceManager: {

@@ -1,4 +1,4 @@
-import type { Words } from '../../application.ts';
+import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import type { Znode } from './znodes.ts';
@@ -16,7 +16,7 @@ function nobodyActive({ model }: RuleInput): Advice {
   };
 }
 
-export const zh: Words<Znode> = {
+export const zh: ApplicationMessages<Znode> = {
   process: ['ResourceManager'],
   roles: {
     resourceManager: {
