@@ -32,8 +32,8 @@ const KEEP_MS = 2_000;
 const ID = /^[a-z0-9-]{1,40}$/;
 
 /** Carries out one kind of job. Resolves when the job is done; rejects with the reason why it stopped. */
-export type Work<Kind extends JobKind = JobKind> = (job: Job<Kind>) => Promise<void>;
-export type Works = { readonly [Kind in JobKind]: Work<Kind> };
+export type JobHandler<Kind extends JobKind = JobKind> = (job: Job<Kind>) => Promise<void>;
+export type Works = { readonly [Kind in JobKind]: JobHandler<Kind> };
 
 /** Decides whether a job may run, and throws if not. */
 export interface JobGate {
@@ -224,7 +224,7 @@ export class JobRunner {
   }
 
   async #begin(id: string, spec: JobSpec, session?: WriteSession): Promise<JobView> {
-    const work = this.#works[spec.kind] as Work | undefined;
+    const work = this.#works[spec.kind] as JobHandler | undefined;
     if (this.#isClosing || work === undefined) throw refuse('INTERNAL');
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
     if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
@@ -246,7 +246,7 @@ export class JobRunner {
   }
 
   /** @param kept resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
-  async #run(job: Job, work: Work, kept: Promise<void>): Promise<void> {
+  async #run(job: Job, work: JobHandler, kept: Promise<void>): Promise<void> {
     let record: number | null = null;
     try {
       record = await this.#record(job);

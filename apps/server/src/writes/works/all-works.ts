@@ -5,7 +5,7 @@ import type { Job } from '../jobs/job.ts';
 import type { JobContext, ReadingTools } from '../jobs/job-context.ts';
 import { toolsAt } from '../jobs/job-moment.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
-import type { Work, Works } from '../jobs/job-runner.ts';
+import type { JobHandler, Works } from '../jobs/job-runner.ts';
 import { ticksOf } from '../jobs/job-spec.ts';
 import { planAcls } from '../planners/acl-plan.ts';
 import { planCleanup } from '../planners/cleanup-plan.ts';
@@ -53,11 +53,11 @@ export function planFor(job: Job, tools: JobContext): Promise<JobSteps> {
 /** Returns the implementation of each kind of job. */
 export function allWorks(tools: JobContext): Works {
   const preview =
-    <Kind extends JobKind>(planner: Planner<Kind>): Work<Kind> =>
+    <Kind extends JobKind>(planner: Planner<Kind>): JobHandler<Kind> =>
     async (job) => {
       await makePlan(job, toolsOf(job, tools), planner as Planner);
     };
-  const write: Work<WritingJob> = async (job) =>
+  const write: JobHandler<WritingJob> = async (job) =>
     carryOut(job, toolsOf(job, tools), await planFor(job, tools));
   const moving = (job: Job, run: () => Promise<void>, sources?: readonly string[]): Promise<void> =>
     tools.moves.during(job, () => tools.undo.stamp(job.author).atMs ?? tools.wallMs(), run, sources);
