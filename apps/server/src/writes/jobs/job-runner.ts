@@ -33,7 +33,7 @@ const ID = /^[a-z0-9-]{1,40}$/;
 
 /** Carries out one kind of job. Resolves when the job is done; rejects with the reason why it stopped. */
 export type JobHandler<Kind extends JobKind = JobKind> = (job: Job<Kind>) => Promise<void>;
-export type Works = { readonly [Kind in JobKind]: JobHandler<Kind> };
+export type JobHandlers = { readonly [Kind in JobKind]: JobHandler<Kind> };
 
 /** Decides whether a job may run, and throws if not. */
 export interface JobGate {
@@ -56,7 +56,7 @@ export interface JobRunnerOptions {
   /** Describes the undo that is available for a job; null if nothing can be undone. */
   readonly undoOf: (id: string) => Promise<UndoOffer | null>;
   /** Creates the implementation of each kind. They get the runner, because they read its stored jobs. */
-  readonly works: (jobs: JobRunner) => Partial<Works>;
+  readonly works: (jobs: JobRunner) => Partial<JobHandlers>;
   /** Absent for opened files, which have no writes, masks or approvals. */
   readonly checks?: JobGate;
   readonly wallMs: () => number;
@@ -76,7 +76,7 @@ export class JobRunner {
   readonly #unpublished = new Map<string, ReturnType<typeof setTimeout>>();
   readonly #keptAtMs = new Map<string, number>();
   readonly #keeping = new SerialQueue();
-  readonly #works: Partial<Works>;
+  readonly #works: Partial<JobHandlers>;
   #isClosing = false;
 
   private constructor(options: JobRunnerOptions, past: Map<string, StoredJob>) {

@@ -5,7 +5,7 @@ import type { Job } from '../jobs/job.ts';
 import type { JobContext, ReadingTools } from '../jobs/job-context.ts';
 import { toolsAt } from '../jobs/job-moment.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
-import type { JobHandler, Works } from '../jobs/job-runner.ts';
+import type { JobHandler, JobHandlers } from '../jobs/job-runner.ts';
 import { ticksOf } from '../jobs/job-spec.ts';
 import { planAcls } from '../planners/acl-plan.ts';
 import { planCleanup } from '../planners/cleanup-plan.ts';
@@ -51,7 +51,7 @@ export function planFor(job: Job, tools: JobContext): Promise<JobSteps> {
 }
 
 /** Returns the implementation of each kind of job. */
-export function allWorks(tools: JobContext): Works {
+export function allWorks(tools: JobContext): JobHandlers {
   const preview =
     <Kind extends JobKind>(planner: Planner<Kind>): JobHandler<Kind> =>
     async (job) => {
@@ -103,7 +103,9 @@ async function tickedSources({ plan, spec }: JobSteps): Promise<string[] | undef
 }
 
 /** Returns the jobs that only read, and so work on every source. */
-export function readingWorks(tools: () => Promise<ReadingTools>): Pick<Works, 'export' | 'search' | 'sizes'> {
+export function readingWorks(
+  tools: () => Promise<ReadingTools>,
+): Pick<JobHandlers, 'export' | 'search' | 'sizes'> {
   return {
     export: async (job) => EXPORTS[exportFormatOf(job.spec)](job, await toolsAt(job, await tools())),
     search: async (job) => searchTree(job, await toolsAt(job, await tools())),
