@@ -1,6 +1,6 @@
 import type { CountName, WritingJob } from '@vivarium/contract';
 
-export type WriteOp = 'create' | 'change' | 'delete';
+export type StepOp = 'create' | 'change' | 'delete';
 
 /** The view of a job or the summary of a plan. Their names are plain text, because other releases store them too. */
 interface CountHolder {
@@ -17,7 +17,7 @@ export function countOf(counted: CountHolder, name: CountName): number {
 
 /** The counts that a kind of job always has, in display order, and its names for the results of steps. */
 export interface ResultNames<Kind extends WritingJob = WritingJob>
-  extends Partial<Record<WriteOp | 'gone', CountName<Kind>>> {
+  extends Partial<Record<StepOp | 'gone', CountName<Kind>>> {
   readonly all: readonly CountName<Kind>[];
 }
 

@@ -2,9 +2,9 @@ import { type JsonObject, parseObject } from '@vivarium/base';
 import type { JobView, WritingJob } from '@vivarium/contract';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
 import { readBack } from '../../storage/files/whole-lines.ts';
-import { RESULT_NAMES, type WriteOp } from './job-counts.ts';
+import { RESULT_NAMES, type StepOp } from './job-counts.ts';
 
-const STEP_OF: Readonly<Record<string, WriteOp>> = {
+const STEP_OF: Readonly<Record<string, StepOp>> = {
   create: 'create',
   setData: 'change',
   setACL: 'change',
@@ -18,7 +18,7 @@ const STEP_OF: Readonly<Record<string, WriteOp>> = {
 export async function recounted(job: JobView, auditPath: string): Promise<JobView> {
   const refused = new Set<unknown>();
   /** The first write to each znode. A later one only completes it, such as its final ACL. */
-  const written = new Map<unknown, WriteOp>();
+  const written = new Map<unknown, StepOp>();
   for await (const { kind, seq, of, outcome, op, path } of recordsOf(job, auditPath)) {
     const step = STEP_OF[String(op)];
     if (kind === 'outcome' && outcome !== 'UNKNOWN_OUTCOME') refused.add(of);
