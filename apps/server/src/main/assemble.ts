@@ -28,7 +28,7 @@ import { ensembleAudit } from './ensemble-audit.ts';
 import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openClientViews, openOverview, openReaders, openSessions } from './read-services.ts';
 import type { SharedServices } from './shared.ts';
-import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
+import { openGuard, openJobs, type WriteServiceOptions } from './write-services.ts';
 
 /**
  * Creates separate stored state for a different ensemble that now answers at the configured addresses. Returns a
@@ -36,7 +36,7 @@ import { openGuard, openJobs, type WriteOptions } from './write-services.ts';
  */
 export type StateSeparator = (tree: TreeSight) => Promise<() => void>;
 
-export interface AssembleOptions extends WriteOptions, HistoryOptions, HealthOptions, BackupOptions {
+export interface AssembleOptions extends WriteServiceOptions, HistoryOptions, HealthOptions, BackupOptions {
   readonly dataDir: string;
   readonly state: EnsembleStorage;
   readonly watched: WatchedEnsemble;

@@ -34,9 +34,9 @@ import type { HistoryServices } from './history-services.ts';
 import type { Readers } from './read-services.ts';
 
 /** `--safe-mode` and `--protect`. They hold for every ensemble of the process, and never loosen its own settings. */
-export type GuardFlags = Pick<WriteOptions, 'safeMode' | 'protectedPrefixes' | 'configWarnings'>;
+export type GuardFlags = Pick<WriteServiceOptions, 'safeMode' | 'protectedPrefixes' | 'configWarnings'>;
 
-export interface WriteOptions {
+export interface WriteServiceOptions {
   /** Name of the ensemble in URLs. Default: that of its state. */
   readonly name?: string;
   readonly watched: Pick<WatchedEnsemble, 'check' | 'canary'>;
@@ -60,7 +60,7 @@ export interface WriteOptions {
 }
 
 /** Creates the write guard, and the services that make single writes through it. */
-export async function openGuard(context: EnsembleContext, options: WriteOptions, locks: SharedLocks) {
+export async function openGuard(context: EnsembleContext, options: WriteServiceOptions, locks: SharedLocks) {
   const { stack, hub, source, dataDir, state, connection, audit, may, rules, wallMs } = context;
   const { status, writer, znodes: reader } = source;
   const { client, clients } = writer;
