@@ -4,7 +4,7 @@ import { MISSING, nullIf, rename } from '@vivarium/platform';
 import { DAY_MS } from '@vivarium/timeline';
 import { DeletedSubtrees } from './deleted-subtrees.ts';
 import { type IndexedOp, RowFlag } from './indexed-op.ts';
-import { readHead, SEGMENT_ROWS, type SegmentHead, TxnSegment, type Writer } from './txn-segment.ts';
+import { readHead, SEGMENT_ROWS, type SegmentHead, type SessionWrites, TxnSegment } from './txn-segment.ts';
 
 export interface TxnIndexOptions {
   /** Directory used only for the index; created if missing. */
@@ -127,7 +127,7 @@ export class TxnIndex {
    * Lists which sessions wrote to which top-level subtrees, ordered by first write. The index is read in whole
    * segments, so the list may include writes outside the time range.
    */
-  writers(fromMs: number, toMs: number): (Writer & { readonly position: number })[] {
+  writers(fromMs: number, toMs: number): (SessionWrites & { readonly position: number })[] {
     const lists = [...this.#parts, { base: this.#base, head: this.#current }];
     return lists
       .filter(({ head }) => head.toMs >= fromMs && head.fromMs <= toMs)

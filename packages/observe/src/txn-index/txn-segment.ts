@@ -10,11 +10,11 @@ export const SEGMENT_ROWS = 65_536;
 /** Path id of rows that have no path: the start or end of a session, or a gap in the recording. */
 export const NO_PATH = 0xffffffff;
 const VERSION = 1;
-/** Maximum number of `Writer` entries, one per session and top-level subtree, in a segment. */
+/** Maximum number of `SessionWrites` entries, one per session and top-level subtree, in a segment. */
 const WRITERS_MAX = 5_000;
 
 /** The writes of one session to one top-level subtree. */
-export interface Writer {
+export interface SessionWrites {
   readonly session: bigint;
   readonly top: string;
   /** Row of the first write that `session` made to the subtree `top` within this segment. */
@@ -39,7 +39,7 @@ export interface SegmentHead {
   readonly paths: number;
   readonly nameBytes: number;
   readonly checksum: number;
-  readonly writers: readonly Writer[];
+  readonly writers: readonly SessionWrites[];
 }
 
 /** Up to `SEGMENT_ROWS` rows of the transaction index, stored as one typed array per column. */
@@ -80,7 +80,7 @@ export class TxnSegment {
     return this.rows === SEGMENT_ROWS;
   }
 
-  get writers(): Writer[] {
+  get writers(): SessionWrites[] {
     return [...this.#writers.values()].map(({ session, top, row, first, last }) => ({
       session: this.sessionIds[session] as bigint,
       top: this.table.pathOf(top),
@@ -176,7 +176,7 @@ export class TxnSegment {
     return segment;
   }
 
-  #continue(writers: readonly Writer[]): void {
+  #continue(writers: readonly SessionWrites[]): void {
     for (const [at, id] of this.sessionIds.entries()) this.#sessionAt.set(id, at);
     for (const { session, top, row, firstMs, lastMs } of writers) {
       const each = {
@@ -228,7 +228,7 @@ export function readHead(bytes: Uint8Array): SegmentHead | null {
 }
 
 interface StoredHead extends Omit<SegmentHead, 'writers'> {
-  readonly writers: readonly (Omit<Writer, 'session'> & { readonly session: string })[];
+  readonly writers: readonly (Omit<SessionWrites, 'session'> & { readonly session: string })[];
 }
 
 type Columns = Pick<TxnSegment, 'zxids' | 'times' | 'sessions' | 'paths' | 'notes' | 'ops' | 'flags'>;
