@@ -36,7 +36,7 @@ export interface KeeperFacts {
 }
 
 /** Result of a write, and the sequence number of its audit record. */
-export type Written<T> = { readonly seq: number } & (
+export type AuditedResult<T> = { readonly seq: number } & (
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly error: unknown }
 );
@@ -119,7 +119,7 @@ export class GuardedWrites {
    * Sends writes in order, without waiting for each reply. Their audit records share one fsync. No write is sent if one
    * of them is not allowed or the audit records cannot be stored.
    */
-  async batch<T>(planned: readonly PlannedWrite<T>[], author: Author): Promise<Written<T>[]> {
+  async batch<T>(planned: readonly PlannedWrite<T>[], author: Author): Promise<AuditedResult<T>[]> {
     const { check } = this.safeMode;
     await check?.ready();
     for (const { intent, right } of planned) this.permit(intent.path, author, right);
@@ -156,7 +156,11 @@ async function prepare<T>({ before, write }: PlannedWrite<T>, seq: number): Prom
   }
 }
 
-async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck | null): Promise<Written<T>> {
+async function settle<T>(
+  write: () => Promise<T>,
+  seq: number,
+  check: TreeCheck | null,
+): Promise<AuditedResult<T>> {
   try {
     // Check again that this is still the expected ensemble's tree. The client may have opened a new session, possibly
     // with another ensemble, while the audit record was written.
@@ -167,7 +171,7 @@ async function settle<T>(write: () => Promise<T>, seq: number, check: TreeCheck 
   }
 }
 
-function outcomeOf(written: Written<unknown>): string {
+function outcomeOf(written: AuditedResult<unknown>): string {
   if (written.ok) return 'ok';
   const { error } = written;
   if (mayHaveBeenApplied(error)) return 'UNKNOWN_OUTCOME';

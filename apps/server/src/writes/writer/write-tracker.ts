@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { asFaultError, isPassing } from '../../base/faults.ts';
-import type { Written } from '../guard/guarded-writes.ts';
+import type { AuditedResult } from '../guard/guarded-writes.ts';
 import { mayHaveBeenApplied } from '../guard/lost-reply.ts';
 import { RolledBack } from './joined-writes.ts';
 
@@ -37,10 +37,10 @@ export class WriteTracker<Write, T> {
   }
 
   /** Records the replies to the pending writes. Returns the error of a lost connection or quorum, or else null. */
-  record(replies: readonly Written<T>[]): unknown {
+  record(replies: readonly AuditedResult<T>[]): unknown {
     let outage: unknown = null;
     for (const [at, write] of this.pending.entries()) {
-      const reply = replies[at] as Written<T>;
+      const reply = replies[at] as AuditedResult<T>;
       if (reply.ok) {
         this.settle(write, reply);
         continue;
