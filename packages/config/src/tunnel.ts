@@ -33,7 +33,7 @@ export interface WrittenRoute {
   readonly kubeContext?: string | null | undefined;
 }
 
-type Wrong = (key: 'ssh' | 'kube' | 'kubeContext', mistake: string) => Error;
+type RouteErrorFactory = (key: 'ssh' | 'kube' | 'kubeContext', mistake: string) => Error;
 
 /**
  * No part begins with a hyphen, or has a character that the shell of a user's ProxyCommand would interpret. The
@@ -53,7 +53,7 @@ export function isKubeName(name: string): boolean {
 /** Returns the tunnel that the settings name; null if they name none. @throws the result of `wrong` */
 export function tunnelOf(
   { proxy = null, ssh = null, kube = null, kubeContext = null }: WrittenRoute,
-  wrong: Wrong = (key, mistake) => new ConfigError(`${key}: ${mistake}`),
+  wrong: RouteErrorFactory = (key, mistake) => new ConfigError(`${key}: ${mistake}`),
 ): DeclaredTunnel | null {
   if ([proxy, ssh, kube].filter((each) => each !== null).length > 1)
     throw wrong(kube === null ? 'ssh' : 'kube', 'choose only one of proxy, ssh and kube');
@@ -82,7 +82,7 @@ function typed(text: string): string {
   return text.trim().replace(/：(?=\d+$)/, ':');
 }
 
-function sshTarget(text: string, wrong: Wrong): SshTarget {
+function sshTarget(text: string, wrong: RouteErrorFactory): SshTarget {
   const [, user = '', name, address = '', port] = SSH.exec(text) ?? [];
   // The message never repeats the input, which may hold a password.
   if ((name === undefined && !isIPv6(address)) || !isPort(port))
@@ -97,7 +97,7 @@ function sshTarget(text: string, wrong: Wrong): SshTarget {
   };
 }
 
-function kubeTarget(text: string, context: string | null, wrong: Wrong): KubeTarget {
+function kubeTarget(text: string, context: string | null, wrong: RouteErrorFactory): KubeTarget {
   const [, namespace = null, set, name = '', port, path = ''] = KUBE.exec(text) ?? [];
   if ((namespace !== null && !isKubeName(namespace)) || !isKubeName(name) || !isPort(port))
     throw wrong(
