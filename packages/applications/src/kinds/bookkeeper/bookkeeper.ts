@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readLedgerStore } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type BookkeeperZnode, ZNODES } from './znodes.ts';
 
 /** BookKeeper, usually at `/ledgers`. BookKeeperConstants.java defines the names. */
 export const bookkeeper = {
@@ -18,4 +18,4 @@ export const bookkeeper = {
   columns: { processes: { mode: 'text' } },
   znodes: ZNODES,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<BookkeeperZnode>;

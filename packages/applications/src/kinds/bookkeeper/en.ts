@@ -1,7 +1,7 @@
 import { type FindingText, many } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { BookkeeperZnode } from './znodes.ts';
 
 const ERASED = 'Bookies then erase the entries, and a later undo does not bring them back.';
 
@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: 'The bookie counts as failed, and automatic recovery copies its ledgers to others.',
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<BookkeeperZnode> = {
   process: ['bookie'],
   roles: {
     bookie: { noun: 'bookie', label: 'bookie', impact: 'It counts as failed. Writers choose other bookies.' },

@@ -1,7 +1,7 @@
 import { count } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import type { en } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { BookkeeperZnode } from './znodes.ts';
 
 const ERASED = 'bookie 随后会清除其中的数据，事后撤销也无法找回。';
 
@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: '该 bookie 会被视为故障，自动恢复会把它的 ledger 复制到其他 bookie。',
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<BookkeeperZnode> = {
   process: ['bookie'],
   roles: { bookie: { noun: 'bookie', label: 'bookie', impact: '它会被视为故障，写入方会改用其他 bookie。' } },
   leaders: { auditor: 'auditor' },

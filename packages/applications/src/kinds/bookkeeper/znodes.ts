@@ -22,4 +22,4 @@ export const ZNODES = {
   folder: { path: '0*/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type BookkeeperZnode = keyof typeof ZNODES;

@@ -6,7 +6,7 @@ import { en } from './en.ts';
 import { readClickHouse } from './read.ts';
 import { DEPTH_MAX, foldersIn, isTable, otherFolders } from './tables.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type ClickHouseZnode, ZNODES } from './znodes.ts';
 
 const LISTS_MAX = 60;
 /** Dropped tables can leave many empty parents behind. Search longer if there is a DDL queue. */
@@ -44,7 +44,7 @@ export const clickhouse = {
   znodes: ZNODES,
   removalOf,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<ClickHouseZnode>;
 
 /** Searches depth-first, so that the first table costs a few reads however many there are. */
 async function firstTable(tops: string[], tree: TreeSample, listsMax: number): Promise<string | null> {

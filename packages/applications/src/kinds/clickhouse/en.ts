@@ -1,7 +1,7 @@
 import { type FindingText, many } from '@vivarium/base';
 import type { ApplicationMessages, MeaningWords, Names } from '../../application.ts';
 import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
-import { atEachDepth, type Znode } from './znodes.ts';
+import { atEachDepth, type ClickHouseZnode } from './znodes.ts';
 
 const few = (names: readonly string[]): string =>
   names.slice(0, 3).join(', ') + (names.length > 3 ? ', …' : '');
@@ -9,7 +9,7 @@ const few = (names: readonly string[]): string =>
 const inactive = (gone: readonly string[]): string =>
   `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `${few(gone)} should run. On servers that run`}, check that the table is attached, and ask why it is read-only:`;
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<ClickHouseZnode> = {
   process: ['server'],
   unit: ['table'],
   copy: ['replica'],

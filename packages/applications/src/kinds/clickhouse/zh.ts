@@ -1,7 +1,7 @@
 import { count } from '@vivarium/base';
 import type { ApplicationMessages, MeaningWords, Names } from '../../application.ts';
 import type { en } from './en.ts';
-import { atEachDepth, type Znode } from './znodes.ts';
+import { atEachDepth, type ClickHouseZnode } from './znodes.ts';
 
 const few = (names: readonly string[]): string =>
   names.slice(0, 3).join('、') + (names.length > 3 ? ' 等' : '');
@@ -9,7 +9,7 @@ const few = (names: readonly string[]): string =>
 const inactive = (gone: readonly string[]): string =>
   `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `${few(gone)} 应当处于运行状态。`}在运行中的服务器上，请确认表没有被 detach，并查询它只读的原因：`;
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<ClickHouseZnode> = {
   process: ['服务器'],
   unit: ['表'],
   copy: ['副本'],

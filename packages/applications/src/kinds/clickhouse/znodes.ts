@@ -39,4 +39,4 @@ export const ZNODES = {
   zeroCopy: { path: 'zero_copy/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type ClickHouseZnode = keyof typeof ZNODES;

@@ -4,7 +4,7 @@ import { registrarsAt } from './instances.ts';
 import { readDiscovery } from './read.ts';
 import { zh } from './zh.ts';
 
-export type Znode = 'root' | 'service' | 'instance';
+export type DiscoveryZnode = 'root' | 'service' | 'instance';
 
 /**
  * Curator's service discovery, which Spring Cloud also uses (pathForInstance in ServiceDiscoveryImpl.java). Dubbo 3
@@ -31,4 +31,4 @@ export const discovery = {
     instance: { path: ':service/:instance', risk: 'harmful' },
   },
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<DiscoveryZnode>;

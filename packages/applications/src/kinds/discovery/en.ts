@@ -1,10 +1,10 @@
 import type { ApplicationMessages } from '../../application.ts';
-import type { Znode } from './discovery.ts';
+import type { DiscoveryZnode } from './discovery.ts';
 
 const RETURNS = 'An instance registers again when it restarts or reconnects to ZooKeeper.';
 const ENABLE = 'set its status to UP, for Spring Cloud through its actuator endpoint serviceregistry';
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<DiscoveryZnode> = {
   process: ['instance', 'instances'],
   unit: ['service', 'services'],
   copy: ['instance', 'instances'],

@@ -1,10 +1,10 @@
 import type { ApplicationMessages } from '../../application.ts';
-import type { Znode } from './discovery.ts';
+import type { DiscoveryZnode } from './discovery.ts';
 
 const RETURNS = '实例在重启或重新连接 ZooKeeper 后会再次注册。';
 const ENABLE = '把它的状态改为 UP（Spring Cloud 可通过 actuator 端点 serviceregistry 修改）';
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<DiscoveryZnode> = {
   process: ['实例'],
   unit: ['服务'],
   copy: ['实例'],

@@ -7,7 +7,7 @@ import { electionAt } from '../../model/recipes.ts';
 import type { TreeSample } from '../../model/tree-sample.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type DruidZnode, ZNODES } from './znodes.ts';
 
 const say = sayIn({ en, zh });
 
@@ -46,7 +46,7 @@ export const druid = {
   read,
   znodes: ZNODES,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<DruidZnode>;
 
 /** Each server owns an ephemeral znode `internal-discovery/ROLE/HOST:PORT` (CuratorDruidNodeAnnouncer.java). */
 async function read(root: string, tree: TreeSample): Promise<Model> {

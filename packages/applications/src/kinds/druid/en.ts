@@ -1,6 +1,6 @@
 import type { FindingText } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
-import type { Znode } from './znodes.ts';
+import type { DruidZnode } from './znodes.ts';
 
 const NOT_FOUND = 'Clients no longer find it.';
 
@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `The leader can change, and two ${role}s may lead for a moment.`,
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<DruidZnode> = {
   process: ['server'],
   roles: {
     broker: {

@@ -1,6 +1,6 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { en } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { DruidZnode } from './znodes.ts';
 
 const NOT_FOUND = '客户端将无法发现它。';
 
@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `leader 可能变更，短时间内可能同时有两个主 ${role}。`,
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<DruidZnode> = {
   process: ['服务器'],
   roles: {
     broker: { noun: 'broker', label: 'broker', impact: '它会离开 Druid，router 会把查询发给其他 broker。' },

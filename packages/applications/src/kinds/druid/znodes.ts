@@ -11,4 +11,4 @@ export const ZNODES = {
   indexer: { path: 'indexer/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type DruidZnode = keyof typeof ZNODES;

@@ -7,7 +7,7 @@ import { en } from './en.ts';
 import { FOLDERS, readDubbo } from './read.ts';
 import { urlIn } from './urls.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type DubboZnode, ZNODES } from './znodes.ts';
 
 async function isInterface(tree: TreeSample, path: string): Promise<boolean> {
   const parts = await tree.names(path);
@@ -64,4 +64,4 @@ export const dubbo = {
   columns: { processes: { application: 'text', release: 'text' }, units: { consumers: 'count' } },
   znodes: ZNODES,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<DubboZnode>;

@@ -3,7 +3,7 @@ import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
-import type { Znode } from './znodes.ts';
+import type { DubboZnode } from './znodes.ts';
 
 export const enTexts = {
   disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled`,
@@ -68,7 +68,7 @@ const rules = ({ service = '' }: Names) => ({
     'The rules stop applying at once, so disabled providers can receive calls. Nothing writes them again.',
 });
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<DubboZnode> = {
   process: ['process', 'processes'],
   unit: ['service', 'services'],
   copy: ['provider', 'providers'],

@@ -4,7 +4,7 @@ import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
 import { causeOf } from './cause.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { DubboZnode } from './znodes.ts';
 
 export const zhTexts: typeof enTexts = {
   disabled: (n, of) => `${count(of)} 个中有 ${count(n)} 个已禁用`,
@@ -68,7 +68,7 @@ const rules = ({ service = '' }: Names) => ({
   ifDeleted: '规则立即失效，已禁用的提供者可能重新收到调用。规则不会自动恢复。',
 });
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<DubboZnode> = {
   process: ['进程'],
   unit: ['服务'],
   copy: ['提供者'],

@@ -16,4 +16,4 @@ export const ZNODES = {
   service: { path: ':service', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type DubboZnode = keyof typeof ZNODES;

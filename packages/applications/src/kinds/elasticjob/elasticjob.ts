@@ -4,7 +4,7 @@ import { textIn } from '../../model/reading.ts';
 import { en } from './en.ts';
 import { readElasticJob, settingsIn } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type ElasticJobZnode, ZNODES } from './znodes.ts';
 
 /** Number of children that decide whether a znode is a namespace. */
 const TRIED_MAX = 3;
@@ -34,4 +34,4 @@ export const elasticjob = {
   columns: { processes: { instances: 'count' }, units: { cron: 'text', shards: 'count' } },
   znodes: ZNODES,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<ElasticJobZnode>;

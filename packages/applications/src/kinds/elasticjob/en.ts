@@ -1,11 +1,11 @@
 import type { ApplicationMessages } from '../../application.ts';
-import type { Znode } from './znodes.ts';
+import type { ElasticJobZnode } from './znodes.ts';
 
 export const enTexts = { disabled: 'disabled in its settings' };
 
 const STOPS = 'Running instances shut the job down, and stay so until their application restarts.';
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<ElasticJobZnode> = {
   process: ['server', 'servers'],
   unit: ['job', 'jobs'],
   copy: ['server', 'servers'],

@@ -1,12 +1,12 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { ElasticJobZnode } from './znodes.ts';
 
 export const zhTexts: typeof enTexts = { disabled: '已在配置中禁用' };
 
 const STOPS = '运行中的实例会终止该作业，直到应用重启。';
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<ElasticJobZnode> = {
   process: ['服务器'],
   unit: ['作业'],
   copy: ['服务器'],

@@ -10,4 +10,4 @@ export const ZNODES = {
   sharding: { path: ':job/sharding/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type ElasticJobZnode = keyof typeof ZNODES;

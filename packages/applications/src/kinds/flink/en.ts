@@ -1,7 +1,7 @@
 import { count, type FindingText } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
-import type { Znode } from './znodes.ts';
+import type { FlinkZnode } from './znodes.ts';
 
 export const enTexts = {
   starting: 'starting',
@@ -42,7 +42,7 @@ const latch = () => ({
   ifDeleted: 'Another JobManager can take over, which restarts all jobs from their checkpoints.',
 });
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<FlinkZnode> = {
   process: ['JobManager', 'JobManagers'],
   unit: ['job', 'jobs'],
   copy: ['JobManager', 'JobManagers'],

@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readFlink } from './read.ts';
 import { zh } from './zh.ts';
-import { type Znode, znodes } from './znodes.ts';
+import { type FlinkZnode, znodes } from './znodes.ts';
 
 /** The folder of the submitted jobs in Flink 2 and in Flink 1. */
 const PLAN_FOLDERS = ['execution-plans', 'jobgraphs'];
@@ -31,4 +31,4 @@ export const flink = {
   namedByData: ['jobManager'],
   znodes,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<FlinkZnode>;

@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { FlinkZnode } from './znodes.ts';
 
 export const zhTexts: typeof enTexts = {
   starting: '正在启动',
@@ -40,7 +40,7 @@ const latch = () => ({
   ifDeleted: '其他 JobManager 可能接管，所有作业会从 checkpoint 重启。',
 });
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<FlinkZnode> = {
   process: ['JobManager'],
   unit: ['作业'],
   copy: ['JobManager'],

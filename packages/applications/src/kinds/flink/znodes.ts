@@ -16,4 +16,4 @@ export const znodes = {
   root: { path: '', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof znodes;
+export type FlinkZnode = keyof typeof znodes;

@@ -1,6 +1,6 @@
 import type { ApplicationMessages } from '../../application.ts';
 import { hasLive, inShell, LIST_PEERS, LIST_PROCESSES } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { HBaseZnode } from './znodes.ts';
 
 export const enTexts = {
   disabled: (peer: string) => `peer ${peer} is disabled`,
@@ -12,7 +12,7 @@ const LOGS_KEPT =
   'The peer falls behind, and HBase keeps the waiting logs in oldWALs, where they fill the disks.';
 const EDITS_LOST = 'HBase deletes the waiting logs, and their edits never reach the peer.';
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<HBaseZnode> = {
   process: ['server', 'servers'],
   unit: ['system table', 'system tables'],
   copy: ['location', 'locations'],

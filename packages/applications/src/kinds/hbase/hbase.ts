@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readHBase } from './read.ts';
 import { zh } from './zh.ts';
-import { type Znode, znodes } from './znodes.ts';
+import { type HBaseZnode, znodes } from './znodes.ts';
 
 /** HBase 1 and 2. Its paths are defined in ZNodePaths.java, and its values in ZooKeeper.proto. */
 export const hbase = {
@@ -40,4 +40,4 @@ export const hbase = {
   namedByData: ['master'],
   znodes,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<HBaseZnode>;

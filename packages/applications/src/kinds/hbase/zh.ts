@@ -1,7 +1,7 @@
 import type { ApplicationMessages } from '../../application.ts';
 import { hasLive } from './commands.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { HBaseZnode } from './znodes.ts';
 
 export const zhTexts: typeof enTexts = {
   disabled: (peer) => `peer ${peer} 已禁用`,
@@ -12,7 +12,7 @@ export const zhTexts: typeof enTexts = {
 const LOGS_KEPT = 'peer 的数据越来越落后，等待复制的日志会留在 oldWALs 中，逐渐占满磁盘。';
 const EDITS_LOST = 'HBase 会删除等待复制的日志，其中的修改永远不会到达 peer。';
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<HBaseZnode> = {
   process: ['服务器'],
   unit: ['系统表'],
   copy: ['位置'],

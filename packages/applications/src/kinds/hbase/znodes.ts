@@ -25,4 +25,4 @@ export const znodes = {
   tokenKeys: { path: 'tokenauth/keys/**', risk: 'harmful', secret: '/**/tokenauth/keys' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof znodes;
+export type HBaseZnode = keyof typeof znodes;

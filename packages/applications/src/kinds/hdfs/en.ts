@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { statesOf } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { HdfsZnode } from './znodes.ts';
 
 function nobodyActive({ model, root }: RuleInput): Advice {
   const { last, winner } = contendersIn(model);
@@ -28,7 +28,7 @@ function nobodyActive({ model, root }: RuleInput): Advice {
   };
 }
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<HdfsZnode> = {
   process: ['NameNode', 'NameNodes'],
   roles: {
     nameNode: {

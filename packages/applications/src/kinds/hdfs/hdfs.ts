@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { BREADCRUMB, LOCK, readElector, recogniseElector } from '../hadoop-elector.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
-import { type Znode, znodes } from './znodes.ts';
+import { type HdfsZnode, znodes } from './znodes.ts';
 
 /** One name service of HDFS with automatic failover. Its root is `/hadoop-ha/NAMESERVICE` by default. */
 export const hdfs = {
@@ -15,4 +15,4 @@ export const hdfs = {
   namedByData: ['nameNode'],
   znodes,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<HdfsZnode>;

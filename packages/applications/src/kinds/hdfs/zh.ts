@@ -1,7 +1,7 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
-import type { Znode } from './znodes.ts';
+import type { HdfsZnode } from './znodes.ts';
 
 function nobodyActive({ model }: RuleInput): Advice {
   const { last, winner } = contendersIn(model);
@@ -22,7 +22,7 @@ function nobodyActive({ model }: RuleInput): Advice {
   };
 }
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<HdfsZnode> = {
   process: ['NameNode'],
   roles: {
     nameNode: {

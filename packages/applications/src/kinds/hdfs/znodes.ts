@@ -7,4 +7,4 @@ export const znodes = {
   root: { path: '', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof znodes;
+export type HdfsZnode = keyof typeof znodes;

@@ -1,7 +1,7 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { Problems } from '../../model/problem.ts';
 import { inError, showResource } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { HelixZnode } from './znodes.ts';
 
 function causeOf(root: string, units: Problems['unitsDown']['units'], gone: readonly string[]) {
   const copy = showResource(root, units[0].name);
@@ -27,7 +27,7 @@ const record = (what: string) => () => ({
   ifDeleted: 'Only that record is lost.',
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<HelixZnode> = {
   process: ['process', 'processes'],
   unit: ['partition'],
   copy: ['replica'],

@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readHelix } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type HelixZnode, ZNODES } from './znodes.ts';
 
 /** A Helix cluster, such as Pinot's. PropertyPathBuilder.java defines the paths. */
 export const helix = {
@@ -32,4 +32,4 @@ export const helix = {
   namedByData: ['helixController'],
   znodes: ZNODES,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<HelixZnode>;

@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { Unit } from '../../model/model.ts';
 import { inError } from './commands.ts';
 import type { en } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { HelixZnode } from './znodes.ts';
 
 function causeOf(units: readonly Unit[], gone: readonly string[]) {
   if (gone.length > 0)
@@ -20,7 +20,7 @@ const record = (what: string) => () => ({
   ifDeleted: '只会丢失这条记录。',
 });
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<HelixZnode> = {
   process: ['进程'],
   unit: ['分区'],
   copy: ['副本'],

@@ -28,4 +28,4 @@ export const ZNODES = {
   folder: { path: '*', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type HelixZnode = keyof typeof ZNODES;

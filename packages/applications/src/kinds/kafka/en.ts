@@ -1,7 +1,7 @@
 import { count, type FindingText, many } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import { LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED, neededBrokers } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { KafkaZnode } from './znodes.ts';
 
 const brokers = (ids: readonly (string | number)[]): string =>
   `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.slice(0, 10).join(', ')}${ids.length > 10 ? ', …' : ''}`;
@@ -12,7 +12,7 @@ const ACLS = {
     'Brokers drop these rules at their next start. Clients then lose access, or everybody gets it if allow.everyone.if.no.acl.found is set.',
 };
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<KafkaZnode> = {
   process: ['broker'],
   unit: ['partition'],
   copy: ['replica'],

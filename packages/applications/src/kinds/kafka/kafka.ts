@@ -3,7 +3,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readKafka } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type KafkaZnode, ZNODES } from './znodes.ts';
 
 /** Kafka with ZooKeeper, up to 3.9. Paths and data are defined in core/src/main/scala/kafka/zk/ZkData.scala. */
 export const kafka = {
@@ -47,4 +47,4 @@ export const kafka = {
   },
   znodes: ZNODES,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<KafkaZnode>;

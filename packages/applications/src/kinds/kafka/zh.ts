@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import { neededBrokers } from './commands.ts';
 import type { en } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { KafkaZnode } from './znodes.ts';
 
 const brokers = (ids: readonly string[]): string =>
   `broker ${ids.slice(0, 10).join('、')}${ids.length > 10 ? ' 等' : ''}`;
@@ -13,7 +13,7 @@ const ACLS = {
     'broker 下次启动后不再有这些规则。客户端会失去权限；如果设置了 allow.everyone.if.no.acl.found，则所有人都能访问。',
 };
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<KafkaZnode> = {
   process: ['broker'],
   unit: ['分区'],
   copy: ['副本'],

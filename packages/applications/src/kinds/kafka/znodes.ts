@@ -25,4 +25,4 @@ export const ZNODES = {
   migration: { path: 'migration', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type KafkaZnode = keyof typeof ZNODES;

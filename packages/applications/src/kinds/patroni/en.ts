@@ -3,7 +3,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import { patronictl } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { PatroniZnode } from './znodes.ts';
 
 const source = 'Patroni’s znodes';
 const NO_WRITES = 'PostgreSQL accepts no writes.';
@@ -57,7 +57,7 @@ export const enTexts = {
   }),
 };
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<PatroniZnode> = {
   process: ['member', 'members'],
   roles: {
     patroniMember: {

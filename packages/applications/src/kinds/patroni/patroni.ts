@@ -4,7 +4,7 @@ import { jsonIn, namesBelow, textIn } from '../../model/reading.ts';
 import { en } from './en.ts';
 import { readPatroni } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type PatroniZnode, ZNODES } from './znodes.ts';
 
 /** Patroni, which runs PostgreSQL. Its keys are listed in AbstractDCS of patroni/dcs/__init__.py. */
 export const patroni = {
@@ -37,4 +37,4 @@ export const patroni = {
   columns: { processes: { postgres: 'text', timeline: 'count' } },
   znodes: ZNODES,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<PatroniZnode>;

@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { Process } from '../../model/model.ts';
 import { candidatesOf } from './candidates.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { PatroniZnode } from './znodes.ts';
 
 const source = 'Patroni 的 znode';
 const NO_WRITES = 'PostgreSQL 无法写入。';
@@ -56,7 +56,7 @@ export const zhTexts: typeof enTexts = {
   }),
 };
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<PatroniZnode> = {
   process: ['成员'],
   roles: {
     patroniMember: {

@@ -14,4 +14,4 @@ export const ZNODES = {
   history: { path: 'history', risk: 'rebuilt' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type PatroniZnode = keyof typeof ZNODES;

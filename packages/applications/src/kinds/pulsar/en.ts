@@ -1,10 +1,10 @@
 import type { ApplicationMessages } from '../../application.ts';
 import { en as bookkeeper } from '../bookkeeper/en.ts';
-import type { Znode } from './znodes.ts';
+import type { PulsarZnode } from './znodes.ts';
 
 const storage = bookkeeper.words;
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<PulsarZnode> = {
   process: ['server'],
   roles: {
     broker: {

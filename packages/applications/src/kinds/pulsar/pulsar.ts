@@ -6,7 +6,7 @@ import type { SampledNode, TreeSample } from '../../model/tree-sample.ts';
 import { readBookies } from '../bookkeeper/read.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type PulsarZnode, ZNODES } from './znodes.ts';
 
 /** Pulsar, and the BookKeeper cluster at `ledgers` that stores its messages. */
 export const pulsar = {
@@ -34,7 +34,7 @@ export const pulsar = {
   columns: { processes: { url: 'text', version: 'text', mode: 'text' } },
   znodes: ZNODES,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<PulsarZnode>;
 
 /** Brokers register in `loadbalance/brokers` (LoadManager.java). */
 async function read(root: string, tree: TreeSample): Promise<Model> {

@@ -1,10 +1,10 @@
 import type { ApplicationMessages } from '../../application.ts';
 import { zh as bookkeeper } from '../bookkeeper/zh.ts';
-import type { Znode } from './znodes.ts';
+import type { PulsarZnode } from './znodes.ts';
 
 const storage = bookkeeper.words;
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<PulsarZnode> = {
   process: ['服务器'],
   roles: {
     broker: { noun: 'broker', label: 'broker', impact: '它会离开集群，其 topic 会转移到其他 broker。' },

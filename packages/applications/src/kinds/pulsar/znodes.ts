@@ -1,5 +1,5 @@
 import type { ZnodeKind } from '../../application.ts';
-import { type Znode as LedgerZnode, ZNODES as OF_BOOKKEEPER } from '../bookkeeper/znodes.ts';
+import { type BookkeeperZnode as LedgerZnode, ZNODES as OF_BOOKKEEPER } from '../bookkeeper/znodes.ts';
 
 /** Pulsar's ledgers must be removed through their topics, so BookKeeper's command for them is left out. */
 const IN_LEDGERS = Object.fromEntries(
@@ -32,4 +32,4 @@ export const ZNODES = {
   policies: { path: 'admin/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type PulsarZnode = keyof typeof ZNODES;

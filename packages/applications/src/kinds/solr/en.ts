@@ -1,7 +1,7 @@
 import { count, type FindingText } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import { listCandidates, neededNodes, statusOf } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { SolrZnode } from './znodes.ts';
 
 function listed(names: readonly string[]): string {
   const shown = names.length > 5 ? [...names.slice(0, 4), `${count(names.length - 4)} more`] : names;
@@ -24,7 +24,7 @@ export const enTexts = {
 const ANSWER_DELETED =
   "REQUESTSTATUS then does not find the request. Solr's own command also frees its id for another request.";
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<SolrZnode> = {
   process: ['node', 'nodes'],
   unit: ['shard', 'shards'],
   copy: ['replica', 'replicas'],

@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readSolr } from './read.ts';
 import { zh } from './zh.ts';
-import { type Znode, znodes } from './znodes.ts';
+import { type SolrZnode, znodes } from './znodes.ts';
 
 /** SolrCloud, from version 4 on. Its paths are defined in ZkStateReader.java. */
 export const solr = {
@@ -35,4 +35,4 @@ export const solr = {
   columns: { units: { config: 'text' } },
   znodes,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<SolrZnode>;

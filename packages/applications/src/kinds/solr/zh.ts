@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import { neededNodes } from './commands.ts';
 import type { enTexts } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { SolrZnode } from './znodes.ts';
 
 const listed = (names: readonly string[]): string =>
   names.length > 5 ? `${names.slice(0, 4).join('、')} 等 ${count(names.length)} 个` : names.join('、');
@@ -22,7 +22,7 @@ export const zhTexts: typeof enTexts = {
 
 const ANSWER_DELETED = 'REQUESTSTATUS 将查不到这个请求。Solr 自带的命令还会释放请求 id，以便再次使用。';
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<SolrZnode> = {
   process: ['节点'],
   unit: ['分片'],
   copy: ['副本'],

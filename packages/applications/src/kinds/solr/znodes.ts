@@ -32,7 +32,7 @@ export const znodes = {
   queue: { path: 'overseer/*queue*/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof znodes;
+export type SolrZnode = keyof typeof znodes;
 
 /** DistributedMap.java puts `mn-` before the id of the request. */
 function deleteStatus({ entry = '' }: Readonly<Record<string, string>>): string | null {

@@ -1,6 +1,6 @@
 import { many } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
-import type { Znode } from './znodes.ts';
+import type { StormZnode } from './znodes.ts';
 
 /** LeaderListenerCallback.java gives the leadership up at once if a blob of an active topology is missing. */
 const LACKS_CODE =
@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `The ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} should run, or another one should have free slots.`;
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<StormZnode> = {
   process: ['daemon'],
   unit: ['topology', 'topologies'],
   copy: ['supervisor'],

@@ -2,7 +2,7 @@ import type { Application } from '../../application.ts';
 import { en } from './en.ts';
 import { readStorm } from './read.ts';
 import { zh } from './zh.ts';
-import { ZNODES, type Znode } from './znodes.ts';
+import { type StormZnode, ZNODES } from './znodes.ts';
 
 /** Storm 1 and 2, usually at `/storm`. ClusterUtils.java defines the paths. */
 export const storm = {
@@ -35,4 +35,4 @@ export const storm = {
   columns: { processes: { host: 'text', version: 'text' }, units: { workers: 'count', launched: 'time' } },
   znodes: ZNODES,
   words: { en: en.words, zh: zh.words },
-} satisfies Application<Znode>;
+} satisfies Application<StormZnode>;

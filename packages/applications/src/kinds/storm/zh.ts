@@ -1,7 +1,7 @@
 import { count } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import type { en } from './en.ts';
-import type { Znode } from './znodes.ts';
+import type { StormZnode } from './znodes.ts';
 
 const LACKS_CODE =
   '如果日志中出现“giving up leadership”，说明它缺少某个运行中拓扑的代码。只有 storm.local.dir 中存有该代码的 Nimbus 才能成为 leader。';
@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}应当处于运行状态，否则其他 supervisor 应当有空闲的 slot。`;
 
-const words: ApplicationMessages<Znode> = {
+const words: ApplicationMessages<StormZnode> = {
   process: ['守护进程'],
   unit: ['拓扑'],
   copy: ['supervisor'],

@@ -22,4 +22,4 @@ export const ZNODES = {
   keys: { path: 'secretkeys/**', risk: 'harmful', secret: '/**/secretkeys/*/*' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof ZNODES;
+export type StormZnode = keyof typeof ZNODES;

@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
 import { STATES } from './commands.ts';
-import type { Znode } from './znodes.ts';
+import type { YarnZnode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
   'look in its log for "Exception handling the winning of election". A mistake in the queue configuration, or a stored application that cannot be recovered, keeps it from becoming active.';
@@ -18,7 +18,7 @@ function nobodyActive({ model }: RuleInput): Advice {
   };
 }
 
-export const en: ApplicationMessages<Znode> = {
+export const en: ApplicationMessages<YarnZnode> = {
   process: ['ResourceManager', 'ResourceManagers'],
   roles: {
     resourceManager: {

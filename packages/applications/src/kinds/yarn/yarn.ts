@@ -6,7 +6,7 @@ import type { TreeSample } from '../../model/tree-sample.ts';
 import { BREADCRUMB, isBelowDefaultParent, LOCK, readElector, recogniseElector } from '../hadoop-elector.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
-import { type Znode, znodes } from './znodes.ts';
+import { type YarnZnode, znodes } from './znodes.ts';
 
 const isLatch = (name: string) => /latch-\d{10}$/.test(name);
 
@@ -25,7 +25,7 @@ export const yarn = {
   namedByData: ['resourceManager'],
   znodes,
   words: { en, zh },
-} satisfies Application<Znode>;
+} satisfies Application<YarnZnode>;
 
 /** Reads the election of CuratorBasedElectorService.java, in which standbys are visible too; null if it is not used. */
 async function readLatch(root: string, tree: TreeSample): Promise<Model | null> {

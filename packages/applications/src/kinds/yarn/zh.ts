@@ -1,7 +1,7 @@
 import type { ApplicationMessages } from '../../application.ts';
 import type { Advice, RuleInput } from '../../model/problem.ts';
 import { contendersIn } from '../hadoop-elector.ts';
-import type { Znode } from './znodes.ts';
+import type { YarnZnode } from './znodes.ts';
 
 const WHY_NOT_ACTIVE =
   '日志中查找“Exception handling the winning of election”。队列配置有误，或已保存的应用无法恢复，都会使它无法变为 active。';
@@ -16,7 +16,7 @@ function nobodyActive({ model }: RuleInput): Advice {
   };
 }
 
-export const zh: ApplicationMessages<Znode> = {
+export const zh: ApplicationMessages<YarnZnode> = {
   process: ['ResourceManager'],
   roles: {
     resourceManager: {

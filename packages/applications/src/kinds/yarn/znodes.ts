@@ -31,4 +31,4 @@ export const znodes = {
   store: { path: '../../rmstore/**', risk: 'harmful' },
 } satisfies Record<string, ZnodeKind>;
 
-export type Znode = keyof typeof znodes;
+export type YarnZnode = keyof typeof znodes;
