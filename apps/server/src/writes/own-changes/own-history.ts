@@ -1,12 +1,18 @@
 import type { OtherWrites, OwnChange, OwnHistory } from '@vivarium/contract';
 import { STORE_BYTES_MAX, type UndoStore } from '../undo/undo-store.ts';
-import { CHANGE_OF, isUnconfirmed, stateAfter, stateBefore, type ZnodeState } from '../undo/znode-state.ts';
+import {
+  CHANGE_OF,
+  isUnconfirmed,
+  stateAfter,
+  stateBefore,
+  type UndoZnodeState,
+} from '../undo/znode-state.ts';
 
 const CHANGES_MAX = 1_000;
 
 interface Transition extends Omit<OwnChange, 'othersBefore'> {
-  readonly before: ZnodeState | null;
-  readonly after: ZnodeState | null;
+  readonly before: UndoZnodeState | null;
+  readonly after: UndoZnodeState | null;
 }
 
 /**
@@ -16,12 +22,12 @@ interface Transition extends Omit<OwnChange, 'othersBefore'> {
 export async function ownHistory(
   store: UndoStore,
   path: string,
-  now: ZnodeState | null | undefined,
+  now: UndoZnodeState | null | undefined,
 ): Promise<OwnHistory> {
   const changes: OwnChange[] = [];
   /** The states in which the changes so far may have left the znode: several after an unconfirmed write. */
-  let possible: (ZnodeState | null)[] = [];
-  const othersUntil = (found: ZnodeState | null): OtherWrites | null => {
+  let possible: (UndoZnodeState | null)[] = [];
+  const othersUntil = (found: UndoZnodeState | null): OtherWrites | null => {
     const gaps = possible.map((left) => writesBetween(left, found));
     return gaps.includes(null) ? null : (gaps[0] ?? null);
   };
@@ -64,7 +70,7 @@ async function transitionsAt(store: UndoStore, path: string): Promise<Transition
   return [...found.values()].sort((a, b) => a.atMs - b.atMs);
 }
 
-function writesBetween(left: ZnodeState | null, found: ZnodeState | null): OtherWrites | null {
+function writesBetween(left: UndoZnodeState | null, found: UndoZnodeState | null): OtherWrites | null {
   if (found === null) return left === null ? null : { znode: 'deleted', data: 0, acl: 0 };
   if (left === null || (left.czxid && found.czxid && left.czxid !== found.czxid))
     return {

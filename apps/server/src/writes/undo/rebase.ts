@@ -1,6 +1,6 @@
 import type { NodeInverse, UndoStep } from './undo-step.ts';
 import type { FoundSteps, UndoStore } from './undo-store.ts';
-import { isUnconfirmed, stateAfter, stateBefore, type ZnodeState } from './znode-state.ts';
+import { isUnconfirmed, stateAfter, stateBefore, type UndoZnodeState } from './znode-state.ts';
 
 /** The data and the ACL of a znode have a version each. */
 type VersionedField = 'version' | 'aversion';
@@ -45,7 +45,7 @@ export async function rebased<Step extends UndoStep>(
   return steps.map((step) => ({ ...step, ...expectedBy(step, restored) }));
 }
 
-function expectedBy(step: UndoStep, restored: RestoredRevisions): ZnodeState {
+function expectedBy(step: UndoStep, restored: RestoredRevisions): UndoZnodeState {
   if (!('czxid' in step) || step.czxid === null) return {};
   const { path, czxid, version } = step;
   const own = follow(restored, path, step.op === 'setACL' ? 'aversion' : 'version', { czxid, version });
@@ -95,7 +95,7 @@ async function restoredBy(records: AsyncIterable<FoundSteps>): Promise<RestoredR
   return restored;
 }
 
-function revisionOf(state: ZnodeState | null, part: VersionedField): Revision | null {
+function revisionOf(state: UndoZnodeState | null, part: VersionedField): Revision | null {
   const version = state?.[part];
   return state?.czxid === undefined || version === undefined ? null : { czxid: state.czxid, version };
 }

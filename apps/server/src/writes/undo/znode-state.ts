@@ -1,14 +1,14 @@
 import type { NodeInverse } from './undo-step.ts';
 
 /** A state of an existing znode. A field is undefined if the undo step does not have it. */
-export interface ZnodeState {
+export interface UndoZnodeState {
   readonly czxid?: string | undefined;
   readonly version?: number | undefined;
   readonly aversion?: number | undefined;
 }
 
 /** Returns the state that the write of an undo step found; null if the znode did not exist. */
-export function stateBefore(step: NodeInverse): ZnodeState | null {
+export function stateBefore(step: NodeInverse): UndoZnodeState | null {
   const { czxid, version, aversion } = step.write ?? {};
   switch (step.op) {
     case 'delete':
@@ -23,7 +23,7 @@ export function stateBefore(step: NodeInverse): ZnodeState | null {
 }
 
 /** Returns the state that the write of an undo step left; null if it deleted the znode. */
-export function stateAfter(step: NodeInverse): ZnodeState | null {
+export function stateAfter(step: NodeInverse): UndoZnodeState | null {
   switch (step.op) {
     case 'create':
       return null;
