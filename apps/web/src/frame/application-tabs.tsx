@@ -69,7 +69,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
 }
 
 function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasRoot: boolean }) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const { level, name, root } = of;
   const Icon = level === 'now' ? TriangleAlert : Clock;
   return (
@@ -77,7 +77,7 @@ function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasR
       {level === null ? null : <Icon size={13} className={css.mark} data-level={level} />}
       {name}
       {hasRoot ? <span className={`mono ${css.root}`}>{visible(root)}</span> : null}
-      {level === null ? null : <span className="unseen"> ({ft(`level.${level}`)})</span>}
+      {level === null ? null : <span className="unseen"> ({t(`level.${level}`)})</span>}
     </>
   );
 }
@@ -89,14 +89,14 @@ function Chooser({
   readonly listed: readonly ApplicationListItem[];
   readonly current: ApplicationListItem | undefined;
 }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const { button, popup } = usePopup();
   const marked = listed.filter(({ level }) => level !== null).length;
   return (
     <>
       <Button className={css.chooser} {...button}>
         {current && <Face of={current} hasRoot={current.isNameShared} />}
-        <span className="soft cut">{at('chooser', { n: listed.length, marked })}</span>
+        <span className="soft cut">{t('chooser', { n: listed.length, marked })}</span>
         <ChevronDown size={13} />
       </Button>
       {popup && <Choices {...popup} listed={listed} />}
@@ -109,7 +109,7 @@ function Choices({
   ...popup
 }: Pick<PopupProps, 'at' | 'onClose'> & { readonly listed: readonly ApplicationListItem[] }) {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   const navigate = useNavigate();
   const [text, setText] = useState('');
   // Those with findings come first, in an order that stays while the list is open.
@@ -128,8 +128,8 @@ function Choices({
       <input
         {...box.input}
         value={text}
-        aria-label={at('chooser.filter')}
-        placeholder={at('chooser.filter')}
+        aria-label={tApplications('chooser.filter')}
+        placeholder={tApplications('chooser.filter')}
       />
       {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: the role is among the spread properties. */}
       <div {...box.list} aria-label={t('nav.applications')} className={css.list} tabIndex={-1}>
@@ -140,7 +140,7 @@ function Choices({
           </div>
         ))}
       </div>
-      {rows.length === 0 ? <p className="soft">{at('chooser.none')}</p> : null}
+      {rows.length === 0 ? <p className="soft">{tApplications('chooser.none')}</p> : null}
     </Popup>
   );
 }

@@ -13,7 +13,7 @@ import css from './not-found.module.css';
 
 /** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */
 export function ClosedConnection({ saved: { name, title, status } }: { readonly saved: SavedConnection }) {
-  const st = useSavedTexts();
+  const t = useSavedTexts();
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   usePageTitle(title);
   const isClosed = name === here && (status.kind === 'disconnected' || status.kind === 'failed');
@@ -23,15 +23,15 @@ export function ClosedConnection({ saved: { name, title, status } }: { readonly 
     <div className={css.page}>
       <Pane title={title} className={css.pane}>
         <div className={css.body}>
-          {name === here ? <SavedStatus status={status} /> : <p>{st('moved')}</p>}
+          {name === here ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
           <div className="row">
             {isClosed ? (
               <Button look="primary" disabled={isPending} onClick={() => void connect()}>
-                {st('connect')}
+                {t('connect')}
               </Button>
             ) : (
               <a href={pageAddress(`/c/${name}`)} className={buttonLook('primary')}>
-                {st('open')}
+                {t('open')}
               </a>
             )}
             <EditConnectionLink />

@@ -17,7 +17,7 @@ function LiveMenu({ onClose }: { readonly onClose: () => void }) {
 
 /** Button that pauses the demo, with a menu for its clients. Hidden when there is no demo. */
 export function DemoButton() {
-  const dt = useDemoTexts();
+  const t = useDemoTexts();
   const isPaused = useStore(demo, (now) => presentDemoOf(now)?.isPaused);
   const { button, popup } = usePopup();
   const pauseDemo = usePauseDemo();
@@ -28,32 +28,32 @@ export function DemoButton() {
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here. */}
       <span
         role="group"
-        aria-label={dt('demo')}
+        aria-label={t('demo')}
         className={`${buttonCss.group} ${css.group}`}
         data-paused={isPaused}
       >
         <button
           type="button"
           className={buttonCss.option}
-          aria-label={dt(isPaused ? 'resume' : 'pause')}
-          title={dt(isPaused ? 'resume' : 'pause')}
+          aria-label={t(isPaused ? 'resume' : 'pause')}
+          title={t(isPaused ? 'resume' : 'pause')}
           onClick={() => void pauseDemo(!isPaused)}
         >
           <Icon size={14} />
-          <span className={css.words}>{dt(isPaused ? 'resume' : 'pause')}</span>
+          <span className={css.words}>{t(isPaused ? 'resume' : 'pause')}</span>
         </button>
         <button
           type="button"
           className={buttonCss.option}
-          aria-label={dt('menu')}
-          title={dt('menu')}
+          aria-label={t('menu')}
+          title={t('menu')}
           {...button}
         >
           <ChevronDown size={14} />
         </button>
       </span>
       {popup && (
-        <Popup {...popup} label={dt('menu')} className={css.menu}>
+        <Popup {...popup} label={t('menu')} className={css.menu}>
           <Part fallback={null}>
             <LiveMenu onClose={popup.onClose} />
           </Part>

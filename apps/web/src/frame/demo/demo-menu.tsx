@@ -20,44 +20,44 @@ export interface DemoMenuProps {
 
 /** Lists a switch for each demo client and a button that removes the demo with all its data. */
 export function DemoMenu({ view, onClose }: DemoMenuProps) {
-  const dt = useDemoTexts();
+  const t = useDemoTexts();
   const startDemo = useStartDemo();
   const [isAsking, setAsking] = useState(false);
   const isIdle = view.actors.every(({ state }) => state === 'off');
-  const rate = dt('rate', { n: view.writesPerSecond.toFixed(1), max: view.writesPerSecondMax });
+  const rate = t('rate', { n: view.writesPerSecond.toFixed(1), max: view.writesPerSecondMax });
   return (
     <div className={css.menu}>
       <p>
-        <strong>{dt('menu')}</strong>{' '}
-        <span className="label">{isIdle ? dt('idle') : view.isPaused ? dt('paused') : rate}</span>
+        <strong>{t('menu')}</strong>{' '}
+        <span className="label">{isIdle ? t('idle') : view.isPaused ? t('paused') : rate}</span>
       </p>
-      <p className="label">{dt('about')}</p>
+      <p className="label">{t('about')}</p>
       <ul>
         {view.actors.map((actor) => (
-          <Actor key={actor.id} actor={actor} dt={dt} onLeave={onClose} />
+          <Actor key={actor.id} actor={actor} tDemo={t} onLeave={onClose} />
         ))}
       </ul>
       <div className={css.foot}>
-        {isIdle ? <Button onClick={() => void startDemo()}>{dt('start')}</Button> : null}
+        {isIdle ? <Button onClick={() => void startDemo()}>{t('start')}</Button> : null}
         <Button look="danger" onClick={() => setAsking(true)}>
           <Trash2 size={14} />
-          {dt('remove')}
+          {t('remove')}
         </Button>
       </div>
-      {isAsking ? <Remove view={view} dt={dt} onClose={() => setAsking(false)} onDone={onClose} /> : null}
+      {isAsking ? <Remove view={view} tDemo={t} onClose={() => setAsking(false)} onDone={onClose} /> : null}
     </div>
   );
 }
 
 interface ActorProps {
   readonly actor: DemoActorView;
-  readonly dt: DemoTranslate;
+  readonly tDemo: DemoTranslate;
   readonly onLeave: () => void;
 }
 
-function Actor({ actor, dt, onLeave }: ActorProps) {
+function Actor({ actor, tDemo, onLeave }: ActorProps) {
   const { id, state, roots, clients, isSimulated, trouble, takenRoot } = actor;
-  const name = dt(`actor.${id}`);
+  const name = tDemo(`actor.${id}`);
   const isOn = clients.some((client) => client.isOn);
   const switchDemo = useSwitchDemo();
   const switchClient = (client: string | null, on: boolean) =>
@@ -67,7 +67,7 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
       <Switch
         isOn={isOn}
         isDisabled={state === 'removing'}
-        label={dt('switchAll', { actor: name })}
+        label={tDemo('switchAll', { actor: name })}
         onSwitch={() => switchClient(null, !isOn)}
       />
       <span className={css.name}>{name}</span>
@@ -79,17 +79,17 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
         ))}
       </span>
       <span className={`label ${css.says}`}>
-        {state === 'removing' ? dt('removing') : null}
+        {state === 'removing' ? tDemo('removing') : null}
         {takenRoot !== null
-          ? dt('taken', { path: visible(takenRoot) })
+          ? tDemo('taken', { path: visible(takenRoot) })
           : trouble !== null
-            ? dt('trouble')
+            ? tDemo('trouble')
             : null}
-        {isSimulated ? dt('simulated') : null}
+        {isSimulated ? tDemo('simulated') : null}
       </span>
       <details className={css.clients}>
         <summary className="label">
-          {dt('clients')} {clients.filter((client) => client.isOn).length}/{clients.length}
+          {tDemo('clients')} {clients.filter((client) => client.isOn).length}/{clients.length}
         </summary>
         <ul>
           {clients.map((client) => (
@@ -97,11 +97,11 @@ function Actor({ actor, dt, onLeave }: ActorProps) {
               <Switch
                 isOn={client.isOn}
                 isDisabled={state === 'removing'}
-                label={dt('switchOne', { client: client.id })}
+                label={tDemo('switchOne', { client: client.id })}
                 onSwitch={() => switchClient(client.id, !client.isOn)}
               />
               <span className={css.last}>
-                {client.lastFact === null ? client.id : factSentence(client.lastFact, dt)}
+                {client.lastFact === null ? client.id : factSentence(client.lastFact, tDemo)}
               </span>
             </li>
           ))}
@@ -137,33 +137,33 @@ function Switch({ isOn, isDisabled, label, onSwitch }: SwitchProps) {
 
 interface RemoveProps {
   readonly view: DemoView;
-  readonly dt: DemoTranslate;
+  readonly tDemo: DemoTranslate;
   readonly onClose: () => void;
   readonly onDone: () => void;
 }
 
-function Remove({ view, dt, onClose, onDone }: RemoveProps) {
+function Remove({ view, tDemo, onClose, onDone }: RemoveProps) {
   const t = useTranslate();
   const removeDemo = useRemoveDemo();
   const remove = async () => {
     onClose();
     if (!(await removeDemo())) return;
-    say(dt('remove.begun'));
+    say(tDemo('remove.begun'));
     onDone();
   };
   return (
-    <Dialog title={dt('remove.title')} danger onClose={onClose}>
-      <p>{dt('remove.what')}</p>
+    <Dialog title={tDemo('remove.title')} danger onClose={onClose}>
+      <p>{tDemo('remove.what')}</p>
       <ul className={`mono ${dialogCss.op}`}>
         {view.actors.flatMap(({ roots }) => roots.map((root) => <li key={root}>{visible(root)}</li>))}
       </ul>
       <p className={dialogCss.note}>
-        {dt('remove.other')}
+        {tDemo('remove.other')}
         {t('between.sentences')}
-        {dt('remove.again')}
+        {tDemo('remove.again')}
       </p>
       <DialogActions onCancel={onClose}>
-        <IntentButton onClick={() => void remove()}>{dt('remove.submit')}</IntentButton>
+        <IntentButton onClick={() => void remove()}>{tDemo('remove.submit')}</IntentButton>
       </DialogActions>
     </Dialog>
   );

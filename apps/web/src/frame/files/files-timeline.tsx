@@ -23,13 +23,13 @@ const HEIGHT_MIN = 6;
 /** Draws all transactions of the logs over time. Choosing a bar shows the tree at its end. */
 export function FilesTimeline() {
   const t = useFilesFrameTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const language = useLanguage();
   const { data } = useQuery(openedCopyQuery('timeline'));
   const logs = data?.logs ?? null;
   const bars = data?.timeline.bars ?? [];
   return (
-    <TimelineStrip label={tt('timeline.label')}>
+    <TimelineStrip label={tCommon('timeline.label')}>
       <div className={barCss.side}>
         <span className={`label ${barCss.detail} cut ${css.name}`}>{t('timeline.zxid', { name: here })}</span>
         <span className={`mono ${barCss.zxid}`} data-testid="timeline-zxid">
@@ -38,7 +38,7 @@ export function FilesTimeline() {
         {logs === null || bars.length === 0 ? null : (
           <span className={`label ${barCss.detail}`}>
             {t('timeline.each', {
-              span: formatTook(Math.ceil((logs.toMs - logs.fromMs + 1) / bars.length), tt),
+              span: formatTook(Math.ceil((logs.toMs - logs.fromMs + 1) / bars.length), tCommon),
             })}
           </span>
         )}

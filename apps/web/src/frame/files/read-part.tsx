@@ -72,7 +72,7 @@ interface UnreadProps {
 
 function Unread({ part, copy, error }: UnreadProps) {
   const t = useFilesFrameTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const title = t(`reading.${part}`, { name: here });
   const { done = 0, failure = null } = copy?.[part] ?? {};
   const total = Math.max(done, copy?.tree.total ?? 0);
@@ -87,7 +87,7 @@ function Unread({ part, copy, error }: UnreadProps) {
         ) : done === 0 ? null : part === 'tree' ? (
           <>
             <progress value={done} max={total} aria-label={title} />
-            {t('bytes', { done: formatBytes(done, tt), total: formatBytes(total, tt) })}
+            {t('bytes', { done: formatBytes(done, tCommon), total: formatBytes(total, tCommon) })}
           </>
         ) : (
           <>

@@ -13,12 +13,12 @@ export interface HomePagesProps {
 /** Links to the pages that belong to no ensemble. */
 export function HomePages({ look, iconSize }: HomePagesProps) {
   const t = useTranslate();
-  const et = useEnsemblesTexts();
+  const tEnsembles = useEnsemblesTexts();
   const { data } = useEnsembles();
   const pages = [
     { to: '/', text: t('nav.ensembles'), icon: Layers, count: data?.ensembles.length },
     { to: '/access', text: t('nav.access'), icon: KeyRound },
-    ...(data?.canAdd === true ? [{ to: '/add', text: et('addPage'), icon: Plus } as const] : []),
+    ...(data?.canAdd === true ? [{ to: '/add', text: tEnsembles('addPage'), icon: Plus } as const] : []),
   ] as const;
   return pages.map((page) => (
     <Link

@@ -10,7 +10,7 @@ import { HomePages } from './home-pages.tsx';
 /** Sidebar with links to the pages that belong to no ensemble, and to recently opened ensembles. */
 export function HomeRail() {
   const t = useTranslate();
-  const et = useEnsemblesTexts();
+  const tEnsembles = useEnsemblesTexts();
   const { data } = useEnsembles();
   const opened = lastOpened().flatMap((name) => (data?.ensembles ?? []).filter((each) => each.name === name));
   return (
@@ -18,9 +18,9 @@ export function HomeRail() {
       <HomePages look={css} iconSize={16} />
       {opened.length === 0 ? null : (
         // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
-        <div role="group" aria-label={et('opened')} className={css.group}>
+        <div role="group" aria-label={tEnsembles('opened')} className={css.group}>
           <span className={`label ${css.title}`} aria-hidden="true">
-            {et('opened')}
+            {tEnsembles('opened')}
           </span>
           {opened.map(({ name, title, state }) => (
             <a

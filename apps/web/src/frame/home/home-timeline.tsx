@@ -27,7 +27,7 @@ interface Mark {
 /** Chart of the last hour's writes across all ensembles, with a marker where each current problem began. */
 export function HomeTimeline() {
   const t = useTranslate();
-  const et = useEnsemblesTexts();
+  const tEnsembles = useEnsemblesTexts();
   const { data, isError, dataUpdatedAt } = useEnsembles();
   const hours = useHours();
   const clockMs = useNowMs();
@@ -42,11 +42,13 @@ export function HomeTimeline() {
     .join('');
   const writes = cards.reduce((sum, { writesPerSecond }) => sum + (writesPerSecond ?? 0), 0);
   return (
-    <TimelineStrip label={et('hour')}>
+    <TimelineStrip label={tEnsembles('hour')}>
       <div className={barCss.side}>
         <span className={`label ${barCss.detail}`}>{t('nav.ensembles')}</span>
-        <span className={`mono ${barCss.zxid}`}>{et('writes', { n: count(Math.round(writes)) })}</span>
-        <span className={`label ${barCss.detail}`}>{et('hour')}</span>
+        <span className={`mono ${barCss.zxid}`}>
+          {tEnsembles('writes', { n: count(Math.round(writes)) })}
+        </span>
+        <span className={`label ${barCss.detail}`}>{tEnsembles('hour')}</span>
       </div>
       <div className={css.field}>
         <svg viewBox={`0 0 ${2 * MINUTES} ${HEIGHT}`} preserveAspectRatio="none" aria-hidden="true">
@@ -60,10 +62,10 @@ export function HomeTimeline() {
             data-state={card.state}
             data-side={at > 0.6 ? 'left' : 'right'}
             style={{ left: `${100 * at}%` }}
-            title={`${sinceWhen(card.sinceMs ?? 0, nowMs, et)} ${card.title}: ${shortText(card, nowMs, et)}`}
+            title={`${sinceWhen(card.sinceMs ?? 0, nowMs, tEnsembles)} ${card.title}: ${shortText(card, nowMs, tEnsembles)}`}
           >
             <span className={isNamed ? css.name : 'unseen'}>
-              <b className="mono">{sinceWhen(card.sinceMs ?? 0, nowMs, et)}</b> {card.title}
+              <b className="mono">{sinceWhen(card.sinceMs ?? 0, nowMs, tEnsembles)}</b> {card.title}
             </span>
           </a>
         ))}
@@ -72,7 +74,7 @@ export function HomeTimeline() {
         <span className={`label ${barCss.detail}`}>{t('timeline.now')}</span>
         <span className="mono">{formatTime(nowMs)}</span>
         <span className={`mono ${css.link}`} data-lost={isError}>
-          {isError ? et('lost') : t('link.live')}
+          {isError ? tEnsembles('lost') : t('link.live')}
         </span>
       </div>
     </TimelineStrip>

@@ -17,7 +17,7 @@ const ENDED_MAX = 4;
 /** Lists all unfinished jobs with their progress, then the latest finished ones. */
 export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const jobs = useLive((now) => now.jobs);
   const isKnown = useLive((now) => now.ensemble !== null);
   // A job that ends while the list is open keeps its place.
@@ -28,12 +28,14 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
   const current = jobs.filter(({ id }) => !endedBefore.includes(id));
   const ended = newestFirst.filter(({ id }) => endedBefore.includes(id)).slice(0, ENDED_MAX);
   return (
-    <section aria-label={jt('title')}>
+    <section aria-label={tJob('title')}>
       <div className={css.line}>
-        <strong>{jt('title')}</strong>
-        <span className="caption">{isKnown ? jobsHeading(jobs, jt).join(t('between.sentences')) : null}</span>
+        <strong>{tJob('title')}</strong>
+        <span className="caption">
+          {isKnown ? jobsHeading(jobs, tJob).join(t('between.sentences')) : null}
+        </span>
         <Link to="/c/$conn/jobs" params={{ conn: here }} className={css.end} onClick={onClose}>
-          {jt('showAll')}
+          {tJob('showAll')}
         </Link>
       </div>
       <ul className={css.jobs}>
@@ -41,7 +43,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
           <li key={job.id}>
             <div className={css.line}>
               <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job.id }} onClick={onClose}>
-                {jobTitle(job, jt)}
+                {jobTitle(job, tJob)}
               </Link>
               {job.endedAtMs !== null || isHeld(job) ? <Outcome job={job} /> : null}
             </div>
@@ -59,11 +61,11 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
 
 function Outcome({ job }: { readonly job: JobView }) {
   const t = useTranslate();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const nowMs = useServerNowMs();
   return (
     <span className={`label ${css.end}`}>
-      {jt(stateKey(job))} · {formatAge(nowMs - (job.endedAtMs ?? job.startedAtMs), t)}
+      {tJob(stateKey(job))} · {formatAge(nowMs - (job.endedAtMs ?? job.startedAtMs), t)}
     </span>
   );
 }

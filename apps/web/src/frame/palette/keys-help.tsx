@@ -10,76 +10,76 @@ import css from './palette.module.css';
 /** Lists all keyboard shortcuts by page. */
 export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  const pt = usePaletteTexts();
+  const tPalette = usePaletteTexts();
   const areLettersOn = useLetterKeys();
   const pages = PAGES.flatMap(({ letter, name }) =>
     letter === undefined ? [] : [[`G ${letter}`, t(name)] as const],
   );
   const groups: readonly (readonly [string, readonly (readonly [string, string])[]])[] = [
     [
-      pt('keys.everywhere'),
+      tPalette('keys.everywhere'),
       [
-        ['Ctrl K', pt('keys.palette')],
-        ['?', pt('keys.help')],
-        ['.', pt('keys.motion')],
-        ['Esc', pt('keys.close')],
+        ['Ctrl K', tPalette('keys.palette')],
+        ['?', tPalette('keys.help')],
+        ['.', tPalette('keys.motion')],
+        ['Esc', tPalette('keys.close')],
         ...pages,
       ],
     ],
     [
-      pt('keys.tree'),
+      tPalette('keys.tree'),
       [
-        ['← → ↑ ↓', pt('keys.walk')],
-        ['Enter', pt('keys.edit')],
-        ['Space', pt('keys.select')],
-        ['Insert', pt('keys.create')],
-        ['Del', pt('keys.delete')],
-        ['F2', pt('keys.rename')],
-        ['Shift F10', pt('keys.menu')],
-        ['/', pt('keys.filter')],
-        ['F6', pt('keys.pane')],
-        ['A–Z', pt('keys.type')],
+        ['← → ↑ ↓', tPalette('keys.walk')],
+        ['Enter', tPalette('keys.edit')],
+        ['Space', tPalette('keys.select')],
+        ['Insert', tPalette('keys.create')],
+        ['Del', tPalette('keys.delete')],
+        ['F2', tPalette('keys.rename')],
+        ['Shift F10', tPalette('keys.menu')],
+        ['/', tPalette('keys.filter')],
+        ['F6', tPalette('keys.pane')],
+        ['A–Z', tPalette('keys.type')],
       ],
     ],
     [
-      pt('keys.table'),
+      tPalette('keys.table'),
       [
-        ['← →', pt('keys.cell')],
-        ['Enter', pt('keys.keep')],
-        ['Esc', pt('keys.discard')],
-        ['Ctrl C', pt('keys.copy')],
-        ['Ctrl Z', pt('keys.revert')],
-        ['Ctrl S', pt('keys.save')],
+        ['← →', tPalette('keys.cell')],
+        ['Enter', tPalette('keys.keep')],
+        ['Esc', tPalette('keys.discard')],
+        ['Ctrl C', tPalette('keys.copy')],
+        ['Ctrl Z', tPalette('keys.revert')],
+        ['Ctrl S', tPalette('keys.save')],
       ],
     ],
     [
-      pt('keys.editor'),
+      tPalette('keys.editor'),
       [
-        ['Tab', pt('keys.indent')],
-        ['Ctrl S', pt('keys.review')],
-        ['Ctrl Enter', pt('keys.send')],
+        ['Tab', tPalette('keys.indent')],
+        ['Ctrl S', tPalette('keys.review')],
+        ['Ctrl Enter', tPalette('keys.send')],
       ],
     ],
     [
-      pt('keys.lists'),
+      tPalette('keys.lists'),
       [
-        ['/', pt('keys.search')],
-        ['↑ ↓', pt('keys.row')],
-        ['Enter', pt('keys.open')],
+        ['/', tPalette('keys.search')],
+        ['↑ ↓', tPalette('keys.row')],
+        ['Enter', tPalette('keys.open')],
       ],
     ],
-    [pt('keys.failover'), [['← →', pt('keys.step')]]],
+    [tPalette('keys.failover'), [['← →', tPalette('keys.step')]]],
     [
-      pt('keys.drawing'),
+      tPalette('keys.drawing'),
       [
-        ['← → ↑ ↓', pt('keys.walk')],
-        ['Enter', pt('keys.openNode')],
-        ['L', pt('keys.asList')],
+        ['← → ↑ ↓', tPalette('keys.walk')],
+        ['Enter', tPalette('keys.openNode')],
+        ['L', tPalette('keys.asList')],
       ],
     ],
   ];
   return (
-    <Dialog title={pt('keys.title')} onClose={onClose}>
+    <Dialog title={tPalette('keys.title')} onClose={onClose}>
       <div className={css.help}>
         {groups.map(([title, keys]) => (
           <section key={title}>
@@ -98,7 +98,7 @@ export function KeysHelp({ onClose }: { readonly onClose: () => void }) {
         ))}
       </div>
       <Checkbox className={css.letters} checked={areLettersOn} onCheck={chooseLetterKeys}>
-        <span>{pt('keys.letters')}</span>
+        <span>{tPalette('keys.letters')}</span>
       </Checkbox>
       <DialogActions onClose={onClose} />
     </Dialog>

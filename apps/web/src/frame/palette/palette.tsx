@@ -27,7 +27,7 @@ export interface PaletteProps {
 
 /** Finds commands, znodes, sessions and members by name, and completes paths. */
 export function Palette({ early, onClose, onHelp }: PaletteProps) {
-  const pt = usePaletteTexts();
+  const t = usePaletteTexts();
   const [typed, setTyped] = useState(early);
   const ofFrame = useFrameCommands(onHelp);
   const ofDemo = useDemoCommands();
@@ -36,7 +36,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const bookmarks = useBookmarks().map((path) => ({
     id: path,
     text: readable(path),
-    note: pt('bookmark'),
+    note: t('bookmark'),
     run: () => void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } })),
   }));
   const paths = usePathRows(isHome ? '' : typed);
@@ -63,16 +63,16 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     setTyped(rows[Math.max(box.cursor, 1)]?.id ?? typed);
   };
   return (
-    <Dialog title={pt('label')} isBare onClose={onClose}>
+    <Dialog title={t('label')} isBare onClose={onClose}>
       <input
         {...box.input}
         className={css.input}
-        aria-label={pt('placeholder')}
-        placeholder={pt('placeholder')}
+        aria-label={t('placeholder')}
+        placeholder={t('placeholder')}
         value={typed}
         onKeyDown={onKeyDown}
       />
-      <div {...box.list} role="listbox" aria-label={pt('label')} className={css.rows}>
+      <div {...box.list} role="listbox" aria-label={t('label')} className={css.rows}>
         {rows.map((row, index) => (
           // biome-ignore lint/a11y: an option of the text field, which handles the keyboard.
           <div
@@ -91,7 +91,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
         ))}
       </div>
       <p className={`label ${css.foot}`} role="status">
-        {rows.length === 0 ? pt('none') : `${count ?? pt('rows', { n: rows.length })} · ${pt('does')}`}
+        {rows.length === 0 ? t('none') : `${count ?? t('rows', { n: rows.length })} · ${t('does')}`}
       </p>
     </Dialog>
   );

@@ -8,7 +8,7 @@ import { usePaletteTexts } from './en.ts';
 
 /** Returns palette commands that add or edit a connection, open this page in another ensemble, or list them all. */
 export function useEnsembleCommands(): readonly PaletteCommand[] {
-  const pt = usePaletteTexts();
+  const tPalette = usePaletteTexts();
   const t = useTranslate();
   const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
   const { data } = useEnsembles();
@@ -29,7 +29,7 @@ export function useEnsembleCommands(): readonly PaletteCommand[] {
     ...forms,
     ...others.map((card) => ({
       id: `ensemble ${card.name}`,
-      text: pt('go', { page: card.title }),
+      text: tPalette('go', { page: card.title }),
       note: card.tag ?? undefined,
       run: () => void openThere(card.name, samePage(card.name, place)),
     })),
@@ -38,7 +38,7 @@ export function useEnsembleCommands(): readonly PaletteCommand[] {
       : [
           {
             id: 'ensembles',
-            text: pt('go', { page: t('nav.ensembles') }),
+            text: tPalette('go', { page: t('nav.ensembles') }),
             run: () => location.assign(pageAddress('/')),
           },
         ]),

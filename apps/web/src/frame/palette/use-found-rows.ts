@@ -32,7 +32,7 @@ interface FoundRows {
  * Fetches nothing if the text starts with `/` (`usePathRows` completes paths) or `>` (commands).
  */
 export function useFoundRows(typed: string): FoundRows {
-  const pt = usePaletteTexts();
+  const t = usePaletteTexts();
   const navigate = useNavigate();
   const nameOfMember = useMemberName();
   const trimmed = typed.trim();
@@ -56,14 +56,14 @@ export function useFoundRows(typed: string): FoundRows {
     .slice(0, NODES_MAX)
     .map((path) => ({ id: path, text: readable(path), run: open({ path }) }));
   const inTree = [
-    ...(nodes.length > 1 ? [{ id: 'matches', text: pt('inTree'), run: open({ q: name }) }] : []),
-    { id: 'search', text: pt('search', { text: name }), run: open({ q: name, values: '1' }) },
+    ...(nodes.length > 1 ? [{ id: 'matches', text: t('inTree'), run: open({ q: name }) }] : []),
+    { id: 'search', text: t('search', { text: name }), run: open({ q: name, values: '1' }) },
   ];
   const found = [
     ...nodes.slice(0, FIRST_NODES),
     ...matched.slice(0, SESSIONS_MAX).map(({ alias, address, member }) => ({
       id: `session ${alias}`,
-      text: pt('session', { alias: idOf(alias) }),
+      text: t('session', { alias: idOf(alias) }),
       note: [`${roleOf(alias)} ${address ?? ''}`.trim(), memberName(member)].filter(Boolean).join(' → '),
       run: () => void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id: alias } }),
     })),
@@ -71,7 +71,7 @@ export function useFoundRows(typed: string): FoundRows {
     ...(name === '' ? [] : inTree),
   ];
   const n = nodes.length;
-  const count = pt(total === null ? 'nodes.atLeast' : total > n ? 'nodes.of' : 'nodes', {
+  const count = t(total === null ? 'nodes.atLeast' : total > n ? 'nodes.of' : 'nodes', {
     n,
     total: total ?? n,
   });

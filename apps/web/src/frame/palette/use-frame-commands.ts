@@ -23,8 +23,8 @@ import { usePaletteTexts } from './en.ts';
 /** Commands that are available on every page: open a page, control a member, change the theme. */
 export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] {
   const t = useTranslate();
-  const pt = usePaletteTexts();
-  const ct = useControlTexts();
+  const tPalette = usePaletteTexts();
+  const tControl = useControlTexts();
   const faultText = useFaultText();
   const { send } = useSendControls();
   const block = useRightBlock('operate');
@@ -35,7 +35,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
   return useMemo(() => {
     const pages = (isHome ? [] : PAGES).map((page) => ({
       id: `go ${page.name}`,
-      text: pt('go', { page: t(page.name) }),
+      text: tPalette('go', { page: t(page.name) }),
       keys: page.letter && `G ${page.letter}`,
       run: () => void navigate(linkBack(page)),
     }));
@@ -43,18 +43,22 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
       // An entry can have the name of one of its pages, and two rows must not share an id.
       name === undefined || PAGES.some((page) => page.name === name)
         ? []
-        : { id: `go ${name}`, text: pt('go', { page: t(name) }), run: () => void navigate(linkBack(first)) },
+        : {
+            id: `go ${name}`,
+            text: tPalette('go', { page: t(name) }),
+            run: () => void navigate(linkBack(first)),
+          },
     );
     const members = (ensemble?.members ?? []).map(({ id, name }) => ({
       id: `member ${id}`,
-      text: pt('member', { name }),
+      text: tPalette('member', { name }),
       run: () =>
         void navigate({ to: '/c/$conn/ensemble', params: { conn: here }, search: { member: String(id) } }),
     }));
     const looks: PaletteCommand[] = [
       ...THEMES.map((theme) => ({
         id: `theme ${theme}`,
-        text: pt('theme', { theme: t(`theme.${theme}`) }),
+        text: tPalette('theme', { theme: t(`theme.${theme}`) }),
         run: () => chooseTheme(theme),
       })),
       {
@@ -71,32 +75,48 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
       },
       {
         id: 'link',
-        text: pt('copyLink'),
-        run: () => copyText(location.href, pt('linkCopied')),
+        text: tPalette('copyLink'),
+        run: () => copyText(location.href, tPalette('linkCopied')),
       },
       {
         id: 'manual',
-        text: pt('manual'),
+        text: tPalette('manual'),
         run: () => void window.open(manualAddress('start', language), '_blank', 'noreferrer'),
       },
-      { id: 'keys', text: pt('keys'), keys: '?', run: onHelp },
+      { id: 'keys', text: tPalette('keys'), keys: '?', run: onHelp },
     ];
-    const controls = memberCommands(ensemble, ct, faultText, send).map((command) => ({ ...command, block }));
+    const controls = memberCommands(ensemble, tControl, faultText, send).map((command) => ({
+      ...command,
+      block,
+    }));
     return [...pages, ...entries, ...members, ...controls, ...looks];
-  }, [ensemble, t, pt, ct, faultText, send, block, language, navigate, isPaused, isReduced, onHelp]);
+  }, [
+    ensemble,
+    t,
+    tPalette,
+    tControl,
+    faultText,
+    send,
+    block,
+    language,
+    navigate,
+    isPaused,
+    isReduced,
+    onHelp,
+  ]);
 }
 
 function memberCommands(
   ensemble: EnsembleView | null,
-  ct: ControlTranslate,
+  t: ControlTranslate,
   faultText: ReturnType<typeof useFaultText>,
   send: SendControls,
 ): PaletteCommand[] {
   if (ensemble === null || !can(ensemble, 'controls')) return [];
   const command = (control: ControlBody): PaletteCommand => ({
     id: JSON.stringify(control),
-    text: controlText('act', ensemble, [control], ct),
-    note: effectOf(ensemble, [control], ct).text,
+    text: controlText('act', ensemble, [control], t),
+    note: effectOf(ensemble, [control], t).text,
     run: () => {
       if (needsIntent(ensemble, control)) askControl(control);
       else void send(ensemble, [control], (fault) => say(`${fault.code}: ${faultText(fault).meaning}`));

@@ -24,7 +24,7 @@ interface Row {
 /** Lists all ensembles, least healthy first. Each entry opens the current page in that ensemble. */
 export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const t = useTranslate();
-  const et = useEnsemblesTexts();
+  const tEnsembles = useEnsemblesTexts();
   const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
   const { data, error } = useEnsembles();
   const [typed, setTyped] = useState('');
@@ -67,13 +67,13 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
           // biome-ignore lint/a11y/noAutofocus: the list was opened to choose from it.
           autoFocus
           {...box.input}
-          aria-label={et('find')}
-          placeholder={et('find')}
+          aria-label={tEnsembles('find')}
+          placeholder={tEnsembles('find')}
           value={typed}
         />
       </label>
       <ErrorNote error={error} />
-      <div {...box.list} role="listbox" aria-label={et('all')} className={css.rows}>
+      <div {...box.list} role="listbox" aria-label={tEnsembles('all')} className={css.rows}>
         {rows.map((row, index) => {
           const { card } = row;
           const before = rows[index - 1]?.card;
@@ -84,7 +84,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
             <div key={row.id} role="presentation">
               {isFirst ? (
                 <span className={`label ${css.title}`}>
-                  {et(needsAttention(card) ? 'needAttention' : 'well')}
+                  {tEnsembles(needsAttention(card) ? 'needAttention' : 'well')}
                 </span>
               ) : null}
               <a
@@ -99,9 +99,9 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
                 {card === null ? (
                   <>
                     {row.id === 'all' ? <Layers size={15} /> : <Plus size={15} />}
-                    <span className={css.name}>{et(row.id === 'all' ? 'all' : 'add')}</span>
+                    <span className={css.name}>{tEnsembles(row.id === 'all' ? 'all' : 'add')}</span>
                     {row.id === 'all' && bad > 0 ? (
-                      <span className={css.note}>{et('attentionCount', { n: bad })}</span>
+                      <span className={css.note}>{tEnsembles('attentionCount', { n: bad })}</span>
                     ) : null}
                     {row.id === 'all' ? <span className={`mono ${css.end}`}>{all.length}</span> : null}
                   </>
@@ -113,7 +113,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
                       className={css.note}
                       data-state={!isHome && card === current ? undefined : card.state}
                     >
-                      {!isHome && card === current ? et('here') : shortText(card, nowMs, et)}
+                      {!isHome && card === current ? tEnsembles('here') : shortText(card, nowMs, tEnsembles)}
                     </span>
                     {card.tag === null ? null : (
                       <span className={css.end}>
@@ -126,11 +126,13 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
             </div>
           );
         })}
-        {found.length > 0 || data === undefined ? null : <p className={css.title}>{et('noneFound')}</p>}
+        {found.length > 0 || data === undefined ? null : (
+          <p className={css.title}>{tEnsembles('noneFound')}</p>
+        )}
       </div>
       <p className={`label ${css.foot}`}>
-        <span>{page === undefined ? '' : et('samePage', { page: t(page.name) })}</span>
-        <span>{et('keys')}</span>
+        <span>{page === undefined ? '' : tEnsembles('samePage', { page: t(page.name) })}</span>
+        <span>{tEnsembles('keys')}</span>
       </p>
     </>
   );

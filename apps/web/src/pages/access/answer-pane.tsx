@@ -133,7 +133,7 @@ function Heading({ view, search }: Pick<AnswerPaneProps, 'view' | 'search'>) {
 
 function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) {
   const t = useAccessTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const [text, source] = ((): [string, string | null] => {
     switch (step.kind) {
       case 'name': {
@@ -147,9 +147,9 @@ function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) 
       case 'line':
         return step.role === null
           ? [t('step.noLine', { on }), null]
-          : [t('step.line', { role: tt(`role.${step.role}`), on }), t('line', { n: step.line ?? 0 })];
+          : [t('step.line', { role: tCommon(`role.${step.role}`), on }), t('line', { n: step.line ?? 0 })];
       case 'role':
-        return [t('step.role', { role: tt(`role.${step.role}`) }), null];
+        return [t('step.role', { role: tCommon(`role.${step.role}`) }), null];
       case 'path':
         if (step.below.length === 0) return [t('nowhere'), null];
         return [t('step.path', { below: step.below.map(visible).join(', ') }), null];
@@ -181,11 +181,11 @@ interface HelpersProps {
 
 function Helpers({ answer, search, who, on }: HelpersProps) {
   const t = useAccessTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const [first] = answer.helpers;
   const copy = async (): Promise<void> => {
     const what = t(`do.${search.right ?? 'view'}`);
-    const role = tt(`role.${first?.role ?? 'admin'}`);
+    const role = tCommon(`role.${first?.role ?? 'admin'}`);
     await copyText(t('request', { what, on, who, role, url: location.href }), t('copied'));
   };
   return (
@@ -201,12 +201,12 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
             <span>
               {name}
               <small>
-                {tt(`role.${role}`)}
+                {tCommon(`role.${role}`)}
                 {isHere
-                  ? `${tt('between.clauses')}${t('here')}`
+                  ? `${tCommon('between.clauses')}${t('here')}`
                   : seenMs === null
                     ? ''
-                    : `${tt('between.clauses')}${t('seen', { time: formatStamp(seenMs) })}`}
+                    : `${tCommon('between.clauses')}${t('seen', { time: formatStamp(seenMs) })}`}
               </small>
             </span>
           </li>

@@ -76,7 +76,7 @@ export function Lines({ lines }: Pick<AccessPage, 'lines'>) {
 
 export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
   const t = useAccessTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   return (
     <Pane title={t('actions')} caption={t('actions.caption')}>
       <Table
@@ -99,7 +99,7 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
             ),
           },
           { head: t('column.reason'), cell: ({ reason }) => reason, fit: 'wrap' },
-          { head: t('ensemble'), value: ({ connection }) => connection || tt('nav.access') },
+          { head: t('ensemble'), value: ({ connection }) => connection || tCommon('nav.access') },
         ]}
       />
     </Pane>

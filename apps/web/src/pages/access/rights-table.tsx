@@ -19,7 +19,7 @@ export interface RightsTableProps {
 
 export function RightsTable({ rows, asked }: RightsTableProps) {
   const t = useAccessTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const cell = (row: AccessRow, right: Right) => (
     <span data-asked={right === asked.right && row.ensembles.some(({ name }) => name === asked.on)}>
       {!row.rights.includes(right) ? (
@@ -38,7 +38,7 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
         rows={rows}
         columns={[
           { head: t('ensemble'), cell: (row) => <Names row={row} />, fit: 'wrap' },
-          { head: t('role'), cell: ({ role }) => (role === null ? t('none') : tt(`role.${role}`)) },
+          { head: t('role'), cell: ({ role }) => (role === null ? t('none') : tCommon(`role.${role}`)) },
           ...COLUMNS.map((right) => ({
             head: t(`col.${right}`),
             className: css.cell,

@@ -30,7 +30,7 @@ export interface ActivityListProps {
 export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }: ActivityListProps) {
   const texts = useEntryTexts();
   const { at } = texts;
-  const tt = useTableTexts();
+  const t = useTableTexts();
   const folds = useUnfolding(keyOfEntry, areUnfolded);
   const doers = entries.map((entry) =>
     entry.kind === 'fold' ? entry.clients || '' : entry.kind === 'unseen' ? '' : entryLine(entry, texts).doer,
@@ -73,13 +73,13 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
       }
       columns={[
         {
-          head: tt('time'),
+          head: t('time'),
           look: 'number',
           className: css.tight,
           cell: when,
           title: (entry) => formatStamp(timeOf(entry)),
         },
-        { head: tt('event'), fit: 'wrap', cell: what },
+        { head: t('event'), fit: 'wrap', cell: what },
         hasDoers && {
           head: at('doer'),
           className: css.doer,

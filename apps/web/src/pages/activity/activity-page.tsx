@@ -29,8 +29,8 @@ import { useActivity } from './use-activity.ts';
 
 /** Page that lists the writes, events and alerts of a time range, and who caused them. */
 export function ActivityPage() {
-  const at = useActivityTexts();
-  usePageTitle(at('title'));
+  const t = useActivityTexts();
+  usePageTitle(t('title'));
   const language = useLanguage();
   const search: ActivitySearch = useSearch({ from: '/c/$conn/activity', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/activity' });
@@ -61,7 +61,7 @@ export function ActivityPage() {
       url.searchParams.set('from', String(Math.floor(page.fromMs)));
       url.searchParams.set('to', String(Math.ceil(page.toMs)));
     }
-    await copyText(url.href, at('copied'));
+    await copyText(url.href, t('copied'));
   };
   return (
     <>
@@ -75,14 +75,14 @@ export function ActivityPage() {
       />
       <ListPage current={chosenKey} onClose={() => go({ sel: undefined })}>
         <Pane
-          title={at('title')}
-          caption={isLive ? at('live.caption') : at('range.caption', { day })}
+          title={t('title')}
+          caption={isLive ? t('live.caption') : t('range.caption', { day })}
           className={css.list}
           end={
             <>
               <Button look="quiet" onClick={() => void copy()}>
                 <Link2 size={14} />
-                <span className="unseen-on-phone">{at('copyLink')}</span>
+                <span className="unseen-on-phone">{t('copyLink')}</span>
               </Button>
               <Button
                 look="quiet"
@@ -92,10 +92,10 @@ export function ActivityPage() {
                 }
               >
                 <Download size={14} />
-                <span className="unseen-on-phone">{at('export')}</span>
+                <span className="unseen-on-phone">{t('export')}</span>
               </Button>
               <Button look="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
-                {at(areUnfolded ? 'fold' : 'unfold')}
+                {t(areUnfolded ? 'fold' : 'unfold')}
               </Button>
             </>
           }
@@ -103,7 +103,7 @@ export function ActivityPage() {
           <Filters search={search} counts={page?.counts} onGo={go} />
           {page?.writesBy === 'count' && !isOnlyChanges ? (
             <p className="note">
-              {isKeeper ? at('noTap.keeper') : `${at('noTap')} ${at('noTap.failed')}`}{' '}
+              {isKeeper ? t('noTap.keeper') : `${t('noTap')} ${t('noTap.failed')}`}{' '}
               {hasMemberEvents || isKeeper ? null : <SightLink />}
             </p>
           ) : null}
@@ -113,13 +113,13 @@ export function ActivityPage() {
             </p>
           ) : null}
           {page?.writesBy === 'tap' && sourceHas('changes') ? <TapBehindNote /> : null}
-          {page?.writesBy === 'tap' && !isOnlyChanges ? <p className="note">{at('tap.failed')}</p> : null}
+          {page?.writesBy === 'tap' && !isOnlyChanges ? <p className="note">{t('tap.failed')}</p> : null}
           <ErrorNote error={error} />
           {page !== undefined && entries.length === 0 ? (
             <p className="note">
-              {isFiltered || search.kind !== undefined ? `${at('noMatch')} ` : null}
+              {isFiltered || search.kind !== undefined ? `${t('noMatch')} ` : null}
               {page.keptFromMs !== null && page.keptFromMs > page.fromMs
-                ? at('keptFrom', { time: formatStamp(page.keptFromMs) })
+                ? t('keptFrom', { time: formatStamp(page.keptFromMs) })
                 : null}
             </p>
           ) : null}
@@ -137,7 +137,7 @@ export function ActivityPage() {
               }}
             />
           )}
-          {page?.more === true ? <p className="note">{at('more')}</p> : null}
+          {page?.more === true ? <p className="note">{t('more')}</p> : null}
         </Pane>
         <DetailsPane
           entry={chosen}

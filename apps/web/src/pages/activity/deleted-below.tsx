@@ -9,21 +9,21 @@ const SHOWN_MAX = 20;
 
 /** Lists the descendants that were deleted together with the znode of `write`. */
 export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
-  const at = useActivityTexts();
+  const t = useActivityTexts();
   const { path, removed } = write;
   const { data } = useQuery(deletedBelowQuery(write));
   const below = (data?.writes ?? []).slice(-removed).toReversed();
   if (path === null || below.length === 0) return null;
   return (
     <>
-      <h3>{at('deletedBelow')}</h3>
+      <h3>{t('deletedBelow')}</h3>
       <ul className={css.below}>
         {below.slice(0, SHOWN_MAX).map((each) => (
           <li key={each.position} className="mono">
             {readable(each.path?.slice(path.length + 1) ?? '')}
           </li>
         ))}
-        {removed > SHOWN_MAX ? <li>{at('othersBelow', { n: removed - SHOWN_MAX })}</li> : null}
+        {removed > SHOWN_MAX ? <li>{t('othersBelow', { n: removed - SHOWN_MAX })}</li> : null}
       </ul>
     </>
   );

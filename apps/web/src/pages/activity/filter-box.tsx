@@ -19,7 +19,7 @@ export interface FilterBoxProps {
 
 /** Filter button that opens a form with the filter's fields. */
 export function FilterBox({ name, value, isSet, onUse, onClear, children }: FilterBoxProps) {
-  const at = useActivityTexts();
+  const t = useActivityTexts();
   const { button, popup } = usePopup();
   const onSubmit = async (fields: FormData) => {
     if (await onUse(fields)) popup?.onClose();
@@ -43,11 +43,11 @@ export function FilterBox({ name, value, isSet, onUse, onClear, children }: Filt
                     popup.onClose();
                   }}
                 >
-                  {at('clear')}
+                  {t('clear')}
                 </Button>
               ) : null}
               <Button type="submit" look="primary">
-                {at('show')}
+                {t('show')}
               </Button>
             </div>
           </Form>

@@ -29,7 +29,7 @@ const ALIAS = /^s-[0-9a-f]{8}$/;
 
 /** Filter bar of the Activity page: time, path, client, person, application and kind. All are stored in the URL. */
 export function Filters({ search, counts, onGo }: FiltersProps) {
-  const at = useActivityTexts();
+  const t = useActivityTexts();
   const faultText = useFaultText();
   const [wrong, setWrong] = useState<string | null>(null);
   const { from, to, path, session, client, who, application, kind } = search;
@@ -46,7 +46,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
     if (isPublicSearch(text)) return show(ALIAS.test(text) ? { session: text } : { client: text });
     const { digits } = readSessionSearch(text);
     if (digits === null || digits === '') {
-      setWrong(at('client.unreadable'));
+      setWrong(t('client.unreadable'));
       return false;
     }
     // Put the session's alias in the URL, because the session id is a credential.
@@ -58,7 +58,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   const useTime = (form: FormData): boolean => {
     const [fromMs, toMs] = [Date.parse(textOf(form, 'from')), Date.parse(textOf(form, 'to'))];
     const isRight = fromMs < toMs;
-    setWrong(isRight ? null : at('badRange'));
+    setWrong(isRight ? null : t('badRange'));
     if (isRight) onGo({ from: String(fromMs), to: String(toMs), sel: undefined });
     return isRight;
   };
@@ -76,31 +76,31 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out in a row here. */}
-      <div className={css.filters} role="group" aria-label={at('filters')}>
+      <div className={css.filters} role="group" aria-label={t('filters')}>
         <Button
           aria-pressed={isLive}
           className={isLive ? css.set : undefined}
           onClick={() => onGo({ from: undefined, to: undefined, sel: undefined })}
         >
-          {at('live')}
+          {t('live')}
         </Button>
         <FilterBox
-          name={at('time')}
-          value={isLive ? at('last') : range}
+          name={t('time')}
+          value={isLive ? t('last') : range}
           isSet={!isLive}
           onUse={useTime}
           onClear={() => onGo({ from: undefined, to: undefined, sel: undefined })}
         >
           <Field
             name="from"
-            label={at('from')}
+            label={t('from')}
             type="datetime-local"
             step={1}
             defaultValue={formatInputTime(shownFrom)}
           />
           <Field
             name="to"
-            label={at('to')}
+            label={t('to')}
             type="datetime-local"
             step={1}
             defaultValue={formatInputTime(shownTo)}
@@ -108,8 +108,8 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
         <FilterBox
-          name={at('path')}
-          value={path ?? at('any')}
+          name={t('path')}
+          value={path ?? t('any')}
           isSet={path !== undefined}
           onUse={(form) => {
             onGo({ path: textOf(form, 'path') || undefined });
@@ -117,22 +117,22 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
           }}
           onClear={() => onGo({ path: undefined })}
         >
-          <Field name="path" label={at('path.hint')} defaultValue={path ?? ''} />
+          <Field name="path" label={t('path.hint')} defaultValue={path ?? ''} />
         </FilterBox>
         <FilterBox
-          name={at('client')}
-          value={session === undefined ? (client ?? at('any')) : idOf(session)}
+          name={t('client')}
+          value={session === undefined ? (client ?? t('any')) : idOf(session)}
           isSet={session !== undefined || client !== undefined}
           onUse={useClient}
           onClear={() => onGo({ session: undefined, client: undefined })}
         >
-          <Field name="client" label={at('client.hint')} defaultValue={session ?? client ?? ''} />
+          <Field name="client" label={t('client.hint')} defaultValue={session ?? client ?? ''} />
           {wrong === null ? null : <p role="alert">{wrong}</p>}
         </FilterBox>
         {sourceHas('writes') ? (
           <FilterBox
-            name={at('who')}
-            value={who ?? at('anyone')}
+            name={t('who')}
+            value={who ?? t('anyone')}
             isSet={who !== undefined}
             onUse={(form) => {
               onGo({ who: textOf(form, 'who') || undefined });
@@ -140,30 +140,30 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
             }}
             onClear={() => onGo({ who: undefined })}
           >
-            <Field name="who" label={at('who.hint')} defaultValue={who ?? ''} />
+            <Field name="who" label={t('who.hint')} defaultValue={who ?? ''} />
           </FilterBox>
         ) : null}
         {application === undefined ? null : (
           <Button
             className={css.set}
-            title={at('application.clear')}
+            title={t('application.clear')}
             onClick={() => onGo({ application: undefined })}
           >
-            <span className="soft">{at('application')}</span> {visible(application)}
+            <span className="soft">{t('application')}</span> {visible(application)}
             <X size={12} />
           </Button>
         )}
       </div>
       <div className={css.filters} hidden={application !== undefined}>
         <Choice
-          label={at('kind')}
+          label={t('kind')}
           value={kind ?? 'all'}
           onChoose={(next) => onGo({ kind: next === 'all' ? undefined : next })}
           options={(['all', ...kinds] as const).map((value) => ({
             value,
             text: (
               <>
-                {at(`kind.${value}`)}
+                {t(`kind.${value}`)}
                 {value === 'all' || counts === undefined ? null : (
                   <span className={`mono ${css.count}`}>{formatCount(counts[value])}</span>
                 )}

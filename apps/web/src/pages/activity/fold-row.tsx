@@ -52,7 +52,7 @@ const keyOfGroup = ({ op, path }: FoldGroup): string => `${op} ${path}`;
 export function FoldGroups({ rows }: { readonly rows: Rows }) {
   const texts = useEntryTexts();
   const { at } = texts;
-  const tt = useTableTexts();
+  const t = useTableTexts();
   const { data, error } = useQuery({ ...foldQuery(rows), placeholderData: keepPreviousData });
   const { isOpen, toggle, onKey, button } = useUnfolding(keyOfGroup);
   const what = (group: FoldGroup) => {
@@ -85,7 +85,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
           className: css.tight,
           cell: ({ writes }) => formatCount(writes),
         },
-        { head: tt('event'), fit: 'wrap', cell: what },
+        { head: t('event'), fit: 'wrap', cell: what },
         { head: at('doer'), className: css.doer, fit: 'wrap', hideBelow: 490, cell: who },
       ]}
     />
@@ -95,7 +95,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
 function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string }) {
   const texts = useEntryTexts();
   const { at } = texts;
-  const tt = useTableTexts();
+  const t = useTableTexts();
   // The newest fold keeps growing, which must not discard the pages that are loaded.
   const [query, setQuery] = useState(props);
   const { data, error, hasNextPage, isFetching, fetchNextPage } = useInfiniteQuery(writesQuery(query));
@@ -120,9 +120,9 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
         )
       }
       columns={[
-        { head: tt('time'), look: 'number', className: css.tight, cell: ({ time }) => time },
+        { head: t('time'), look: 'number', className: css.tight, cell: ({ time }) => time },
         {
-          head: tt('event'),
+          head: t('event'),
           fit: 'wrap',
           cell: (line) => (
             <>

@@ -8,7 +8,7 @@ import css from './details.module.css';
 
 /** Shows the data of a znode before and after a write, from the history. */
 export function ValueChange({ write }: { readonly write: ActivityWrite }) {
-  const at = useActivityTexts();
+  const t = useActivityTexts();
   const { path, op } = write;
   const hasData = op === 'create' || op === 'setData' || op === 'delete';
   const { data, isPending } = useQuery({ ...writtenTextsQuery(write), enabled: hasData && path !== null });
@@ -17,15 +17,15 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
   const isGone = op === 'delete';
   return (
     <>
-      <h3>{at(isGone ? 'dataBefore' : 'change')}</h3>
+      <h3>{t(isGone ? 'dataBefore' : 'change')}</h3>
       {before === undefined || after === undefined ? (
-        <p className={css.aside}>{at('notKept')}</p>
+        <p className={css.aside}>{t('notKept')}</p>
       ) : before === null || after === null ? (
-        <p className={css.aside}>{at('binary')}</p>
+        <p className={css.aside}>{t('binary')}</p>
       ) : before === after || isGone ? (
-        <pre className={`mono ${css.data}`}>{before === '' ? at('empty') : visibleText(before)}</pre>
+        <pre className={`mono ${css.data}`}>{before === '' ? t('empty') : visibleText(before)}</pre>
       ) : (
-        <Diff before={before} after={after} beforeLabel={at('before')} afterLabel={at('after')} />
+        <Diff before={before} after={after} beforeLabel={t('before')} afterLabel={t('after')} />
       )}
     </>
   );

@@ -58,13 +58,13 @@ interface ApplicationProps {
 }
 
 function Application({ id, shown, search, isPartial }: ApplicationProps) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const navigate = useNavigate({ from: '/c/$conn/applications' });
   const of = { id, at: usePastMoment()?.at ?? null };
   const { data: details, error } = useQuery(detailsQuery(of));
   const problems = useShownProblems(details);
   if (error !== null && faultOf(error).code === 'NOT_FOUND')
-    return <Absent title={at('absent', { id: visible(id) })} why={at('absent.why')} isPartial={isPartial} />;
+    return <Absent title={t('absent', { id: visible(id) })} why={t('absent.why')} isPartial={isPartial} />;
   if (details === undefined) return <Waiting error={error} />;
   const go = (next: ApplicationsSearch) =>
     void navigate({ search: (now: ApplicationsSearch) => ({ ...now, ...next }), replace: true });

@@ -25,24 +25,24 @@ function dayUntil(untilMs: number | null): { from: string; to: string } {
 
 /** Lists Activity's entries of an application in the day before `untilMs`, which is null for the live view. */
 export function ChangesPane({ id, untilMs }: { readonly id: string; readonly untilMs: number | null }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const timeText = useTimeText();
   const { data, error } = useQuery(changesQuery(id, untilMs, () => dayUntil(untilMs)));
   const entries = data?.entries.filter((entry) => entry.kind === 'application').reverse();
   const none = (): string => {
     const { fromMs = 0, toMs = 0, watchedFromMs = 0 } = data ?? {};
-    if (watchedFromMs > toMs) return at('changes.noneThen');
-    return at('changes.none', { time: formatStamp(Math.max(fromMs, watchedFromMs)) });
+    if (watchedFromMs > toMs) return t('changes.noneThen');
+    return t('changes.none', { time: formatStamp(Math.max(fromMs, watchedFromMs)) });
   };
   const all = (
     <Link to="/c/$conn/activity" params={{ conn: here }} search={{ application: id, ...dayUntil(untilMs) }}>
-      {at('changes.all')}
+      {t('changes.all')}
     </Link>
   );
   return (
-    <Pane title={at('changes')} caption={at('changes.order')} end={all} className={css.changes}>
+    <Pane title={t('changes')} caption={t('changes.order')} end={all} className={css.changes}>
       <Table
-        label={at('changes')}
+        label={t('changes')}
         rows={entries}
         error={error}
         rowKey={({ atMs, what, text }) => `${atMs} ${what} ${text.en}`}
@@ -50,12 +50,12 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
         empty={none()}
         columns={[
           {
-            head: at('changes.time'),
+            head: t('changes.time'),
             look: 'mono',
             cell: ({ atMs }) => timeText(atMs, true),
             title: ({ atMs }) => formatStamp(atMs),
           },
-          { head: at('changes.what'), fit: 'wrap', cell: (entry) => <Change entry={entry} /> },
+          { head: t('changes.what'), fit: 'wrap', cell: (entry) => <Change entry={entry} /> },
         ]}
       />
     </Pane>

@@ -56,7 +56,7 @@ export function useProcessColumns(
   rows: readonly ProcessRow[],
 ): Column<ProcessRow>[] {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const idOf = useSessionId();
   const timeText = useTimeText();
@@ -66,14 +66,15 @@ export function useProcessColumns(
   if (processes === null) return [];
   const isLeading = ({ state, leads }: ProcessRow) => state === 'live' && leads.length > 0;
   const stateText = (row: ProcessRow) =>
-    isLeading(row) ? row.leads.map(local).join(t('between.items')) : at(`process.${row.state}`);
+    isLeading(row) ? row.leads.map(local).join(t('between.items')) : tApplications(`process.${row.state}`);
   const mayForget = (row: ProcessRow) => isLive && row.canForget;
   const connection = ({ session, member }: ProcessRow) => member ?? (session && idOf(session));
   const columns: (Column<ProcessRow> | false)[] = [
     nameColumn(local(processes.heading), rows),
-    rows.some(({ role }) => role !== null) && textColumn(at('role'), rows, ({ role }) => role && local(role)),
+    rows.some(({ role }) => role !== null) &&
+      textColumn(tApplications('role'), rows, ({ role }) => role && local(role)),
     {
-      ...textColumn(at('state'), rows, stateText),
+      ...textColumn(tApplications('state'), rows, stateText),
       cell: (row) => (
         <>
           <State tone={isLeading(row) ? 'leader' : TONE_OF_PROCESS[row.state]}>{stateText(row)}</State>
@@ -81,22 +82,29 @@ export function useProcessColumns(
         </>
       ),
       width: widthOf(
-        rows.map((row) => `${GLYPH}${stateText(row)}${mayForget(row) ? ` ${at('forget')}` : ''}`),
+        rows.map((row) => `${GLYPH}${stateText(row)}${mayForget(row) ? ` ${tApplications('forget')}` : ''}`),
       ),
     },
     ...own,
     {
-      ...textColumn(at(rows.some(({ member }) => member !== null) ? 'member' : 'session'), rows, connection),
+      ...textColumn(
+        tApplications(rows.some(({ member }) => member !== null) ? 'member' : 'session'),
+        rows,
+        connection,
+      ),
       cell: (row) =>
         row.session === null ? (
           <Unknown />
         ) : (
           <SessionName session={row.session}>{connection(row)}</SessionName>
         ),
-      title: ({ session }) => (session === null ? undefined : at('session.open', { session: idOf(session) })),
+      title: ({ session }) =>
+        session === null ? undefined : tApplications('session.open', { session: idOf(session) }),
     },
     {
-      ...textColumn(at('since'), rows, ({ sinceMs }) => (sinceMs === null ? null : timeText(sinceMs))),
+      ...textColumn(tApplications('since'), rows, ({ sinceMs }) =>
+        sinceMs === null ? null : timeText(sinceMs),
+      ),
       title: ({ sinceMs }) => (sinceMs === null ? undefined : formatStamp(sinceMs)),
       look: 'mono',
     },
@@ -109,7 +117,7 @@ export function useProcessColumns(
 }
 
 function Forget({ id, process }: { readonly id: string; readonly process: string }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const block = useRightBlock('operate');
   const { submit, isPending } = useSubmit(forgetMutation);
   const name = visible(process);
@@ -117,8 +125,8 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
     submit(
       { id, process },
       {
-        onSuccess: () => say(at('forget.done', { name })),
-        onError: ({ code }) => say(at('forget.failed', { name, code })),
+        onSuccess: () => say(t('forget.done', { name })),
+        onError: ({ code }) => say(t('forget.failed', { name, code })),
       },
     );
   return (
@@ -126,16 +134,16 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
       type="button"
       className={css.forget}
       disabled={block !== null || isPending}
-      title={block ?? at('forget.hint', { name })}
+      title={block ?? t('forget.hint', { name })}
       onClick={() => void forget()}
     >
-      {at('forget')}
+      {t('forget')}
     </button>
   );
 }
 
 export function useUnitColumns({ units }: ApplicationDetails, rows: readonly UnitRow[]): Column<UnitRow>[] {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const local = useLocalText();
   const own = useOwnColumns(units?.columns ?? [], rows);
   if (units === null) return [];
@@ -144,10 +152,10 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
     nameColumn(local(units.name), rows),
     ...(units.part === null ? [] : [{ ...textColumn(local(units.part), rows, part), look: 'mono' } as const]),
     {
-      head: at('state'),
+      head: t('state'),
       cell: ({ status, statusText }) => <State tone={TONE_OF_UNIT[status]}>{local(statusText)}</State>,
       fit: 'wrap',
-      width: widthOf([at('state'), ...rows.map(({ statusText }) => GLYPH + local(statusText))]),
+      width: widthOf([t('state'), ...rows.map(({ statusText }) => GLYPH + local(statusText))]),
     },
     {
       head: local(units.copies),
@@ -161,7 +169,7 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
               // biome-ignore lint/suspicious/noArrayIndexKey: a process can hold several copies of a unit.
               <CopyChip key={nth} {...copy} />
             ))}
-            {moreCopies === 0 ? null : <span className="soft">{at('copies.more', { n: moreCopies })}</span>}
+            {moreCopies === 0 ? null : <span className="soft">{t('copies.more', { n: moreCopies })}</span>}
           </span>
         ),
     },
@@ -174,7 +182,7 @@ export function useBacklogColumns(
   rows: readonly BacklogRow[],
 ): Column<BacklogRow>[] {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const past = usePastMoment();
   // The age of an item in the past is unknown if the time of that tree is.
@@ -182,10 +190,10 @@ export function useBacklogColumns(
   const waitingText = ({ waiting, isBytes }: BacklogRow) =>
     waiting === null ? null : isBytes ? formatBytes(waiting, t) : formatCount(waiting);
   const stateText = ({ stopped, isProblem }: BacklogRow) =>
-    stopped === null ? (isProblem ? at('backlog.behind') : '') : local(stopped);
-  const { width: _, ...name } = nameColumn(at('backlog'), rows);
+    stopped === null ? (isProblem ? tApplications('backlog.behind') : '') : local(stopped);
+  const { width: _, ...name } = nameColumn(tApplications('backlog'), rows);
   const state: Column<BacklogRow> = {
-    ...textColumn(at('state'), rows, (row) => stateText(row)),
+    ...textColumn(tApplications('state'), rows, (row) => stateText(row)),
     cell: (row) => (stateText(row) === '' ? null : <State tone="behind">{stateText(row)}</State>),
     width: widthOf(
       rows.map((row) => GLYPH + stateText(row)),
@@ -195,10 +203,10 @@ export function useBacklogColumns(
   return [
     name,
     ...(rows.some((row) => stateText(row) !== '') ? [state] : []),
-    { ...textColumn(at('backlog.waiting'), rows, waitingText), look: 'number' },
+    { ...textColumn(tApplications('backlog.waiting'), rows, waitingText), look: 'number' },
     {
-      ...textColumn(at('backlog.oldest'), rows, ({ oldestMs }) =>
-        oldestMs === null || nowMs === null ? null : spanText(nowMs - oldestMs, at),
+      ...textColumn(tApplications('backlog.oldest'), rows, ({ oldestMs }) =>
+        oldestMs === null || nowMs === null ? null : spanText(nowMs - oldestMs, tApplications),
       ),
       look: 'number',
       // The text changes with each refresh.

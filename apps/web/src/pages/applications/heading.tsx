@@ -35,15 +35,15 @@ interface HeadingProps extends DetailsProps {
 /** States the worst problem, or that all is well, then who is live and who leads. */
 export function Heading({ details, problems, hasFailed }: HeadingProps) {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
   const isCut = useLive((now) => now.link.state !== 'live' || now.health === null || isReadingOff(now));
   const worst = problems.find((each) => !isMuted(each));
   const claim = claimOf(details, problems, isPast ? 'past' : isCut || hasFailed ? 'stale' : 'live');
   const first = worst
-    ? at('sentence', { text: local(worst.text) })
-    : claim && at(`claim.${claim}`, { name: local(details.name), n: problems.length });
+    ? tApplications('sentence', { text: local(worst.text) })
+    : claim && tApplications(`claim.${claim}`, { name: local(details.name), n: problems.length });
   return (
     <h1
       className={css.heading}
@@ -72,12 +72,12 @@ export function withLeaders(text: string, leaders: readonly string[]): string[] 
 
 /** The age of the data and the actions on the application, beside the tabs. */
 export function Tools({ details }: DetailsProps) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const isLive = usePastMoment() === null;
   const block = useRightBlock('operate');
   const [isForgetting, setForgetting] = useState(false);
   const { root, processes, isForgotten } = details;
-  const [before, after] = at('open', { root: '\0' }).split('\0');
+  const [before, after] = t('open', { root: '\0' }).split('\0');
   return (
     <>
       <BesideTabs>
@@ -85,7 +85,7 @@ export function Tools({ details }: DetailsProps) {
           {isLive ? <Age readAtMs={details.readAtMs} /> : null}
           {isLive && !isForgotten && processes?.live === 0 ? (
             <Button block={block} onClick={() => setForgetting(true)}>
-              {at('forget.open')}
+              {t('forget.open')}
             </Button>
           ) : null}
           <ZnodeLink path={root} className={buttonLook()} title={visible(root)}>
@@ -105,18 +105,22 @@ export function Tools({ details }: DetailsProps) {
 
 function Age({ readAtMs }: { readonly readAtMs: number }) {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   const nowMs = useServerNowMs();
-  return <span className={`caption ${css.age}`}>{at('read', { age: formatAge(nowMs - readAtMs, t) })}</span>;
+  return (
+    <span className={`caption ${css.age}`}>
+      {tApplications('read', { age: formatAge(nowMs - readAtMs, t) })}
+    </span>
+  );
 }
 
 function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: () => void }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const name = useLocalText()(details.name);
   const { submit, isPending, fault } = useSubmit(forgetMutation);
   return (
-    <Dialog title={at('forget.title', { name, root: visible(details.root) })} onClose={onClose}>
-      <p>{at('forget.effect')}</p>
+    <Dialog title={t('forget.title', { name, root: visible(details.root) })} onClose={onClose}>
+      <p>{t('forget.effect')}</p>
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>
         <Button
@@ -124,7 +128,7 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
           disabled={isPending}
           onClick={() => void submit({ id: details.id }, { onSuccess: onClose })}
         >
-          {at('forget')}
+          {t('forget')}
         </Button>
       </DialogActions>
     </Dialog>
@@ -133,7 +137,7 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
 
 /** Says what could not be read, and what else limits or explains the page. */
 export function Notes({ details, isProbable }: DetailsProps & { readonly isProbable: boolean }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const local = useLocalText();
   const { unread, notes, root, isForgotten } = details;
   const name = local(details.name);
@@ -141,15 +145,15 @@ export function Notes({ details, isProbable }: DetailsProps & { readonly isProba
     (actor) => actor.isSimulated && actor.roots.some((top) => isWithin(root, top)),
   );
   const lines = [
-    ...(isSimulated ? [at('simulated', { name })] : []),
-    ...(isProbable ? [at('probable', { name })] : []),
-    ...(isForgotten ? [at('forgotten')] : []),
+    ...(isSimulated ? [t('simulated', { name })] : []),
+    ...(isProbable ? [t('probable', { name })] : []),
+    ...(isForgotten ? [t('forgotten')] : []),
     ...notes.map(local),
   ];
   return (
     <>
       {unread === null ? null : (
-        <Callout tone="caution" title={at('unread')}>
+        <Callout tone="caution" title={t('unread')}>
           {local(unread)}
         </Callout>
       )}

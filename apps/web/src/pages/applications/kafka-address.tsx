@@ -9,7 +9,7 @@ import { useListed } from './use-listed.ts';
 
 /** Leads from the address `kafka` to the Kafka application at `root`, or else to the one with the most brokers. */
 export function KafkaAddress() {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   usePageTitle(useTranslate()('nav.kafka'));
   const search = useSearch({ from: '/c/$conn/kafka', shouldThrow: false });
   const { listed, error, isPartial } = useListed(true);
@@ -26,6 +26,6 @@ export function KafkaAddress() {
         <Navigate to="/c/$conn/applications" params={{ conn: here }} search={{ app: found.id, q }} replace />
       </Forwarding>
     );
-  const title = root === undefined ? at('kafka.none') : at('kafka.noneAt', { root: visible(root) });
-  return <Absent title={title} why={at('kafka.why')} isPartial={isPartial} />;
+  const title = root === undefined ? t('kafka.none') : t('kafka.noneAt', { root: visible(root) });
+  return <Absent title={title} why={t('kafka.why')} isPartial={isPartial} />;
 }

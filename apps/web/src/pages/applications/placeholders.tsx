@@ -7,11 +7,11 @@ import { useApplicationsTexts } from './en.ts';
 
 /** Stands in for an application until it has been read, or says why it cannot be read. */
 export function Waiting({ error }: { readonly error: Error | null }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   return (
     <>
       <div className="heading">
-        <h1 className="soft">{at(error === null ? 'reading' : 'unreadable')}</h1>
+        <h1 className="soft">{t(error === null ? 'reading' : 'unreadable')}</h1>
       </div>
       <div className={css.instead}>
         <ErrorNote error={error} />
@@ -30,7 +30,7 @@ interface AbsentProps {
 /** Says that the application of an address was not found. */
 export function Absent({ title, why, isPartial }: AbsentProps) {
   const t = useTranslate();
-  const at = useApplicationsTexts();
+  const tApplications = useApplicationsTexts();
   return (
     <>
       <div className="heading">
@@ -39,7 +39,7 @@ export function Absent({ title, why, isPartial }: AbsentProps) {
         </h1>
       </div>
       <p className={`soft ${css.instead}`}>
-        {isPartial ? why + t('between.sentences') + at('partial') : why}
+        {isPartial ? why + t('between.sentences') + tApplications('partial') : why}
       </p>
     </>
   );

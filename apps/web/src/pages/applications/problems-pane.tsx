@@ -21,7 +21,7 @@ const SHOWN_AT_FIRST = 2;
 
 /** Lists the problems of an application with their fixes. Renders nothing if there are none. */
 export function ProblemsPane({ problems }: { readonly problems: readonly ShownProblem[] }) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   // The dialog keeps its own copy, so that typed text survives a finding that disappears for a moment.
   const [asked, setAsked] = useState<Finding | null>(null);
   const [isOpen, setOpen] = useState(false);
@@ -30,7 +30,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
   return (
     <>
       {problems.length === 0 ? null : (
-        <Pane title={at('findings')} head={null} className={css.pane}>
+        <Pane title={t('findings')} head={null} className={css.pane}>
           <FaultNote fault={fault} />
           <ul>
             {problems.slice(0, isOpen ? undefined : SHOWN_AT_FIRST).map((problem) => (
@@ -39,7 +39,7 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
           </ul>
           {more > 0 ? (
             <Button look="quiet" className={css.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-              {isOpen ? at('findings.fewer') : at('findings.more', { n: more })}
+              {isOpen ? t('findings.fewer') : t('findings.more', { n: more })}
             </Button>
           ) : null}
         </Pane>
@@ -56,8 +56,8 @@ interface ProblemProps {
 
 function Problem({ problem, muting }: ProblemProps) {
   const t = useTranslate();
-  const at = useApplicationsTexts();
-  const ft = useFindingTexts();
+  const tApplications = useApplicationsTexts();
+  const tFinding = useFindingTexts();
   const local = useLocalText();
   const isPast = usePastMoment() !== null;
   const { level, text, evidence, consequence, finding } = problem;
@@ -67,8 +67,8 @@ function Problem({ problem, muting }: ProblemProps) {
         <Level level={level} />
         <span className="soft">
           {finding === null
-            ? at(isPast ? 'seen.then' : 'seen.now')
-            : at('seen.since', { time: formatShortStamp(finding.sinceMs) })}
+            ? tApplications(isPast ? 'seen.then' : 'seen.now')
+            : tApplications('seen.since', { time: formatShortStamp(finding.sinceMs) })}
         </span>
         {finding && <MuteButtons items={muting(finding)} />}
       </div>
@@ -78,7 +78,7 @@ function Problem({ problem, muting }: ProblemProps) {
         {finding && <MutedBy finding={finding} />}
       </div>
       <div>
-        <strong>{ft('fix')}</strong>
+        <strong>{tFinding('fix')}</strong>
         <Fix finding={problem} />
       </div>
     </li>

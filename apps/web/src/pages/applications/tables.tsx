@@ -99,7 +99,7 @@ interface LinesProps {
 
 /** Gives a long table the height of at least `rows` rows and its heading, and holds their order under the pointer. */
 function Lines({ rows, hold, children }: LinesProps) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   return (
     <div
       className={css.lines}
@@ -111,7 +111,7 @@ function Lines({ rows, hold, children }: LinesProps) {
       {children}
       {hold.isBehind ? (
         <Button look="primary" className={css.behind} onClick={hold.release}>
-          {at('behind')}
+          {t('behind')}
         </Button>
       ) : null}
     </div>
@@ -119,7 +119,7 @@ function Lines({ rows, hold, children }: LinesProps) {
 }
 
 function ProcessesPane({ details: { processes, units }, search, go, rows, columns }: PaneProps<ProcessRow>) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const local = useLocalText();
   if (processes === null) return null;
   const { live, gone, total } = processes;
@@ -128,11 +128,11 @@ function ProcessesPane({ details: { processes, units }, search, go, rows, column
   return (
     <Pane
       title={title}
-      caption={at('processes', { live, gone, other: total - live - gone })}
+      caption={t('processes', { live, gone, other: total - live - gone })}
       className={css.processes}
       end={
         (total > PROCESS_LINES || search.pq !== undefined) && (
-          <Filter label={at('filter.processes')} value={search.pq} onText={(pq) => go({ pq })} />
+          <Filter label={t('filter.processes')} value={search.pq} onText={(pq) => go({ pq })} />
         )
       }
     >
@@ -143,7 +143,7 @@ function ProcessesPane({ details: { processes, units }, search, go, rows, column
           columns={columns}
           current={currentKey(rows.first, search.process)}
           rowData={({ state }) => ({ 'data-state': state })}
-          empty={at(search.pq === undefined ? 'processes.none' : 'noMatch')}
+          empty={t(search.pq === undefined ? 'processes.none' : 'noMatch')}
           isStacked
           onOpen={units !== null ? choose : undefined}
         />
@@ -158,21 +158,21 @@ function currentKey(rows: readonly ProcessRow[], name: string | undefined): stri
 }
 
 function BacklogsPane({ details: { backlogs }, rows, columns }: PaneProps<BacklogRow>) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   if (backlogs === null) return null;
   const { total, problems } = backlogs;
   return (
     <Pane
-      title={at('backlogs')}
-      caption={total > BACKLOG_LINES ? at('backlogs.count', { n: total, problems }) : null}
+      title={t('backlogs')}
+      caption={total > BACKLOG_LINES ? t('backlogs.count', { n: total, problems }) : null}
       className={css.backlogs}
     >
       <Lines hold={rows.hold} rows={Math.min(total, BACKLOG_LINES)}>
         <LongTable
           {...rows.table}
-          label={at('backlogs')}
+          label={t('backlogs')}
           columns={columns}
-          empty={at('backlogs.none')}
+          empty={t('backlogs.none')}
           isStacked
         />
       </Lines>
@@ -183,7 +183,7 @@ function BacklogsPane({ details: { backlogs }, rows, columns }: PaneProps<Backlo
 const COPY_STATES: readonly CopyState[] = ['leader', 'working', 'recovering', 'disabled', 'down', 'unknown'];
 
 function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<UnitRow>) {
-  const at = useApplicationsTexts();
+  const t = useApplicationsTexts();
   const local = useLocalText();
   if (units === null) return null;
   const { q, process, only } = search;
@@ -194,21 +194,21 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
     <header className={css.head}>
       <h2>{title}</h2>
       <span className="caption">
-        {isNarrowed && rows.total !== undefined ? at('matches', { n: rows.total }) : at('order')}
+        {isNarrowed && rows.total !== undefined ? t('matches', { n: rows.total }) : t('order')}
       </span>
       {process === undefined ? null : (
-        <Button aria-pressed title={at('process.clear')} onClick={() => go({ process: undefined })}>
-          <span className="cut">{at('process.only', { name: visible(process) })}</span>
+        <Button aria-pressed title={t('process.clear')} onClick={() => go({ process: undefined })}>
+          <span className="cut">{t('process.only', { name: visible(process) })}</span>
           <X size={12} strokeWidth={2} aria-hidden="true" />
         </Button>
       )}
-      <Filter label={at('filter.units')} value={q} onText={(text) => go({ q: text })} />
+      <Filter label={t('filter.units')} value={q} onText={(text) => go({ q: text })} />
       <Choice
-        label={at('show')}
+        label={t('show')}
         value={only ?? 'all'}
         options={[
-          { value: 'problems', text: at('show.problems', { n: units.problems }) },
-          { value: 'all', text: at('show.all', { n: units.total }) },
+          { value: 'problems', text: t('show.problems', { n: units.problems }) },
+          { value: 'all', text: t('show.all', { n: units.total }) },
         ]}
         onChoose={(next) => go({ only: next === 'all' ? undefined : next })}
       />
@@ -222,7 +222,7 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
           label={title}
           columns={columns}
           rowData={({ status }) => ({ 'data-status': status })}
-          empty={at(isNarrowed ? 'noMatch' : only === undefined ? 'units.none' : 'units.noProblems')}
+          empty={t(isNarrowed ? 'noMatch' : only === undefined ? 'units.none' : 'units.noProblems')}
           isStacked
         />
       </Lines>

@@ -16,7 +16,7 @@ export function useBackupColumns(
   onRestore: (backup: BackupView) => void,
 ): Column<BackupView>[] {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const local = useLocalText();
   const { source } = useBackupWords();
   const verdictOf = ({ problem, treeChange, transactions }: BackupView) => {
@@ -59,7 +59,7 @@ export function useBackupColumns(
       head: t('column.size'),
       look: 'number',
       value: ({ bytes }) => bytes,
-      cell: ({ bytes }) => formatBytes(bytes, tt),
+      cell: ({ bytes }) => formatBytes(bytes, tCommon),
     },
     {
       head: t('column.verified'),

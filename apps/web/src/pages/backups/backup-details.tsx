@@ -61,7 +61,7 @@ export function BackupActions({ backup, onRestore }: BackupActionsProps) {
 /** The facts of one backup, its warnings, and the buttons that pin, download and delete it. */
 export function BackupDetails({ backup, view }: BackupProps) {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const kindName = useKindName();
   const pin = useSubmit(pinBackupMutation);
   const [isDeleting, setDeleting] = useState(false);
@@ -107,7 +107,7 @@ export function BackupDetails({ backup, view }: BackupProps) {
         <Callout title={t('encrypted.title')}>{t('encrypted.why')}</Callout>
       ) : null}
       {names.length === 0 || state === 'damaged' ? null : (
-        <Callout tone="caution" title={t('holds', { names: names.join(tt('between.items')) })}>
+        <Callout tone="caution" title={t('holds', { names: names.join(tCommon('between.items')) })}>
           {t('holds.why')}
         </Callout>
       )}

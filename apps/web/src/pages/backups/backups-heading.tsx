@@ -21,7 +21,7 @@ import { useBackupWords } from './use-backup-words.ts';
 /** Says how old the last verified backup is and when the next one starts, beside the button that starts one. */
 export function BackupsHeading({ view }: { readonly view: BackupsView }) {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const { period } = useBackupWords();
   const nowMs = useServerNowMs();
   const { submit, isPending, fault } = useSubmit(backUpMutation);
@@ -38,7 +38,7 @@ export function BackupsHeading({ view }: { readonly view: BackupsView }) {
         <h1 data-testid="backups-headline" data-state={kind}>
           {kind === 'verified' || kind === 'none' ? null : <TriangleAlert size={20} />}
           <strong>{t(`head.${kind}`, { age })}</strong>
-          {tt('between.sentences')}
+          {tCommon('between.sentences')}
           {kind === 'failed' ? t('head.lastGood', { age }) : next}
         </h1>
         {/* A disabled button would lose the keyboard focus. */}
@@ -87,9 +87,13 @@ export function Notices({ view }: { readonly view: BackupsView }) {
 
 function Progress({ step, source, bytes, startedAtMs }: NonNullable<BackupsView['running']>) {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const tookMs = useServerNowMs() - startedAtMs;
-  const facts = [source && t(`source.${source}`), bytes > 0 && formatBytes(bytes, tt), spanText(tookMs, t)];
+  const facts = [
+    source && t(`source.${source}`),
+    bytes > 0 && formatBytes(bytes, tCommon),
+    spanText(tookMs, t),
+  ];
   return (
     <div className={css.progress}>
       <strong role="status">{t(`step.${step}`)}</strong>

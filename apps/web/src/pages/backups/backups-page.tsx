@@ -23,9 +23,9 @@ import { SchedulePane, SourcesPane } from './side-panes.tsx';
 
 /** Lists the backups with their schedule and sources, and makes, opens and restores them. */
 export function BackupsPage() {
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const t = useBackupTexts();
-  usePageTitle(tt('nav.backups'));
+  usePageTitle(tCommon('nav.backups'));
   const areRightsKnown = useLive(({ guard }) => guard !== null);
   const isDenied = useRightBlock('backup') !== null;
   const { data: view, error } = useQuery({ ...backupsQuery, enabled: areRightsKnown && !isDenied });
@@ -39,12 +39,12 @@ export function BackupsPage() {
       </div>
       <Panes>
         {isDenied ? (
-          <Pane title={tt('nav.backups')}>
+          <Pane title={tCommon('nav.backups')}>
             <div className={css.body}>
               <p>{t('denied.why')}</p>
               <p>
                 <a href={pageAddress(`/access?${new URLSearchParams({ right: 'backup', on: here })}`)}>
-                  {tt('fault.why')}
+                  {tCommon('fault.why')}
                 </a>
               </p>
             </div>

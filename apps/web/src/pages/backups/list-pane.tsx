@@ -26,18 +26,18 @@ interface TableProps {
 
 export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSchedule: () => void }) {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const { backups, storeProblem, schedule } = table.view;
   const totals = t('totals', {
     n: backups.length,
     verified: backups.filter(({ state }) => state === 'verified').length,
     size: formatBytes(
       backups.reduce((sum, { bytes }) => sum + bytes, 0),
-      tt,
+      tCommon,
     ),
   });
   return (
-    <Pane title={tt('nav.backups')} caption={backups.length > 0 && totals}>
+    <Pane title={tCommon('nav.backups')} caption={backups.length > 0 && totals}>
       {backups.length > 0 ? (
         <BackupTable {...table} />
       ) : (
@@ -63,7 +63,7 @@ export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSch
 
 function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
   const t = useBackupTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const { period } = useBackupWords();
   const [rowsMax, setRowsMax] = useState(PAGE_ROWS);
   const { backups, retention } = view;
@@ -89,7 +89,7 @@ function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
   const left = groups.reduce((sum, { rows }) => sum + Math.max(0, rows.length - limit), 0);
   return (
     <Table
-      label={tt('nav.backups')}
+      label={tCommon('nav.backups')}
       groups={groups}
       columns={columns}
       limit={limit}

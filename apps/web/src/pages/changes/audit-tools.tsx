@@ -13,7 +13,7 @@ import { useChangesTexts } from './en.ts';
 
 /** Menu that opens the timeline, exports the filtered audit records and verifies the audit log. */
 export function AuditTools({ query }: { readonly query: AuditQuery }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const navigate = useNavigate();
   const faultText = useFaultText();
   const check = useSubmit(checkAuditMutation);
@@ -24,30 +24,30 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
     exporting.submit(query, {
       onSuccess: ({ text, n, more }) => {
         saveText('vivarium-audit.jsonl', text, 'application/x-ndjson');
-        say(at(more ? 'exportedSome' : 'exported', { n }));
+        say(t(more ? 'exportedSome' : 'exported', { n }));
       },
       onError,
     });
   return (
     <>
       <Menu
-        label={at('tools')}
+        label={t('tools')}
         face={<Ellipsis size={14} />}
         items={[
           {
             id: 'timeline',
-            text: at('timeline'),
+            text: t('timeline'),
             run: () => void navigate({ to: '/c/$conn/activity', params: { conn: here } }),
           },
           {
             id: 'export',
-            text: at(exporting.isPending ? 'exporting' : 'export'),
+            text: t(exporting.isPending ? 'exporting' : 'export'),
             disabled: isBusy,
             run: () => void save(),
           },
           {
             id: 'check',
-            text: at(check.isPending ? 'checking' : 'check'),
+            text: t(check.isPending ? 'checking' : 'check'),
             disabled: isBusy,
             run: () => void check.submit(undefined, { onError }),
           },
@@ -59,19 +59,19 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
 }
 
 function CheckDialog({ check, onClose }: { readonly check: AuditCheck; readonly onClose: () => void }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const { lines, torn, firstBrokenLine, brokenIn, isEndMissing, lastHash } = check;
   const isBroken = firstBrokenLine !== null;
   return (
-    <Dialog title={at('check')} danger={isBroken} onClose={onClose}>
+    <Dialog title={t('check')} danger={isBroken} onClose={onClose}>
       <p data-testid="chain" data-broken={isBroken}>
         {isEndMissing
-          ? at('endMissing', { lines })
+          ? t('endMissing', { lines })
           : isBroken
-            ? at('broken', { line: brokenIn?.line ?? firstBrokenLine, file: brokenIn?.file ?? 'audit.jsonl' })
-            : at('checked', { lines })}
+            ? t('broken', { line: brokenIn?.line ?? firstBrokenLine, file: brokenIn?.file ?? 'audit.jsonl' })
+            : t('checked', { lines })}
       </p>
-      {torn === 0 || isBroken ? null : <p className={dialogCss.note}>{at('torn', { n: torn })}</p>}
+      {torn === 0 || isBroken ? null : <p className={dialogCss.note}>{t('torn', { n: torn })}</p>}
       <p className={`mono ${dialogCss.op}`}>{lastHash}</p>
       <DialogActions onClose={onClose} autoFocus />
     </Dialog>

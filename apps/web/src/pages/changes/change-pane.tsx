@@ -29,14 +29,14 @@ interface ChangePaneProps {
 
 /** Shows a change in full: its difference or its job, its undo, and its audit record. */
 export function ChangePane({ row: { record, job }, onUndo, onClose }: ChangePaneProps) {
-  const at = useChangesTexts();
-  const jt = useJobTexts();
+  const t = useChangesTexts();
+  const tJob = useJobTexts();
   return (
-    <Details title={at('detail')} label={at('selected')} onClose={onClose}>
+    <Details title={t('detail')} label={t('selected')} onClose={onClose}>
       <div className={jobCss.one}>
         {job && (
           <>
-            <h3 className={jobCss.name}>{jobTitle(job, jt)}</h3>
+            <h3 className={jobCss.name}>{jobTitle(job, tJob)}</h3>
             <JobDetails job={job} />
           </>
         )}
@@ -44,7 +44,7 @@ export function ChangePane({ row: { record, job }, onUndo, onClose }: ChangePane
         {record && job === undefined ? <Undo record={record} onUndo={onUndo} /> : null}
         {record === undefined || (job && isHeld(job)) ? null : (
           <>
-            <h4 className="label">{at('record', { seq: record.seq })}</h4>
+            <h4 className="label">{t('record', { seq: record.seq })}</h4>
             <Facts record={record} />
           </>
         )}
@@ -69,15 +69,15 @@ function Action({ record }: { readonly record: AuditRecord }) {
 }
 
 function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly record: AuditRecord }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const block = useUndoBlock(record);
   const { kind, op, job, undo, isUndone } = record;
   if (kind !== 'write' && (kind !== 'job' || isReadOnlyJob(op))) return null;
-  if (undo === null) return <p className="soft">{at(isUndone ? 'wasUndone' : 'noUndo')}</p>;
+  if (undo === null) return <p className="soft">{t(isUndone ? 'wasUndone' : 'noUndo')}</p>;
   return (
     <div className={css.acts}>
       <Button block={block} onClick={() => onUndo(undo)}>
-        {at(job === null ? 'undo' : 'undoJob')}
+        {t(job === null ? 'undo' : 'undoJob')}
       </Button>
       {block === null ? null : <span className="soft">{block}</span>}
     </div>
@@ -85,7 +85,7 @@ function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly r
 }
 
 function Facts({ record }: { readonly record: AuditRecord }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const nameOf = useMemberName();
   const { path, kind, job } = record;
   const isPath = path?.startsWith('/') === true && kind !== 'guard';
@@ -97,25 +97,25 @@ function Facts({ record }: { readonly record: AuditRecord }) {
       </Link>
     );
   const rows: readonly (readonly [string, ReactNode])[] = [
-    [at('where'), where],
-    [at('when'), formatStamp(Date.parse(record.at))],
-    [at('op'), record.op],
-    [at('actor'), record.who],
-    [at('address'), record.from],
-    [at('connection'), record.connection],
-    [at('members'), record.members.length === 0 ? null : record.members.map(nameOf).join(', ')],
-    [at('version'), record.expectsVersion === null ? null : String(record.expectsVersion)],
-    [at('reason'), record.reason],
-    [at('ticket'), record.ticket],
-    [at('undoes'), record.undoes],
-    [at('oldHash'), record.oldSha256],
-    [at('newHash'), record.newSha256],
-    ['SHA-256', record.isMasked ? at('masked') : null],
-    [at('job'), jobLink],
+    [t('where'), where],
+    [t('when'), formatStamp(Date.parse(record.at))],
+    [t('op'), record.op],
+    [t('actor'), record.who],
+    [t('address'), record.from],
+    [t('connection'), record.connection],
+    [t('members'), record.members.length === 0 ? null : record.members.map(nameOf).join(', ')],
+    [t('version'), record.expectsVersion === null ? null : String(record.expectsVersion)],
+    [t('reason'), record.reason],
+    [t('ticket'), record.ticket],
+    [t('undoes'), record.undoes],
+    [t('oldHash'), record.oldSha256],
+    [t('newHash'), record.newSha256],
+    ['SHA-256', record.isMasked ? t('masked') : null],
+    [t('job'), jobLink],
   ];
   return (
     <dl className={css.facts}>
-      <Fact name={at('outcome')}>
+      <Fact name={t('outcome')}>
         <Outcome record={record} />
       </Fact>
       {rows.map(([label, value]) =>

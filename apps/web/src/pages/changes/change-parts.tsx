@@ -9,7 +9,7 @@ import { useChangesTexts } from './en.ts';
 
 /** Says what an audit record describes. An action that may not have happened is named as an attempt. */
 export function Sentence({ record }: { readonly record: AuditRecord }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const actionTexts = useActionTexts();
   const nameOf = useMemberName();
   const { kind, op, path, members, undoes, outcome } = record;
@@ -18,7 +18,7 @@ export function Sentence({ record }: { readonly record: AuditRecord }) {
   const action = isUndo ? { op: 'undo', about: op } : { op, about };
   const text =
     outcome !== 'ok' && kind !== 'job'
-      ? at('attempt', { op })
+      ? t('attempt', { op })
       : isReadOnlyJob(op)
         ? `${op} \0`
         : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
@@ -44,12 +44,12 @@ export function useUndoBlock(record: AuditRecord | undefined): string | null {
 
 /** Outcome of an operation; unknown if its end was not recorded. */
 export function Outcome({ record: { outcome, isRunning, isUndone } }: { readonly record: AuditRecord }) {
-  const at = useChangesTexts();
-  if (isRunning) return at('outcome.running');
-  if (isUndone) return at('outcome.undone');
-  if (outcome === 'ok') return <span className={css.ok}>{at('outcome.ok')}</span>;
+  const t = useChangesTexts();
+  if (isRunning) return t('outcome.running');
+  if (isUndone) return t('outcome.undone');
+  if (outcome === 'ok') return <span className={css.ok}>{t('outcome.ok')}</span>;
   if (outcome === 'cancelled' || outcome === 'failed' || outcome === 'interrupted')
-    return <span className={css.failed}>{at(`outcome.${outcome}`)}</span>;
-  if (outcome === null) return <span className={css.unknown}>{at('outcome.unknown')}</span>;
+    return <span className={css.failed}>{t(`outcome.${outcome}`)}</span>;
+  if (outcome === null) return <span className={css.unknown}>{t('outcome.unknown')}</span>;
   return <span className={`mono ${css.failed}`}>{outcome}</span>;
 }

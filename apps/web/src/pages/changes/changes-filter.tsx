@@ -14,7 +14,7 @@ export interface ChangesFilterProps {
 
 /** Filters of the list of changes. They are part of the URL. */
 export function ChangesFilter({ search, onGo }: ChangesFilterProps) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const hasMore = [search.actor, search.op, search.from, search.to].some((each) => each !== undefined);
   const [isUnfolded, setUnfolded] = useState(hasMore);
   const kind = AUDIT_KINDS.find((each) => each === search.kind) ?? 'all';
@@ -29,39 +29,34 @@ export function ChangesFilter({ search, onGo }: ChangesFilterProps) {
     });
   return (
     <Form className={css.filter}>
-      <FilterField label={at('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
+      <FilterField label={t('path')} value={search.path} isMono onSet={(path) => onGo({ path })} />
       <Choice
-        label={at('kind')}
+        label={t('kind')}
         value={kind}
         onChoose={(next) => onGo({ kind: next === 'all' ? undefined : next })}
-        options={(['all', ...AUDIT_KINDS] as const).map((value) => ({ value, text: at(`kind.${value}`) }))}
+        options={(['all', ...AUDIT_KINDS] as const).map((value) => ({ value, text: t(`kind.${value}`) }))}
       />
       {hasMore ? null : (
         <Button look="quiet" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
-          {at('more')}
+          {t('more')}
         </Button>
       )}
       {hasMore || search.path !== undefined ? (
         <Button look="quiet" onClick={clear}>
-          {at('clear')}
+          {t('clear')}
         </Button>
       ) : null}
       {hasMore || isUnfolded ? (
         <div className={css.more}>
-          <FilterField label={at('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
-          <FilterField label={at('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
+          <FilterField label={t('actor')} value={search.actor} onSet={(actor) => onGo({ actor })} />
+          <FilterField label={t('op')} value={search.op} isMono onSet={(op) => onGo({ op })} />
           <FilterField
-            label={at('from')}
+            label={t('from')}
             value={search.from}
             type="datetime-local"
             onSet={(from) => onGo({ from })}
           />
-          <FilterField
-            label={at('to')}
-            value={search.to}
-            type="datetime-local"
-            onSet={(to) => onGo({ to })}
-          />
+          <FilterField label={t('to')} value={search.to} type="datetime-local" onSet={(to) => onGo({ to })} />
         </div>
       ) : null}
     </Form>

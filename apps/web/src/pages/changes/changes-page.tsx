@@ -31,8 +31,8 @@ const NOTHING_OPEN = { seq: undefined, job: undefined };
 /** Lists what happened. A change that was made through Vivarium has its difference, progress and undo. */
 export function ChangesPage() {
   const t = useTranslate();
-  const at = useChangesTexts();
-  const jt = useJobTexts();
+  const tChanges = useChangesTexts();
+  const tJob = useJobTexts();
   const { search, linkTo, go } = useAddress();
   const query = queryOf(search);
   const { pages, events, rows, searchedTo } = useChanges(query);
@@ -42,15 +42,16 @@ export function ChangesPage() {
   // Keep the id here, so that the dialog can show the outcome after the row has lost its undo.
   const [undoId, setUndoId] = useState<string | null>(null);
   const isAudited = sourceHas('writes');
-  const title = isAudited ? t('nav.activity') : jt('title');
-  usePageTitle(open?.job === undefined ? title : jobTitle(open.job, jt));
-  const searching = searchedTo && at('searching', { time: formatStamp(Date.parse(searchedTo)) });
+  const title = isAudited ? t('nav.activity') : tJob('title');
+  usePageTitle(open?.job === undefined ? title : jobTitle(open.job, tJob));
+  const searching = searchedTo && tChanges('searching', { time: formatStamp(Date.parse(searchedTo)) });
   const filters = Object.keys(query).length;
   const navigate = useNavigate();
   const linkOf = (row: ChangeRow) =>
     row.entry === undefined ? linkTo(selecting(row)) : linkToEvent(row.entry);
   const watchedFromMs = events?.data?.watchedFromMs ?? null;
-  const none = watchedFromMs === null ? at('none') : at('none.since', { time: formatStamp(watchedFromMs) });
+  const none =
+    watchedFromMs === null ? tChanges('none') : tChanges('none.since', { time: formatStamp(watchedFromMs) });
   const close = () => go(NOTHING_OPEN);
   return (
     <>
@@ -58,20 +59,22 @@ export function ChangesPage() {
       <ListPage current={open?.key ?? search.job} onClose={close} isWide>
         <Pane
           title={title}
-          caption={open === undefined ? at('caption') : undefined}
+          caption={open === undefined ? tChanges('caption') : undefined}
           end={isAudited && <AuditTools query={query} />}
         >
           {isAudited ? <ChangesFilter search={search} onGo={(next) => go(next, true)} /> : null}
           {unfinished.length === 0 ? null : (
-            <p className="note">{jobsHeading(unfinished, jt).join(t('between.sentences'))}</p>
+            <p className="note">{jobsHeading(unfinished, tJob).join(t('between.sentences'))}</p>
           )}
           <ChangesTable
             rows={rows}
             showsOperations={wantsRecords(query)}
             error={pages.error ?? events?.error ?? null}
-            loading={searching ?? at('reading')}
+            loading={searching ?? tChanges('reading')}
             manual={query.kind === 'job' ? 'jobs' : 'audit'}
-            empty={filters === 1 && query.kind === 'job' ? jt('none') : filters > 0 ? at('noMatch') : none}
+            empty={
+              filters === 1 && query.kind === 'job' ? tJob('none') : filters > 0 ? tChanges('noMatch') : none
+            }
             current={open?.key}
             linkTo={linkOf}
             onOpen={(row) => void navigate(linkOf(row))}
@@ -80,10 +83,10 @@ export function ChangesPage() {
               searching ??
               (pages.hasNextPage ? (
                 <Button disabled={pages.isFetchingNextPage} onClick={() => void pages.fetchNextPage()}>
-                  {at('older')}
+                  {tChanges('older')}
                 </Button>
               ) : (
-                events?.data?.more && at('moreEvents')
+                events?.data?.more && tChanges('moreEvents')
               ))
             }
           />
@@ -91,8 +94,8 @@ export function ChangesPage() {
         {open !== undefined ? (
           <ChangePane key={open.key} row={open} onClose={close} onUndo={setUndoId} />
         ) : search.job === undefined ? null : (
-          <Details title={at('detail')} label={at('selected')} onClose={close}>
-            <p className="note">{isKnown && rows !== undefined ? jt('gone') : ''}</p>
+          <Details title={tChanges('detail')} label={tChanges('selected')} onClose={close}>
+            <p className="note">{isKnown && rows !== undefined ? tJob('gone') : ''}</p>
           </Details>
         )}
       </ListPage>

@@ -29,8 +29,8 @@ interface ChangesTableProps extends Omit<TableProps<ChangeRow>, 'label' | 'colum
 /** Lists changes, the latest first. They cannot be sorted, because only the latest are loaded. */
 export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: ChangesTableProps) {
   const t = useTranslate();
-  const at = useChangesTexts();
-  const jt = useJobTexts();
+  const tChanges = useChangesTexts();
+  const tJob = useJobTexts();
   const texts = useEntryTexts();
   // Open details take a part of the width, and say who made the change.
   const isNarrow = props.current != null;
@@ -47,33 +47,33 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
   return (
     <Table<ChangeRow>
       {...props}
-      label={at('title')}
+      label={tChanges('title')}
       testId="changes"
       isStacked
       rowKey={({ key }) => key}
       rowData={({ record, job }) => ({ 'data-seq': record?.seq, 'data-job': job?.id })}
       columns={[
         {
-          head: at('change'),
+          head: tChanges('change'),
           fit: 'wrap',
           className: css.what,
           cell: (row) => (
             <Link {...linkTo(row)} tabIndex={-1}>
               {row.entry && <EventSentence entry={row.entry} />}
-              {row.job ? jobTitle(row.job, jt) : row.record && <Sentence record={row.record} />}
+              {row.job ? jobTitle(row.job, tJob) : row.record && <Sentence record={row.record} />}
             </Link>
           ),
         },
-        showsOperations && { head: at('op'), look: 'mono', cell: ({ record }) => record?.op },
-        { head: at('when'), look: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
-        !isNarrow && hasSeveralAuthors && { head: at('actor'), cell: whoOf },
+        showsOperations && { head: tChanges('op'), look: 'mono', cell: ({ record }) => record?.op },
+        { head: tChanges('when'), look: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
+        !isNarrow && hasSeveralAuthors && { head: tChanges('actor'), cell: whoOf },
         !actions.every(isDone) && {
-          head: at('outcome'),
+          head: tChanges('outcome'),
           cell: ({ job, record }) =>
             job && !record?.isUndone ? <JobState job={job} /> : record && <Outcome record={record} />,
         },
         {
-          head: at('undo'),
+          head: tChanges('undo'),
           isHeadUnseen: true,
           hideBelow: 720,
           cell: (row) => <Undo {...{ row, onUndo }} />,
@@ -95,17 +95,17 @@ function EventSentence({ entry }: { readonly entry: SingleEntry }) {
 }
 
 function JobState({ job }: { readonly job: JobView }) {
-  const jt = useJobTexts();
+  const t = useJobTexts();
   const undone = useUndoState(job);
   const state = stateKey(job);
-  if (undone !== null) return jt(`state.${undone}`);
+  if (undone !== null) return t(`state.${undone}`);
   return (
     <>
       <span
         className={state === 'state.done' ? css.ok : jobCss.state}
         data-state={state === 'state.partial' ? 'partial' : job.state}
       >
-        {jt(state)}
+        {t(state)}
       </span>
       {job.endedAtMs === null && !isHeld(job) ? <JobBar job={job} /> : null}
     </>
@@ -117,7 +117,7 @@ function Undo({
   row: { key, record, job },
   onUndo,
 }: Pick<ChangesTableProps, 'onUndo'> & { readonly row: ChangeRow }) {
-  const at = useChangesTexts();
+  const t = useChangesTexts();
   const block = useUndoBlock(record);
   const id = record?.undo;
   // The undo of a job's single write would revert the whole job.
@@ -125,7 +125,7 @@ function Undo({
   if (!id || isPart || record.isRunning || job?.endedAtMs === null) return null;
   return (
     <Button look="quiet" tabIndex={-1} block={block} onClick={() => onUndo(id)}>
-      {at('undo')}
+      {t('undo')}
     </Button>
   );
 }

@@ -29,12 +29,12 @@ export function useCheckGaps(): VisibilityGap[] {
 
 /** Shows a line for zoo.cfg or a flag. A saved connection ignores the flag for logs, and has a field instead. */
 function Setting({ line }: { readonly line: string }) {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const saved = useSavedHere();
   if (saved && line.startsWith(LOG_FLAG))
     return (
       <>
-        <p>{ct('sight.checks.logField')}</p>
+        <p>{t('sight.checks.logField')}</p>
         {line.includes('=') ? <Copyable text={line.slice(LOG_FLAG.length)} /> : null}
         <p>
           <EditConnectionLink />
@@ -43,7 +43,7 @@ function Setting({ line }: { readonly line: string }) {
     );
   return (
     <>
-      <p>{ct(line.startsWith('--') ? 'sight.checks.flag' : 'sight.checks.line')}</p>
+      <p>{t(line.startsWith('--') ? 'sight.checks.flag' : 'sight.checks.line')}</p>
       <Copyable text={line} />
     </>
   );

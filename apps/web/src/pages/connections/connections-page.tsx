@@ -25,7 +25,7 @@ import { StoragePane } from './storage-pane.tsx';
 /** Shows the connection and its safe mode. What it cannot see, its data sources and a test of servers are folded. */
 export function ConnectionsPage() {
   const t = useTranslate();
-  const ct = useConnectionTexts();
+  const tConnection = useConnectionTexts();
   const { data, error } = useConnection();
   usePageTitle(t('nav.connections'));
   return (
@@ -42,7 +42,7 @@ export function ConnectionsPage() {
         {data === undefined ? null : (
           <>
             <SightPane view={data} />
-            <FoldedPane title={ct('sources')} className={css.wide}>
+            <FoldedPane title={tConnection('sources')} className={css.wide}>
               <DataSourceList view={data} />
             </FoldedPane>
           </>
@@ -56,20 +56,20 @@ export function ConnectionsPage() {
 }
 
 function WhatPane() {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const ensemble = useLive((now) => now.ensemble);
   const label = useLabel() ?? '';
   if (ensemble === null) return null;
   const { embedded, members, client } = ensemble;
   return (
-    <Pane title={ct('what')} end={<EditConnectionLink />}>
+    <Pane title={t('what')} end={<EditConnectionLink />}>
       <div className={css.body}>
-        {embedded ? <p>{ct('embedded')}</p> : null}
+        {embedded ? <p>{t('embedded')}</p> : null}
         <Facts>
-          <Fact name={ct('label')}>
+          <Fact name={t('label')}>
             <span className="mono">{broken(label)}</span>
           </Fact>
-          <Fact name={ct('addresses')}>
+          <Fact name={t('addresses')}>
             <ul className="mono">
               {members
                 .filter(({ isPolled }) => isPolled !== false)
@@ -78,7 +78,7 @@ function WhatPane() {
                 ))}
             </ul>
           </Fact>
-          <Fact name={ct('session')}>{ct(`session.${client.state}`)}</Fact>
+          <Fact name={t('session')}>{t(`session.${client.state}`)}</Fact>
         </Facts>
       </div>
     </Pane>
@@ -91,18 +91,18 @@ function broken(label: string): string {
 }
 
 function GuardPane() {
-  const ct = useConnectionTexts();
-  const gt = useGuardTexts();
+  const t = useConnectionTexts();
+  const tGuard = useGuardTexts();
   const guard = useLive((now) => now.guard);
   if (guard === null) return null;
   return (
-    <Pane title={ct('guard')} end={<GuardButton />}>
+    <Pane title={t('guard')} end={<GuardButton />}>
       <div className={css.body}>
         <p className="row">
-          <strong data-testid="safe-mode">{gt(`mode.${guard.mode}`)}</strong>
-          <span>{gt(`says.${guard.mode}`)}</span>
+          <strong data-testid="safe-mode">{tGuard(`mode.${guard.mode}`)}</strong>
+          <span>{tGuard(`says.${guard.mode}`)}</span>
         </p>
-        <p className="label">{ct('prefixes')}</p>
+        <p className="label">{t('prefixes')}</p>
         <ul className={`mono row ${css.prefixes}`}>
           {guard.prefixes.map((prefix) => (
             <li key={prefix}>{visible(prefix)}</li>
@@ -115,7 +115,7 @@ function GuardPane() {
 
 function ReplicaPane() {
   const t = useTranslate();
-  const ct = useConnectionTexts();
+  const tConnection = useConnectionTexts();
   const explain = useExplain();
   const { data } = useConnection();
   const nameOfMember = useMemberName();
@@ -124,27 +124,27 @@ function ReplicaPane() {
   const name = leader === null ? '?' : nameOfMember(leader);
   const { history } = data;
   return (
-    <FoldedPane title={ct('replica')} className={css.wide}>
+    <FoldedPane title={tConnection('replica')} className={css.wide}>
       <TapBehindNote />
       <div className={css.body}>
         <Facts>
-          <Fact name={ct('replicaState')}>
-            {streaming ? ct('streaming', { leader: name }) : ct('notStreaming')}
+          <Fact name={tConnection('replicaState')}>
+            {streaming ? tConnection('streaming', { leader: name }) : tConnection('notStreaming')}
           </Fact>
-          <Fact name={ct('zxid')}>
+          <Fact name={tConnection('zxid')}>
             <span className="mono">{zxid}</span>
           </Fact>
-          <Fact name={ct('nodes')}>
+          <Fact name={tConnection('nodes')}>
             <span className="mono">{formatCount(nodes)}</span>
           </Fact>
-          <Fact name={ct('copies')}>
+          <Fact name={tConnection('copies')}>
             <span className="mono">{formatCount(copies)}</span>
           </Fact>
           {history === null ? null : (
-            <Fact name={ct('history')}>
+            <Fact name={tConnection('history')}>
               {history.fromZxid === null
-                ? ct('historyEmpty', { size: formatBytes(history.bytes, t) })
-                : ct('historyFrom', { size: formatBytes(history.bytes, t), from: history.fromZxid })}
+                ? tConnection('historyEmpty', { size: formatBytes(history.bytes, t) })
+                : tConnection('historyFrom', { size: formatBytes(history.bytes, t), from: history.fromZxid })}
               {history.fault === null
                 ? null
                 : ` · ${explain({ cause: history.fault, reason: history.reason })}`}

@@ -12,35 +12,35 @@ import css from './connections.module.css';
 
 /** Lists all data sources. Each shows its state, the reason if it is not fully available, and its state per member. */
 export function DataSourceList({ view }: { readonly view: ConnectionView }) {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const treeMeans = useLive(({ ensemble }) => ensemble?.treeMeans);
   const stateOf = (source: DataSourceView): string => {
     const { state, resolutionMs: every } = source;
-    const text = stateName(source, ct);
+    const text = stateName(source, t);
     if (state !== 'on' || every === null) return text;
-    return `${text} · ${ct(every.idle === every.busy ? 'every' : 'everyBusy', { ms: every.idle, busy: every.busy })}`;
+    return `${text} · ${t(every.idle === every.busy ? 'every' : 'everyBusy', { ms: every.idle, busy: every.busy })}`;
   };
   return (
     <>
-      {treeMeans === undefined ? null : <p className="note">{ct(`tree.${treeMeans}`)}</p>}
-      {view.embedded ? null : <p className="note">{ct('cost')}</p>}
+      {treeMeans === undefined ? null : <p className="note">{t(`tree.${treeMeans}`)}</p>}
+      {view.embedded ? null : <p className="note">{t('cost')}</p>}
       <Table
-        label={ct('sources')}
+        label={t('sources')}
         rows={view.means}
         rowData={({ name, state }) => ({ 'data-testid': `data-source-${name}`, 'data-state': state })}
         isStacked
         columns={[
           {
-            head: ct('column.source'),
+            head: t('column.source'),
             cell: ({ name, state }) => (
               <strong className={css.marked}>
                 <DataSourceMark state={state} />
-                {ct(`source.${name}`)}
+                {t(`source.${name}`)}
               </strong>
             ),
           },
-          { head: ct('column.state'), cell: stateOf },
-          { head: ct('column.gives'), cell: (source) => <Details source={source} />, fit: 'wrap' },
+          { head: t('column.state'), cell: stateOf },
+          { head: t('column.gives'), cell: (source) => <Details source={source} />, fit: 'wrap' },
         ]}
       />
     </>
@@ -50,13 +50,13 @@ export function DataSourceList({ view }: { readonly view: ConnectionView }) {
 function Details({ source }: { readonly source: DataSourceView }) {
   const t = useTranslate();
   const explain = useExplain();
-  const ct = useConnectionTexts();
+  const tConnection = useConnectionTexts();
   const nameOf = useMemberName();
   const { name, cause, members: seen } = source;
   return (
     <div className="soft">
-      <p>{ct(`gives.${name}`)}</p>
-      {cause === null ? null : <p>{whyNotOn(source, ct, explain)}</p>}
+      <p>{tConnection(`gives.${name}`)}</p>
+      {cause === null ? null : <p>{whyNotOn(source, tConnection, explain)}</p>}
       {source.state !== 'off' && (name === 'observer-tap' || name === 'election-probe') ? (
         <SourceSwitch source={name === 'observer-tap' ? 'tap' : 'probe'} isOff={false} />
       ) : null}

@@ -21,7 +21,7 @@ import { ensembleYaml } from './ensemble-yaml.ts';
 
 /** Tests whether ZooKeeper answers at an address. Each host is tested up to the first step that fails. */
 export function ReachPane() {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const block = useRightBlock('connections');
   const canAdd = useEnsembles().data?.canAdd === true;
   const isLinked = useLocation({ select: ({ hash }) => hash === TEST_HASH });
@@ -32,19 +32,19 @@ export function ReachPane() {
   const [result, setResult] = useState<ReachResult | null>(null);
   const { submit, isPending, fault } = useSubmit(reachMutation);
   const test = () => void submit(hosts.trim(), { onSuccess: setResult, onError: () => setResult(null) });
-  const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), ct('copiedYaml'));
+  const copy = (reached: ReachResult) => copyText(ensembleYaml(reached), t('copiedYaml'));
   return (
-    <FoldedPane title={ct('reach')} className={css.wide} isOpen={isLinked}>
+    <FoldedPane title={t('reach')} className={css.wide} isOpen={isLinked}>
       <div className={css.body}>
         <Form className={`fields ${css.form}`} onSubmit={test}>
           <Field
-            label={ct('hosts')}
+            label={t('hosts')}
             value={hosts}
             placeholder="zk-1.example:2181,zk-2.example:2181"
             onText={setHosts}
           />
           <Button type="submit" look="primary" block={block} disabled={isPending || hosts.trim() === ''}>
-            {ct(isPending ? 'testing' : 'test')}
+            {t(isPending ? 'testing' : 'test')}
           </Button>
         </Form>
         {block === null ? null : <p>{block}</p>}
@@ -56,9 +56,9 @@ export function ReachPane() {
               <ReachSteps host={host} steps={steps} />
               {steps.every(({ ok }) => ok) && !isOwn(steps) ? (
                 <p className="soft">
-                  {ct(steps.some(({ step }) => step === 'tls') ? 'fineTls' : 'fine')}{' '}
+                  {t(steps.some(({ step }) => step === 'tls') ? 'fineTls' : 'fine')}{' '}
                   {canAdd ? (
-                    <a href={pageAddress(`/add?servers=${encodeURIComponent(host)}`)}>{ct('connectTo')}</a>
+                    <a href={pageAddress(`/add?servers=${encodeURIComponent(host)}`)}>{t('connectTo')}</a>
                   ) : null}
                 </p>
               ) : null}
@@ -66,7 +66,7 @@ export function ReachPane() {
           ))}
         </ul>
         {result?.hosts.every(({ steps }) => steps.every(({ ok }) => ok) && !isOwn(steps)) === true ? (
-          <Button onClick={() => void copy(result)}>{ct('copyYaml')}</Button>
+          <Button onClick={() => void copy(result)}>{t('copyYaml')}</Button>
         ) : null}
       </div>
     </FoldedPane>

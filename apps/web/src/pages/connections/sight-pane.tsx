@@ -27,19 +27,19 @@ const ADDITIONS = [
 
 /** Lists what this connection cannot see, the greatest loss first. Other pages link here. */
 export function SightPane({ view }: { readonly view: ConnectionView }) {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const isLinked = useLocation({ select: ({ hash }) => hash === SIGHT_HASH });
   const external = [...useMemberGaps(), ...useCommandGaps(view), ...useSourceGaps(view)];
   const gaps = [...(view.embedded ? [] : external), ...useCheckGaps()];
   if (gaps.length === 0 && !isLinked) return null;
   return (
-    <FoldedPane title={ct('sight')} className={css.wide} isOpen={isLinked}>
-      {gaps.length === 0 ? <p className="note">{ct('sight.none')}</p> : null}
+    <FoldedPane title={t('sight')} className={css.wide} isOpen={isLinked}>
+      {gaps.length === 0 ? <p className="note">{t('sight.none')}</p> : null}
       <ul>
         {gaps.map(({ kind, key = kind, detail, change }) => (
           <li key={key} className={css.gap} data-testid={`unseen-${kind}`}>
             <div>
-              <h3>{ct(`sight.${kind}`)}</h3>
+              <h3>{t(`sight.${kind}`)}</h3>
               <div className="soft">{detail}</div>
             </div>
             <div>{change}</div>
@@ -58,17 +58,17 @@ function useNames(): (members: readonly { readonly id: number }[]) => string {
 }
 
 function useMemberGaps(): VisibilityGap[] {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const namesOf = useNames();
   const members = useLive((now) => now.ensemble?.members) ?? [];
   const unseen = members.filter((each) => isUnobserved(each) || isUnreachable(each));
   if (unseen.length === 0) return [];
-  const change = ct(unseen.some(isUnreachable) ? 'sight.members.check' : 'sight.members.add');
-  return [{ kind: 'members', detail: ct('sight.members.which', { names: namesOf(unseen) }), change }];
+  const change = t(unseen.some(isUnreachable) ? 'sight.members.check' : 'sight.members.add');
+  return [{ kind: 'members', detail: t('sight.members.which', { names: namesOf(unseen) }), change }];
 }
 
 function useCommandGaps(view: ConnectionView): VisibilityGap[] {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const namesOf = useNames();
   const { byAny } = useBlocked();
   const isWatchCountBlocked = useIsWatchCountBlocked();
@@ -78,12 +78,12 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   const isMissing = (word: Word): boolean => byAny(word) || (word === 'wchs' && isWatchCountBlocked);
   const detail = (
     <>
-      {ct('sight.commands.which', { names: namesOf(blocked) })}
+      {t('sight.commands.which', { names: namesOf(blocked) })}
       <dl className={css.additions}>
         {ADDITIONS.filter(([, words]) => words.some(isMissing)).map(([name, words]) => (
           <div key={name}>
             <dt className="mono">{words.filter(isMissing).join(', ')}</dt>
-            <dd>{ct(`adds.${name}`)}</dd>
+            <dd>{t(`adds.${name}`)}</dd>
           </div>
         ))}
       </dl>
@@ -91,23 +91,23 @@ function useCommandGaps(view: ConnectionView): VisibilityGap[] {
   );
   const change = (
     <>
-      <p>{ct('sight.commands.allow', { where: line.startsWith('<') ? '<keeper_server>' : 'zoo.cfg' })}</p>
+      <p>{t('sight.commands.allow', { where: line.startsWith('<') ? '<keeper_server>' : 'zoo.cfg' })}</p>
       <Copyable text={line} />
-      {line.includes('wchc') ? null : <p className="soft">{ct('sight.commands.costly')}</p>}
+      {line.includes('wchc') ? null : <p className="soft">{t('sight.commands.costly')}</p>}
     </>
   );
   return [{ kind: 'commands', detail, change }];
 }
 
 function useSourceGaps({ means }: ConnectionView): VisibilityGap[] {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const explain = useExplain();
   return (['observer-tap', 'election-probe'] as const).flatMap((kind): VisibilityGap[] => {
     const source = means.find(({ name }) => name === kind);
     if (source === undefined || source.state === 'on') return [];
     const part = kind === 'observer-tap' ? 'tap' : 'probe';
     const isOff = source.reason?.code === `${part}NotStarted`;
-    const change = isOff ? <SourceSwitch key={part} source={part} /> : whyNotOn(source, ct, explain);
-    return [{ kind, detail: ct(`sight.${kind}.which`), change }];
+    const change = isOff ? <SourceSwitch key={part} source={part} /> : whyNotOn(source, t, explain);
+    return [{ kind, detail: t(`sight.${kind}.which`), change }];
   });
 }

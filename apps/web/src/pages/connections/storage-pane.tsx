@@ -14,27 +14,27 @@ const PARTS = ['members', 'history', 'records', 'audit', 'log'] as const;
 /** Shows how much disk space each part of the data folder uses. */
 export function StoragePane() {
   const t = useTranslate();
-  const ct = useConnectionTexts();
+  const tConnection = useConnectionTexts();
   const { data, error } = useQuery(storageQuery);
   if (data === undefined)
     return error === null ? null : (
-      <Pane title={ct('storage')} className={css.wide}>
+      <Pane title={tConnection('storage')} className={css.wide}>
         <ErrorNote error={error} />
       </Pane>
     );
   const all = PARTS.reduce((sum, part) => sum + data[part], 0);
   return (
-    <FoldedPane title={ct('storage')} caption={formatBytes(all, t)} className={css.wide}>
+    <FoldedPane title={tConnection('storage')} caption={formatBytes(all, t)} className={css.wide}>
       <p className="note mono">{data.folder}</p>
       <Figures>
         {PARTS.map((part) => (
-          <Fact key={part} name={ct(`storage.${part}`)}>
+          <Fact key={part} name={tConnection(`storage.${part}`)}>
             <span data-testid={`storage-${part}`}>{formatBytes(data[part], t)}</span>
           </Fact>
         ))}
-        <Fact name={ct('storage.all')}>{formatBytes(all, t)}</Fact>
+        <Fact name={tConnection('storage.all')}>{formatBytes(all, t)}</Fact>
       </Figures>
-      <p className="note">{ct('storage.free', { size: formatBytes(data.freeBytes, t) })}</p>
+      <p className="note">{tConnection('storage.free', { size: formatBytes(data.freeBytes, t) })}</p>
     </FoldedPane>
   );
 }

@@ -15,7 +15,7 @@ const PORTS_MAX = 16;
 
 /** Names the addresses of the connect string that are no members. */
 export function SpareAddresses({ standing: { spareAddresses } }: { readonly standing: StandingView }) {
-  const et = useEnsembleTexts();
+  const t = useEnsembleTexts();
   const explain = useExplain();
   if (spareAddresses === undefined) return null;
   return (
@@ -23,7 +23,7 @@ export function SpareAddresses({ standing: { spareAddresses } }: { readonly stan
       <ul>
         {spareAddresses.map(({ address, kind, cause = null, reason = null }) => (
           <li key={address} title={cause === null ? undefined : explain({ cause, reason })}>
-            {et(`spare.${kind}`, { address })}
+            {t(`spare.${kind}`, { address })}
           </li>
         ))}
       </ul>
@@ -35,20 +35,20 @@ export function SpareAddresses({ standing: { spareAddresses } }: { readonly stan
 /** Asks for the client ports of members that share a host, because their server lines do not have them. */
 export function ClientPortsForm({ host }: { readonly host: string }) {
   const t = useTranslate();
-  const et = useEnsembleTexts();
+  const tEnsemble = useEnsembleTexts();
   const block = useRightBlock('connections');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
   const { submit, isPending, fault } = useSubmit(clientPortsMutation);
   const search = (): void => {
     const ports = portsIn(text);
-    setProblem(ports === null ? et('ports.invalid', { n: PORTS_MAX }) : null);
+    setProblem(ports === null ? tEnsemble('ports.invalid', { n: PORTS_MAX }) : null);
     if (ports === null) return;
     void submit(ports, {
       onSuccess: (found) => {
         const rest = ports.filter((port) => !found.ports.includes(port));
         setText(rest.join(', '));
-        if (rest.length > 0) setProblem(et('ports.none', { ports: rest.join(t('between.items')) }));
+        if (rest.length > 0) setProblem(tEnsemble('ports.none', { ports: rest.join(t('between.items')) }));
       },
     });
   };
@@ -61,9 +61,14 @@ export function ClientPortsForm({ host }: { readonly host: string }) {
         search();
       }}
     >
-      <Field label={et('ports.label', { host })} placeholder="2182, 2183" value={text} onText={setText} />
+      <Field
+        label={tEnsemble('ports.label', { host })}
+        placeholder="2182, 2183"
+        value={text}
+        onText={setText}
+      />
       <Button type="submit" disabled={isPending || block !== null} title={block ?? undefined}>
-        {et('ports.find')}
+        {tEnsemble('ports.find')}
       </Button>
       {problem === null ? null : <p role="alert">{problem}</p>}
       <FaultNote fault={fault} />

@@ -18,8 +18,8 @@ import css from './ensemble.module.css';
 export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
   const { act, fault } = useControl(ensemble);
   const t = useTranslate();
-  const et = useEnsembleTexts();
-  const ct = useControlTexts();
+  const tEnsemble = useEnsembleTexts();
+  const tControl = useControlTexts();
   const { members, standing } = ensemble;
   const [aimed, setAimed] = useState<Pair | null>(null);
   const isCut = (pair: Pair) => standing.cuts.some(({ a, b }) => a === pair.a && b === pair.b);
@@ -49,7 +49,8 @@ export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
                 if (at < index) return <td key={column.id} />;
                 const cut = isCut(pair);
                 const isStopped = row.thread === 'killed' || column.thread === 'killed';
-                const state = !cut && isStopped ? et('link.down') : t(cut ? 'links.isCut' : 'links.hears');
+                const state =
+                  !cut && isStopped ? tEnsemble('link.down') : t(cut ? 'links.isCut' : 'links.hears');
                 const label = t(cut ? 'links.heal' : 'links.cut', { a: row.name, b: column.name });
                 return (
                   <td key={column.id}>
@@ -79,7 +80,7 @@ export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
         </tbody>
       </table>
       <p id="link-consequence" className={css.consequence}>
-        {aimed === null ? t('links.hint') : effectOf(ensemble, [controlOf(aimed)], ct).text}
+        {aimed === null ? t('links.hint') : effectOf(ensemble, [controlOf(aimed)], tControl).text}
       </p>
       <FaultNote fault={fault} />
     </div>

@@ -21,19 +21,20 @@ interface Action {
  * member is handing over leadership.
  */
 export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
-  const ct = useControlTexts();
-  const et = useEnsembleTexts();
+  const t = useControlTexts();
+  const tEnsemble = useEnsembleTexts();
   const { act, block, fault, isSending } = useControl(ensemble);
   const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
   const isLeader = leads(member, ensemble.standing);
   const actions = [
-    ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, ct)] : []),
-    ...(can(ensemble, 'controls') ? actionsOf(member, hasCuts, ct) : []),
+    ...(isLeader && isVivariums(member) && hasSuccessor(ensemble) ? [handOver(member, t)] : []),
+    ...(can(ensemble, 'controls') ? actionsOf(member, hasCuts, t) : []),
   ];
   const [aimed, setAimed] = useState<string | null>(null);
   const told = actions.find(({ key }) => key === aimed) ?? actions[0];
   const noteId = `consequence-${member.id}`;
-  if (isLeader && !isVivariums(member)) return <p className={css.consequence}>{et('cannotHandOver')}</p>;
+  if (isLeader && !isVivariums(member))
+    return <p className={css.consequence}>{tEnsemble('cannotHandOver')}</p>;
   if (actions.length === 0) return null;
   return (
     <div className={css.actions} data-testid={`actions-${member.name}`}>
@@ -57,7 +58,10 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         {block ??
           (told === undefined
             ? null
-            : et('ifPressed', { button: told.text, effect: effectOf(ensemble, [told.control], ct).text }))}
+            : tEnsemble('ifPressed', {
+                button: told.text,
+                effect: effectOf(ensemble, [told.control], t).text,
+              }))}
       </p>
       <FaultNote fault={fault} />
     </div>
@@ -76,26 +80,26 @@ export function isVivariums({ version }: MemberView): boolean {
   return version?.includes('-vivarium-') === true;
 }
 
-function handOver({ id }: MemberView, ct: ControlTranslate): Action {
+function handOver({ id }: MemberView, t: ControlTranslate): Action {
   return {
     key: 'handOver',
-    text: ct('short.handOver'),
+    text: t('short.handOver'),
     control: { action: 'handOver', member: id, to: null },
   };
 }
 
 /** Returns the actions that make sense in the member's current state. */
-function actionsOf(member: MemberView, hasCuts: boolean, ct: ControlTranslate): Action[] {
+function actionsOf(member: MemberView, hasCuts: boolean, t: ControlTranslate): Action[] {
   const { id, thread, isolated } = member;
   const plain = (action: 'kill' | 'restart' | 'resume' | 'isolate' | 'rejoin'): Action => ({
     key: action,
-    text: ct(action === 'restart' && thread === 'killed' ? 'short.start' : `short.${action}`),
+    text: t(action === 'restart' && thread === 'killed' ? 'short.start' : `short.${action}`),
     control: { action, member: id },
   });
   if (thread === 'killed') return [plain('restart')];
   const pauses = PAUSES_MS.map((forMs) => ({
     key: `pause-${forMs}`,
-    text: ct('short.pause', { s: forMs / 1_000 }),
+    text: t('short.pause', { s: forMs / 1_000 }),
     control: { action: 'pause', member: id, forMs } as const,
   }));
   return [

@@ -22,14 +22,14 @@ export const formatMs = (ms: number): string => `${ms < 10 ? ms.toFixed(1) : Mat
 /** The opened row of a member: its address and further figures, its panels and its actions. */
 export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetailsProps) {
   const t = useTranslate();
-  const et = useEnsembleTexts();
-  const wt = useWordTexts();
+  const tEnsemble = useEnsembleTexts();
+  const tWord = useWordTexts();
   const { address, uptimeMs, answerMs, nodeCount, connections, isPolled } = member;
   // Apache counts the uptime from the last election, and Vivarium's server from its start.
   const uptime = isVivariums(member) ? 'uptime.process' : 'uptime';
   const facts = [
-    uptimeMs === null ? [] : et(uptime, { span: spanText(uptimeMs, et) }),
-    answerMs === null ? [] : et('answer', { took: formatMs(answerMs) }),
+    uptimeMs === null ? [] : tEnsemble(uptime, { span: spanText(uptimeMs, tEnsemble) }),
+    answerMs === null ? [] : tEnsemble('answer', { took: formatMs(answerMs) }),
     nodeCount === null ? [] : t('member.znodes', { n: nodeCount }),
     connections === null ? [] : t('member.connections', { n: connections }),
   ].flat();
@@ -38,10 +38,10 @@ export function MemberDetails({ ensemble, member, panel, onPanel }: MemberDetail
       {isPolled === false ? null : (
         <div className="row">
           <Choice
-            label={wt('panels')}
+            label={tWord('panels')}
             value={panel}
             onChoose={onPanel}
-            options={PANELS.map((value) => ({ value, text: wt(`panel.${value}`) }))}
+            options={PANELS.map((value) => ({ value, text: tWord(`panel.${value}`) }))}
           />
           <span className="mono">{address}</span>
           <span className="soft">

@@ -52,7 +52,7 @@ export interface MembersPaneProps {
 /** Shows the status of each member, like running `zkServer.sh status` on every server. */
 export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: MembersPaneProps) {
   const t = useTranslate();
-  const et = useEnsembleTexts();
+  const tEnsemble = useEnsembleTexts();
   const shorten = useShorten();
   const explain = useExplain();
   const { members, standing } = ensemble;
@@ -108,14 +108,22 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
           member.id === selected ? <MemberDetails {...{ ensemble, member, panel, onPanel }} /> : null
         }
         columns={[
-          { head: et('column.member'), cell: (member) => <Name {...{ member, selected, onSelect }} /> },
-          { head: et('column.mode'), cell: mode, look: 'mono' },
+          {
+            head: tEnsemble('column.member'),
+            cell: (member) => <Name {...{ member, selected, onSelect }} />,
+          },
+          { head: tEnsemble('column.mode'), cell: mode, look: 'mono' },
           { head: 'zxid', cell: (member) => <Zxid member={member} />, look: 'mono' },
-          { head: et('column.lag'), cell: (member) => <Lag member={member} /> },
+          { head: tEnsemble('column.lag'), cell: (member) => <Lag member={member} /> },
           clients,
-          { head: et('column.latency'), hint: et('column.latency.hint'), cell: latency, look: 'number' },
-          { head: et('column.version'), cell: (member) => <Version member={member} />, look: 'mono' },
-          { head: et('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
+          {
+            head: tEnsemble('column.latency'),
+            hint: tEnsemble('column.latency.hint'),
+            cell: latency,
+            look: 'number',
+          },
+          { head: tEnsemble('column.version'), cell: (member) => <Version member={member} />, look: 'mono' },
+          { head: tEnsemble('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
         ]}
       />
       <Reasons ensemble={ensemble} />
@@ -135,15 +143,15 @@ interface MemberProps {
 
 /** Opens the member's details. Below the name is its place in the configuration. */
 function Name({ member, selected, onSelect }: MemberProps & Pick<MembersPaneProps, 'selected' | 'onSelect'>) {
-  const et = useEnsembleTexts();
+  const t = useEnsembleTexts();
   const shorten = useShorten();
   const { id, name, server = null, role, group, weight = 1 } = member;
   const isOpen = id === selected;
   const Chevron = isOpen ? ChevronDown : ChevronRight;
   const seat = [
     server === null ? [] : `server.${server}`,
-    role === 'observer' ? et('role.observer') : [],
-    group === undefined ? [] : et('vote', { group, weight }),
+    role === 'observer' ? t('role.observer') : [],
+    group === undefined ? [] : t('vote', { group, weight }),
   ];
   return (
     <button
@@ -184,7 +192,7 @@ function Version({ member }: MemberProps) {
 
 /** Says whether the member can be stopped safely. For a member that is not running, says when it last answered. */
 function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; readonly member: MemberView }) {
-  const et = useEnsembleTexts();
+  const t = useEnsembleTexts();
 
   const isLate = useLive(isBehind);
   const safety = judgeStop(judgedEnsemble(ensemble), member.id);
@@ -203,7 +211,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   return (
     <span data-testid="stop" data-outcome={outcome} className={css.stop}>
       <Icon size={15} />
-      {et(isWithheld ? 'stop.behind' : `stop.${isSplit ? 'ownTree' : key}`, { after, needed })}
+      {t(isWithheld ? 'stop.behind' : `stop.${isSplit ? 'ownTree' : key}`, { after, needed })}
     </span>
   );
 }

@@ -15,32 +15,32 @@ export function memberProblems(problems: readonly Finding[]): Finding[] {
 }
 
 /** Returns sentences about the members and their configuration that the table does not show. */
-export function reasonSentences(ensemble: EnsembleView, et: EnsembleTranslate, explain: Explain): string[] {
-  return [...ofMembers(ensemble, et), ...ofSetUp(ensemble, et, explain)];
+export function reasonSentences(ensemble: EnsembleView, t: EnsembleTranslate, explain: Explain): string[] {
+  return [...ofMembers(ensemble, t), ...ofSetUp(ensemble, t, explain)];
 }
 
 /** Says why the ensemble has no margin; null if it has one, or if nothing more is known. */
-export function quorumSentence(ensemble: EnsembleView, et: EnsembleTranslate): string | null {
+export function quorumSentence(ensemble: EnsembleView, t: EnsembleTranslate): string | null {
   const { verdict } = ensemble.standing;
   if (verdict.kind === 'leaderUnseen' || isDownUnlessRestarted(verdict, ensemble.members)) return null;
   if (isPartlySeen(verdict))
-    return et(verdict.kind === 'unreachable' ? 'reason.unobserved' : 'reason.uncertain');
+    return t(verdict.kind === 'unreachable' ? 'reason.unobserved' : 'reason.uncertain');
   if (verdict.kind === 'electing') {
     if (verdict.isWeighted || verdict.unobserved !== undefined || verdict.voters === 1) return null;
-    return et('reason.noLeader', { n: verdict.answering, needed: verdict.needed });
+    return t('reason.noLeader', { n: verdict.answering, needed: verdict.needed });
   }
   if (verdict.kind === 'noQuorum') {
-    if (verdict.isWeighted) return et('reason.weighted');
+    if (verdict.isWeighted) return t('reason.weighted');
     // If enough members answer but there is no quorum, they cannot reach each other. Add nothing here, because the
     // sentence about cut links (`reason.cuts`) explains that case.
     if (verdict.answering >= verdict.needed) return null;
-    return et('reason.minority', { n: verdict.answering, needed: verdict.needed });
+    return t('reason.minority', { n: verdict.answering, needed: verdict.needed });
   }
   if (verdict.kind !== 'split' || verdict.leaders.length < 2) return null;
-  return et('reason.leaders', { names: verdict.leaders.map((id) => nameOfMember(ensemble, id)).join(', ') });
+  return t('reason.leaders', { names: verdict.leaders.map((id) => nameOfMember(ensemble, id)).join(', ') });
 }
 
-function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
+function ofMembers(ensemble: EnsembleView, t: EnsembleTranslate): string[] {
   const { members, standing } = ensemble;
   // The top bar says that no member answers, and each row of the table says why.
   if (standing.verdict.kind === 'unreachable') return [];
@@ -50,48 +50,48 @@ function ofMembers(ensemble: EnsembleView, et: EnsembleTranslate): string[] {
     const { name, phase } = member;
     // The row of a member that does not answer says so.
     if (!isAnswering(member)) return [];
-    if (member.isolated) return [et('reason.isolated', { name })];
+    if (member.isolated) return [t('reason.isolated', { name })];
     if (member.server === null && !member.isShared && member.mode !== 'standalone')
-      return [et('reason.stray', { name })];
+      return [t('reason.stray', { name })];
     if (standing.verdict.kind === 'leaderUnseen' && member.mode === 'looking' && phase === null)
-      return [et('reason.mayLead', { name })];
+      return [t('reason.mayLead', { name })];
     if (standing.verdict.kind !== 'led') return [];
-    return phase === 'discovery' || phase === 'synchronization' ? [et('reason.syncing', { name })] : [];
+    return phase === 'discovery' || phase === 'synchronization' ? [t('reason.syncing', { name })] : [];
   });
   if (cuts.length === 0) return sentences;
   const names = cuts.map(({ a, b }) => `${nameOfMember(ensemble, a)} – ${nameOfMember(ensemble, b)}`);
-  return [...sentences, et('reason.cuts', { n: cuts.length, names: names.join(', ') })];
+  return [...sentences, t('reason.cuts', { n: cuts.length, names: names.join(', ') })];
 }
 
-function ofSetUp(ensemble: EnsembleView, et: EnsembleTranslate, explain: Explain): string[] {
-  return ensemble.standing.reasons.map((reason) => ofReason(reason, ensemble, et, explain));
+function ofSetUp(ensemble: EnsembleView, t: EnsembleTranslate, explain: Explain): string[] {
+  return ensemble.standing.reasons.map((reason) => ofReason(reason, ensemble, t, explain));
 }
 
 function ofReason(
   reason: ReasonView,
   ensemble: EnsembleView,
-  et: EnsembleTranslate,
+  t: EnsembleTranslate,
   explain: Explain,
 ): string {
   switch (reason.kind) {
     case 'evenVoters': {
       const { voters } = reason;
-      return et('reason.evenVoters', { voters, fewer: voters - 1, spare: Math.ceil(voters / 2) - 1 });
+      return t('reason.evenVoters', { voters, fewer: voters - 1, spare: Math.ceil(voters / 2) - 1 });
     }
     case 'sidTwice':
       return reason.address === null
-        ? et('reason.sidTwiceSilent', { sid: reason.sid })
-        : et('reason.sidTwice', { sid: reason.sid, address: reason.address });
+        ? t('reason.sidTwiceSilent', { sid: reason.sid })
+        : t('reason.sidTwice', { sid: reason.sid, address: reason.address });
     case 'listsDiffer':
-      return et('reason.listsDiffer', {
+      return t('reason.listsDiffer', {
         sid: reason.sid,
         by: nameOfMember(ensemble, reason.by),
-        theirs: reason.theirs ?? et('reason.noLine'),
-        ours: reason.ours ?? et('reason.noLine'),
+        theirs: reason.theirs ?? t('reason.noLine'),
+        ours: reason.ours ?? t('reason.noLine'),
         seers: seersOf(reason, ensemble),
       });
     case 'memberRefused':
-      return et('reason.memberRefused', {
+      return t('reason.memberRefused', {
         at: reason.at,
         why: explain(reason),
         seers: seersOf(reason, ensemble),

@@ -18,7 +18,7 @@ const PROBLEMS_MAX = 5;
 /** Heads the page with how many more voters can fail without losing the quorum. */
 export function Margin({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const et = useEnsembleTexts();
+  const tEnsemble = useEnsembleTexts();
   const { standing } = ensemble;
   const { verdict } = standing;
   const isLed = verdict.kind === 'led' || verdict.kind === 'leaderUnseen';
@@ -26,15 +26,15 @@ export function Margin({ ensemble }: { readonly ensemble: EnsembleView }) {
   const none = isLed && verdict.isWeighted ? 'margin.weighted' : 'margin.none';
   const doubted = ensemble.members.find(({ isDoubted }) => isDoubted);
   const unknown = doubted
-    ? et('margin.doubted', { name: nameOfMember(ensemble, doubted.id) })
-    : et('margin.unknown');
+    ? tEnsemble('margin.doubted', { name: nameOfMember(ensemble, doubted.id) })
+    : tEnsemble('margin.unknown');
   return (
     <div className="heading">
       {!isLed || areVotersDisputed(standing) ? (
-        <h1>{quorumSentence(ensemble, et) ?? t('nav.ensemble')}</h1>
+        <h1>{quorumSentence(ensemble, tEnsemble) ?? t('nav.ensemble')}</h1>
       ) : (
         <h1 data-testid="margin" data-margin={margin}>
-          {margin === null ? unknown : et(margin > 0 ? 'margin.some' : none, { n: margin })}
+          {margin === null ? unknown : tEnsemble(margin > 0 ? 'margin.some' : none, { n: margin })}
         </h1>
       )}
     </div>
@@ -43,14 +43,14 @@ export function Margin({ ensemble }: { readonly ensemble: EnsembleView }) {
 
 /** Lists the ensemble's problems. */
 export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const et = useEnsembleTexts();
+  const t = useEnsembleTexts();
   const shorten = useShorten();
-  const sentences = reasonSentences(ensemble, et, useExplain()).map(shorten);
+  const sentences = reasonSentences(ensemble, t, useExplain()).map(shorten);
   const problems = memberProblems(useProblems()).slice(0, PROBLEMS_MAX);
   const local = useLocalText();
   if (sentences.length + problems.length === 0) return null;
   return (
-    <ul className={css.reasons} aria-label={et('reasons')} data-testid="reasons">
+    <ul className={css.reasons} aria-label={t('reasons')} data-testid="reasons">
       {sentences.map((sentence) => (
         <li key={sentence}>
           <TriangleAlert size={14} />

@@ -11,10 +11,10 @@ import { ConnectionForm } from './connection-form.tsx';
 
 /** Page that adds a connection, or edits the one that its address names. */
 export function AddPage() {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const { edit, servers = '' } = useSearch({ from: '/add' });
   const { data } = useEnsembles();
-  const title = at(edit === undefined ? 'title' : 'editTitle');
+  const title = t(edit === undefined ? 'title' : 'editTitle');
   usePageTitle(title);
   const form =
     edit === undefined ? (
@@ -25,17 +25,17 @@ export function AddPage() {
   return (
     <Panes>
       <h1>{title}</h1>
-      {data?.canAdd === false ? <p className={css.note}>{at('fromFile')}</p> : form}
+      {data?.canAdd === false ? <p className={css.note}>{t('fromFile')}</p> : form}
       <AddedList className={css.pane} />
     </Panes>
   );
 }
 
 function EditForm({ name, servers }: { readonly name: string; readonly servers: string }) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const { connections, error } = useSavedConnections();
   if (connections === undefined) return <ErrorNote error={error} />;
   const saved = connections.find((each) => each.name === name);
-  if (saved === undefined) return <p className={css.note}>{at('gone')}</p>;
+  if (saved === undefined) return <p className={css.note}>{t('gone')}</p>;
   return <ConnectionForm saved={servers === '' ? saved : { ...saved, connect: servers }} />;
 }

@@ -18,12 +18,12 @@ interface AddedListProps {
 
 /** Lists the connections that were made on the page, also those that are disconnected or cannot be reached. */
 export function AddedList({ className, except = [] }: AddedListProps) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const { connections = [], error } = useSavedConnections();
   const listed = connections.filter(({ name }) => !except.includes(name));
   if (listed.length === 0) return null;
   return (
-    <Pane title={at('list')} className={className}>
+    <Pane title={t('list')} className={className}>
       <ul className={css.added}>
         {listed.map((saved) => (
           <Row key={saved.name} saved={saved} isStale={error !== null} />
@@ -34,8 +34,8 @@ export function AddedList({ className, except = [] }: AddedListProps) {
 }
 
 function Row({ saved, isStale }: { readonly saved: SavedConnection; readonly isStale: boolean }) {
-  const at = useAddTexts();
-  const st = useSavedTexts();
+  const t = useAddTexts();
+  const tSaved = useSavedTexts();
   const actions = useSavedActions();
   const { name, title, tag, connect, status, options } = saved;
   const via = options.kubeContext ?? options.ssh;
@@ -48,15 +48,15 @@ function Row({ saved, isStale }: { readonly saved: SavedConnection; readonly isS
           {tag === null ? null : <Tag tag={tag} />}
           {address === title ? null : <span className="mono soft">{address}</span>}
         </p>
-        {isStale ? <p className="soft">{st('status.unknown')}</p> : <SavedStatus status={status} />}
+        {isStale ? <p className="soft">{tSaved('status.unknown')}</p> : <SavedStatus status={status} />}
         {actions.feedback}
       </div>
       <div className="row">
         {actions.of(saved).map(({ id, text, disabled, run }) => (
           <Button
             key={id}
-            title={id === 'export' ? at('exportNote') : undefined}
-            aria-label={id === 'remove' ? at('removeIt', { name: title }) : undefined}
+            title={id === 'export' ? t('exportNote') : undefined}
+            aria-label={id === 'remove' ? t('removeIt', { name: title }) : undefined}
             disabled={disabled}
             onClick={run}
           >

@@ -35,8 +35,8 @@ interface ConnectionFormProps {
 
 /** Form that adds a connection, or changes `saved`, and then opens the ensemble. */
 export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
-  const at = useAddTexts();
-  const st = useSavedTexts();
+  const t = useAddTexts();
+  const tSaved = useSavedTexts();
   const [typed, setTyped] = useState(() => fieldsOf(saved ?? { connect: servers }));
   const [keep, setKeep] = useState(saved?.secrets.map(({ kind }) => kind) ?? []);
   const read = useUnderstood(typed.route === 'kube' ? '' : typed.servers, typed.isTls);
@@ -55,20 +55,20 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
     });
   const isBusy = isPending || typeof result?.name === 'string';
   return (
-    <Pane title={at('how')} className={css.pane}>
+    <Pane title={t('how')} className={css.pane}>
       <Form className={css.form} onSubmit={() => save([])}>
         <div>
           <Choice
-            label={at('field.route')}
+            label={t('field.route')}
             value={fields.route}
             onChoose={(route) => form.change({ route })}
-            options={ROUTES.map((value) => ({ value, text: at(`route.${value}`) }))}
+            options={ROUTES.map((value) => ({ value, text: t(`route.${value}`) }))}
           />
         </div>
         {fields.route === 'ssh' ? (
           <div className={css.pair}>
             <Line form={form} field="ssh" placeholder="ada@jump.example.com" />
-            <p className={css.aside}>{at('note.ssh')}</p>
+            <p className={css.aside}>{t('note.ssh')}</p>
           </div>
         ) : null}
         {fields.route === 'kube' ? (
@@ -83,19 +83,19 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
               onKeyDown={submitOnEnter}
             />
             <div aria-live="polite">
-              {read === undefined ? <p className={css.note}>{at('formats')}</p> : <Understood read={read} />}
+              {read === undefined ? <p className={css.note}>{t('formats')}</p> : <Understood read={read} />}
             </div>
           </>
         )}
         <div className={css.pair}>
           <Line form={form} field="title" maxLength={80} />
           <div className={css.field}>
-            <span className="label">{at('field.tag')}</span>
+            <span className="label">{t('field.tag')}</span>
             <Choice
-              label={at('field.tag')}
+              label={t('field.tag')}
               value={fields.tag}
               onChoose={(tag) => form.change({ tag })}
-              options={TAGS.map((value) => ({ value, text: value === '' ? at('noTag') : value }))}
+              options={TAGS.map((value) => ({ value, text: value === '' ? t('noTag') : value }))}
             />
           </div>
         </div>
@@ -106,18 +106,18 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
             checked={keep.includes(kind)}
             onCheck={(isOn) => setKeep(isOn ? [...keep, kind] : keep.filter((each) => each !== kind))}
           >
-            {at(`keep.${kind}`, { user })}
+            {t(`keep.${kind}`, { user })}
           </Checkbox>
         ))}
         <OptionGroups form={form} />
-        <p className={css.note}>{saved === undefined ? at('kept') : st('reconnects')}</p>
+        <p className={css.note}>{saved === undefined ? t('kept') : tSaved('reconnects')}</p>
         <div className="row">
           <Button type="submit" look="primary" disabled={isBusy || !isComplete(sent)}>
-            {isBusy ? at('testing') : at(saved === undefined ? 'add' : 'save')}
+            {isBusy ? t('testing') : t(saved === undefined ? 'add' : 'save')}
           </Button>
           {saved === undefined ? null : (
             <Link to="/add" className={buttonLook()}>
-              {at('cancel')}
+              {t('cancel')}
             </Link>
           )}
         </div>
@@ -125,7 +125,7 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
       {fault === null ? null : (
         <div ref={reveal} className={css.result}>
           {fault.code === 'BAD_REQUEST' && read?.connect === null ? (
-            <p role="alert">{at('unreadable')}</p>
+            <p role="alert">{t('unreadable')}</p>
           ) : (
             <FaultNote fault={fault} />
           )}
@@ -159,14 +159,14 @@ interface NotSavedProps {
 
 /** Says why nothing was saved, or asks whether new addresses may get the saved login. */
 function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedProps) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   if (refusal?.kind === 'untrusted')
     return (
-      <Dialog title={at('trust.title')} onClose={onCancel}>
-        <p className={dialogCss.note}>{at('trust.note', { addresses: refusal.addresses.join(', ') })}</p>
+      <Dialog title={t('trust.title')} onClose={onCancel}>
+        <p className={dialogCss.note}>{t('trust.note', { addresses: refusal.addresses.join(', ') })}</p>
         <DialogActions onCancel={onCancel}>
           <Button look="danger" onClick={() => onTrust(refusal.addresses)}>
-            {at('trust.send')}
+            {t('trust.send')}
           </Button>
         </DialogActions>
       </Dialog>
@@ -174,15 +174,15 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
   return (
     <div ref={reveal} className={css.result}>
       <p role="alert">
-        {refusal === undefined ? at('notSaved.failed') : null}
+        {refusal === undefined ? t('notSaved.failed') : null}
         {refusal?.kind === 'foreign'
-          ? at('notSaved.foreign', { addresses: refusal.addresses.join(', ') })
+          ? t('notSaved.foreign', { addresses: refusal.addresses.join(', ') })
           : null}
-        {refusal?.kind === 'mistake' ? at('notSaved.mistake', { text: refusal.text }) : null}
+        {refusal?.kind === 'mistake' ? t('notSaved.mistake', { text: refusal.text }) : null}
         {refusal?.kind === 'tunnel' ? (
           <>
-            {at('notSaved.tunnel')}{' '}
-            {isLoginPending(refusal.reason) ? at('notSaved.login') : <TunnelProblem {...refusal} />}
+            {t('notSaved.tunnel')}{' '}
+            {isLoginPending(refusal.reason) ? t('notSaved.login') : <TunnelProblem {...refusal} />}
           </>
         ) : null}
       </p>

@@ -24,8 +24,8 @@ const figure = (n: number | null) => (n === null ? <Unknown /> : count(Math.roun
 
 /** Returns the columns of the list of ensembles. `nowMs` is the time by the server's clock. */
 export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false)[] {
-  const lt = useListTexts();
-  const et = useEnsemblesTexts();
+  const t = useListTexts();
+  const tEnsembles = useEnsemblesTexts();
   const isPhone = useIsPhone();
   const hours = useHours();
   const tag = (card: EnsembleCard) =>
@@ -44,9 +44,9 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
           {shortenerOf(members.map((each) => each.name))(leads)}
         </span>
       );
-    if (verdict.kind === 'standalone') return lt('standalone');
+    if (verdict.kind === 'standalone') return t('standalone');
     if (state === 'unknown') return <Unknown />;
-    return lt(verdict.kind === 'leaderUnseen' || isPartlySeen(verdict) ? 'unseen' : 'noLeader');
+    return t(verdict.kind === 'leaderUnseen' || isPartlySeen(verdict) ? 'unseen' : 'noLeader');
   };
   const lag = (card: EnsembleCard) => (
     <span data-high={card.members.some(({ isBehind }) => isBehind)}>{figure(lagOf(card))}</span>
@@ -68,58 +68,60 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       <a
         className={css.alerts}
         href={`${addressOf(card)}/metrics`}
-        aria-label={lt('alertCount', { n: card.alerts.length })}
+        aria-label={t('alertCount', { n: card.alerts.length })}
       >
         {card.alerts.length}
       </a>
     );
   return [
-    { head: lt('name'), value: ({ title }) => title, cell: name },
-    !isPhone && { head: lt('tag'), value: (card) => card.tag, cell: tag },
+    { head: t('name'), value: ({ title }) => title, cell: name },
+    !isPhone && { head: t('tag'), value: (card) => card.tag, cell: tag },
     {
-      head: lt('state'),
+      head: t('state'),
       isHeadUnseen: isPhone,
       cell: (card) => <State card={card} nowMs={nowMs} />,
       fit: 'wrap',
       className: css.state,
     },
     {
-      head: lt('for'),
+      head: t('for'),
       value: ({ sinceMs }) => sinceMs && -sinceMs,
-      cell: ({ sinceMs }) => (sinceMs === null ? <Unknown /> : lasted(nowMs - sinceMs, et)),
+      cell: ({ sinceMs }) => (sinceMs === null ? <Unknown /> : lasted(nowMs - sinceMs, tEnsembles)),
     },
-    { head: lt('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={lt} /> },
-    { head: lt('leader'), cell: leader, look: 'mono', className: css.leads },
-    { head: lt('lag'), value: lagOf, cell: lag, look: 'number', className: css.lag, hideBelow: 700 },
-    { head: lt('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), look: 'number' },
-    { head: lt('hour'), cell: chart, hideBelow: 1100 },
-    { head: lt('alerts'), value: (card) => card.alerts.length, cell: alerts, look: 'number' },
+    { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
+    { head: t('leader'), cell: leader, look: 'mono', className: css.leads },
+    { head: t('lag'), value: lagOf, cell: lag, look: 'number', className: css.lag, hideBelow: 700 },
+    { head: t('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), look: 'number' },
+    { head: t('hour'), cell: chart, hideBelow: 1100 },
+    { head: t('alerts'), value: (card) => card.alerts.length, cell: alerts, look: 'number' },
   ];
 }
 
 /** The state of an ensemble. A problem has a second line with its beginning, its cause and its impact. */
 function State({ card, nowMs }: { readonly card: EnsembleCard; readonly nowMs: number }) {
-  const lt = useListTexts();
-  const et = useEnsemblesTexts();
+  const t = useListTexts();
+  const tEnsembles = useEnsemblesTexts();
   const local = useLocalText();
   const { sinceMs } = card;
-  if (card.state === 'well') return <span className="soft">{stateText(card, et, local)}</span>;
+  if (card.state === 'well') return <span className="soft">{stateText(card, tEnsembles, local)}</span>;
   return (
     <>
-      <strong>{stateText(card, et, local)}</strong>
+      <strong>{stateText(card, tEnsembles, local)}</strong>
       <p>
         {sinceMs === null ? null : (
           <>
-            {lt('since')}{' '}
-            <a href={`${addressOf(card)}?at=${Math.round(sinceMs)}`}>{sinceWhen(sinceMs, nowMs, et)}</a>
-            {et('locale') === 'en' ? '. ' : '。'}
+            {t('since')}{' '}
+            <a href={`${addressOf(card)}?at=${Math.round(sinceMs)}`}>
+              {sinceWhen(sinceMs, nowMs, tEnsembles)}
+            </a>
+            {tEnsembles('locale') === 'en' ? '. ' : '。'}
           </>
         )}
-        {whyText(card, et, local)}
+        {whyText(card, tEnsembles, local)}
       </p>
       {card.openBy.map((person) => (
         <p key={person} className="soft">
-          {lt('openBy', { name: person })}
+          {t('openBy', { name: person })}
         </p>
       ))}
     </>

@@ -28,7 +28,7 @@ const MANY = 21;
 
 /** All ensembles in one table, worst first. */
 export function EnsemblesPage() {
-  const lt = useListTexts();
+  const t = useListTexts();
   const language = useLanguage();
   const search = useSearch({ from: '/' });
   const query = useEnsembles();
@@ -51,7 +51,7 @@ export function EnsemblesPage() {
   const actions = useSavedActions();
   const open = (card: EnsembleCard): void => location.assign(addressOf(card));
   const menu = (card: EnsembleCard): readonly MenuItem[] => [
-    { id: 'open', text: lt('open'), run: () => open(card) },
+    { id: 'open', text: t('open'), run: () => open(card) },
     ...connections.filter(({ name }) => name === card.name).flatMap(actions.of),
   ];
   return (
@@ -60,14 +60,14 @@ export function EnsemblesPage() {
       {typeof list?.configFault === 'string' ? (
         <div className={banner.banner}>
           <p role="alert" className={banner.line}>
-            <strong>{lt('badConfig')}</strong> <span className="mono">{list.configFault}</span>
+            <strong>{t('badConfig')}</strong> <span className="mono">{list.configFault}</span>
           </p>
         </div>
       ) : null}
       {list?.configWarnings?.length ? <GuardWarnings of={list} /> : null}
       <ListHeading list={list} nowMs={nowMs} />
       {cards.length < 2 ? null : <FilterBar cards={cards} search={search} nameOf={nameOf} input={input} />}
-      <Pane title={lt('list')} className={css.list} head={null}>
+      <Pane title={t('list')} className={css.list} head={null}>
         {actions.feedback}
         <div
           ref={scroll}
@@ -85,11 +85,11 @@ export function EnsemblesPage() {
                 scroll.current?.querySelector('table')?.scrollIntoView();
               }}
             >
-              {lt('newAbove', { n: newAbove })}
+              {t('newAbove', { n: newAbove })}
             </Button>
           )}
           <Table
-            label={lt('list')}
+            label={t('list')}
             rows={list && shown}
             columns={columns}
             rowKey={({ name }) => name}
@@ -102,15 +102,15 @@ export function EnsemblesPage() {
             empty={
               cards.length > 0 ? (
                 <p>
-                  {lt('none')} <Link to="/">{lt('clear')}</Link>
+                  {t('none')} <Link to="/">{t('clear')}</Link>
                 </p>
               ) : list?.canAdd ? (
                 <>
-                  <p>{lt('emptyOwn')}</p>
+                  <p>{t('emptyOwn')}</p>
                   <ConnectLink />
                 </>
               ) : (
-                lt('emptyTeam')
+                t('emptyTeam')
               )
             }
           />

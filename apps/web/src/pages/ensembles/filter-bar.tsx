@@ -23,7 +23,7 @@ export interface FilterBarProps {
  * stored in the URL.
  */
 export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
-  const lt = useListTexts();
+  const t = useListTexts();
   const navigate = useNavigate();
   const show = (next: EnsemblesSearch) =>
     void navigate({ to: '/', search: { ...search, ...next }, replace: true });
@@ -35,7 +35,7 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
     <div className={css.tools}>
       {tags.length < 2 ? null : (
         <Choice
-          label={lt('tag')}
+          label={t('tag')}
           value={search.tag ?? ''}
           onChoose={(tag) => show({ tag: tag || undefined })}
           options={[undefined, ...tags].map((tag) => {
@@ -43,7 +43,7 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
             const bad = tag === undefined ? 0 : own.filter(needsAttention).length;
             const text = (
               <>
-                {tag === undefined ? lt('allTags') : (tag ?? lt('noTag'))}
+                {tag === undefined ? t('allTags') : (tag ?? t('noTag'))}
                 <span className="mono">{own.length}</span>
                 {bad === 0 ? null : (
                   <span className={`mono ${css.ill}`}>
@@ -59,11 +59,11 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
       )}
       {uses.length === 0 ? null : (
         <select
-          aria-label={lt('use')}
+          aria-label={t('use')}
           value={search.use ?? ''}
           onChange={(event) => show({ use: event.target.value || undefined })}
         >
-          <option value="">{lt('anyUse')}</option>
+          <option value="">{t('anyUse')}</option>
           {uses.map((use) => (
             <option key={use} value={use}>
               {nameOf(use)}
@@ -73,9 +73,9 @@ export function FilterBar({ cards, search, nameOf, input }: FilterBarProps) {
       )}
       <SearchField
         ref={input}
-        label={lt('find')}
+        label={t('find')}
         aria-keyshortcuts="/"
-        placeholder={`${lt('find')}   /`}
+        placeholder={`${t('find')}   /`}
         value={search.q ?? ''}
         onText={(typed) => show({ q: typed || undefined })}
         onKeyDown={(event) => {

@@ -52,14 +52,14 @@ interface KubeFieldsProps {
 }
 
 export function KubeFields({ form, choices }: KubeFieldsProps) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const list = useId();
   const { contexts, namespaces, chosen, error } = choices;
   return (
     <>
       <div className={css.triple}>
         <Select
-          label={at('field.kubeContext')}
+          label={t('field.kubeContext')}
           value={chosen.kubeContext}
           onChoose={(kubeContext) => form.change({ kubeContext })}
         >
@@ -90,19 +90,19 @@ export function KubeFields({ form, choices }: KubeFieldsProps) {
 }
 
 function Found({ form, choices: { found, reload } }: KubeFieldsProps) {
-  const at = useAddTexts();
-  if (found === undefined) return <span className={css.note}>{at('kube.asking')}</span>;
+  const t = useAddTexts();
+  if (found === undefined) return <span className={css.note}>{t('kube.asking')}</span>;
   const { names, namespace, failure } = found;
   if (failure !== null && names.length === 0)
     return (
       <>
         <TunnelProblem {...failure} />
-        {isLoginPending(failure.reason) ? null : <Button onClick={reload}>{at('kube.retry')}</Button>}
+        {isLoginPending(failure.reason) ? null : <Button onClick={reload}>{t('kube.retry')}</Button>}
       </>
     );
   return (
     <>
-      <span className={css.note}>{at(names.length === 0 ? 'kube.none' : 'kube.found', { namespace })}</span>
+      <span className={css.note}>{t(names.length === 0 ? 'kube.none' : 'kube.found', { namespace })}</span>
       {names.map((kubeName) => (
         <Button key={kubeName} onClick={() => form.change({ kubeName })}>
           {kubeName}

@@ -21,8 +21,8 @@ export function ListHeading({
   readonly list: EnsembleList | undefined;
   readonly nowMs: number;
 }) {
-  const lt = useListTexts();
-  const et = useEnsemblesTexts();
+  const t = useListTexts();
+  const tEnsembles = useEnsemblesTexts();
   const cards: readonly EnsembleCard[] = list?.ensembles ?? [];
   const bad = worstFirst(cards).filter(needsAttention);
   const [worst] = bad;
@@ -31,14 +31,14 @@ export function ListHeading({
   const healthy = cards.filter(isHealthy).length;
   const calm =
     list === undefined
-      ? lt('head.reading')
+      ? t('head.reading')
       : cards.length === 0
-        ? lt('head.none')
+        ? t('head.none')
         : healthy < cards.length
-          ? lt('head.unconfirmed')
-          : lt('head.well', { n: cards.length });
+          ? t('head.unconfirmed')
+          : t('head.well', { n: cards.length });
   const what =
-    worst === undefined || worst.state === 'well' ? calm : lt(`head.${worst.state}`, { name: worst.title });
+    worst === undefined || worst.state === 'well' ? calm : t(`head.${worst.state}`, { name: worst.title });
   usePageTitle(what);
   return (
     <div className={`heading ${css.verdict}`}>
@@ -49,18 +49,18 @@ export function ListHeading({
           <>
             <strong>{what}</strong>
             {worst.sinceMs === null || worst.state === 'soon'
-              ? lt('head.end')
-              : lt('head.for', {
-                  time: lasted(nowMs - worst.sinceMs, et, true),
+              ? t('head.end')
+              : t('head.for', {
+                  time: lasted(nowMs - worst.sinceMs, tEnsembles, true),
                 })}
-            {bad.length === 1 ? null : lt('head.more', { n: bad.length - 1 })}
+            {bad.length === 1 ? null : t('head.more', { n: bad.length - 1 })}
           </>
         )}
       </h1>
       {cards.length === 0 ? null : (
         <span className="caption">
-          {lt('well', { n: healthy, all: cards.length, members })}
-          {unchecked === 0 ? null : lt('unchecked', { n: unchecked })}
+          {t('well', { n: healthy, all: cards.length, members })}
+          {unchecked === 0 ? null : t('unchecked', { n: unchecked })}
         </span>
       )}
     </div>

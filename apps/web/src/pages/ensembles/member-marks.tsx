@@ -26,10 +26,10 @@ function kindOf({ mode, isDown, isBehind }: Member): GlyphKind {
 function nameOf(
   { name, mode, isDown, isBehind, isUnobserved }: Member,
   isUnknown: boolean,
-  lt: ListTranslate,
+  t: ListTranslate,
 ): string {
-  if (isUnobserved) return lt('is.unobserved', { name });
-  if (isDown === true && !isUnknown) return lt('is.silent', { name });
-  if (isUnknown || mode === null) return lt('is.unknown', { name });
-  return lt(isBehind ? 'is.behind' : 'is.mode', { name, mode });
+  if (isUnobserved) return t('is.unobserved', { name });
+  if (isDown === true && !isUnknown) return t('is.silent', { name });
+  if (isUnknown || mode === null) return t('is.unknown', { name });
+  return t(isBehind ? 'is.behind' : 'is.mode', { name, mode });
 }

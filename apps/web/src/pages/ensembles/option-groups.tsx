@@ -26,20 +26,20 @@ interface InputProps<Value> {
 
 /** The options that most connections do not need, in folded groups. */
 export function OptionGroups({ form }: { readonly form: FormState }) {
-  const at = useAddTexts();
-  const st = useSavedTexts();
+  const t = useAddTexts();
+  const tSaved = useSavedTexts();
   const { scheme, user, isKerberos, isTls, proxy, probe, tap, adminPort, serverLog, zookeeperAudit } =
     form.fields;
   return (
     <div>
-      <Group title={at('group.login')} isSet={user !== '' || isKerberos || form.fields.trustFoundMembers}>
+      <Group title={t('group.login')} isSet={user !== '' || isKerberos || form.fields.trustFoundMembers}>
         <div className={css.pair}>
           <Line form={form} field="user" />
           <Line form={form} field="password" type="password" required={user !== ''} />
         </div>
         <div>
           <Choice
-            label={at('field.scheme')}
+            label={t('field.scheme')}
             value={scheme}
             options={SCHEMES}
             onChoose={(chosen) => form.change({ scheme: chosen })}
@@ -56,7 +56,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
         ) : null}
         <div>
           <Check form={form} field="trustFoundMembers" />
-          <p className={css.note}>{st('cost.trustFoundMembers')}</p>
+          <p className={css.note}>{tSaved('cost.trustFoundMembers')}</p>
         </div>
       </Group>
       <Group title="TLS" isSet={isTls}>
@@ -70,7 +70,7 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
         ) : null}
       </Group>
       {form.fields.route === 'direct' ? (
-        <Group title={at('group.proxy')} isSet={proxy !== ''}>
+        <Group title={t('group.proxy')} isSet={proxy !== ''}>
           <div className={css.pair}>
             <Line form={form} field="proxy" placeholder="socks5://127.0.0.1:1080" />
             <Line form={form} field="proxyPassword" type="password" />
@@ -78,18 +78,18 @@ export function OptionGroups({ form }: { readonly form: FormState }) {
         </Group>
       ) : null}
       <Group
-        title={at('group.sources')}
+        title={t('group.sources')}
         isSet={probe || tap || !form.fields.backgroundReads || adminPort + serverLog + zookeeperAudit !== ''}
       >
         {(['tap', 'probe'] as const).map((source) => (
           <div key={source}>
             <Check form={form} field={source} />
-            <p className={css.note}>{st(`cost.${source}`)}</p>
+            <p className={css.note}>{tSaved(`cost.${source}`)}</p>
           </div>
         ))}
         <div>
           <Check form={form} field="backgroundReads" />
-          <p className={css.note}>{at('note.backgroundReads')}</p>
+          <p className={css.note}>{t('note.backgroundReads')}</p>
         </div>
         <div className={css.pair}>
           <Lines form={form} field="serverLog" placeholder="zk1:2181=/var/log/zookeeper.log" />
@@ -108,12 +108,12 @@ interface GroupProps {
 }
 
 function Group({ title, isSet, children }: GroupProps) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   return (
     // A browser cannot point to an invalid field in a folded group.
     <details className={css.group} onInvalidCapture={(event) => event.currentTarget.setAttribute('open', '')}>
       <summary>
-        {title} {isSet ? <span className={css.note}>· {at('group.isSet')}</span> : null}
+        {title} {isSet ? <span className={css.note}>· {t('group.isSet')}</span> : null}
       </summary>
       <div>{children}</div>
     </details>
@@ -125,10 +125,10 @@ export function Line({
   field,
   ...input
 }: InputProps<string> & Omit<InputHTMLAttributes<HTMLInputElement>, 'form'>) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   return (
     <Field
-      label={at(`field.${field}`)}
+      label={t(`field.${field}`)}
       value={form.fields[field]}
       onText={(text) => form.change({ [field]: text })}
       {...input}
@@ -141,10 +141,10 @@ export function Lines({
   field,
   ...area
 }: InputProps<string> & Omit<ComponentProps<'textarea'>, 'form'>) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   return (
     <label>
-      <span className="label">{at(`field.${field}`)}</span>
+      <span className="label">{t(`field.${field}`)}</span>
       <textarea
         className="mono"
         rows={3}
@@ -158,14 +158,14 @@ export function Lines({
 }
 
 function Check({ form, field }: InputProps<boolean>) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   return (
     <Checkbox
       className={css.check}
       checked={form.fields[field]}
       onCheck={(isOn) => form.change({ [field]: isOn })}
     >
-      {at(`field.${field}`)}
+      {t(`field.${field}`)}
     </Checkbox>
   );
 }

@@ -13,7 +13,7 @@ import { useListTexts } from './en.ts';
 
 /** Banner for a failed refresh: says when the list was last updated and when the next retry is. */
 export function ServerLost({ query }: { readonly query: UseQueryResult<EnsembleList> }) {
-  const lt = useListTexts();
+  const tList = useListTexts();
   const t = useTranslate();
   const nowMs = useNowMs();
   const { error, dataUpdatedAt, errorUpdatedAt, refetch } = query;
@@ -29,8 +29,8 @@ export function ServerLost({ query }: { readonly query: UseQueryResult<EnsembleL
     <div className={banner.banner}>
       <div role="alert" className={banner.line}>
         <Unplug size={16} />
-        <strong>{lt('lost', { time: formatTime(dataUpdatedAt) })}</strong>
-        <span>{lt('retry', { s })}</span>
+        <strong>{tList('lost', { time: formatTime(dataUpdatedAt) })}</strong>
+        <span>{tList('retry', { s })}</span>
         <Button onClick={() => void refetch()}>{t('link.retry')}</Button>
       </div>
     </div>

@@ -5,26 +5,26 @@ import css from './add-page.module.css';
 
 /** Shows what the server read in the pasted text, and which settings it will not use. */
 export function Understood({ read }: { readonly read: ReadConnectionResult }) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const { connect, isTls, digestUser, saslUser, skipped, mistake } = read;
   if (mistake !== null)
     return (
       <p className={css.note} data-testid="understood">
-        {at('mistake')} <span lang="en">{mistake}</span>
+        {t('mistake')} <span lang="en">{mistake}</span>
       </p>
     );
   return (
     <dl className={css.understood} data-testid="understood">
-      <dt className="label">{at('read.servers')}</dt>
-      <dd className={connect === null ? undefined : 'mono'}>{connect ?? at('read.noServers')}</dd>
-      {isTls ? <Row label="TLS">{at('read.tls')}</Row> : null}
-      {digestUser === null ? null : <Row label={at('read.digest')}>{digestUser}</Row>}
-      {saslUser === null ? null : <Row label={at('read.sasl')}>{saslUser}</Row>}
+      <dt className="label">{t('read.servers')}</dt>
+      <dd className={connect === null ? undefined : 'mono'}>{connect ?? t('read.noServers')}</dd>
+      {isTls ? <Row label="TLS">{t('read.tls')}</Row> : null}
+      {digestUser === null ? null : <Row label={t('read.digest')}>{digestUser}</Row>}
+      {saslUser === null ? null : <Row label={t('read.sasl')}>{saslUser}</Row>}
       {skipped.length === 0 ? null : (
-        <Row label={at('read.skipped')}>
+        <Row label={t('read.skipped')}>
           {skipped.map(({ key, why }) => (
             <div key={key}>
-              <span className="mono">{key}</span> <span className={css.note}>{at(`why.${why}`)}</span>
+              <span className="mono">{key}</span> <span className={css.note}>{t(`why.${why}`)}</span>
             </div>
           ))}
         </Row>

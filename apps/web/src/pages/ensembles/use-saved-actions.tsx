@@ -19,8 +19,8 @@ interface SavedActions {
 
 /** Returns what can be done with a saved connection. */
 export function useSavedActions(): SavedActions {
-  const at = useAddTexts();
-  const st = useSavedTexts();
+  const t = useAddTexts();
+  const tSaved = useSavedTexts();
   const navigate = useNavigate();
   const [leaving, setLeaving] = useState<SavedConnection | null>(null);
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
@@ -28,15 +28,15 @@ export function useSavedActions(): SavedActions {
     const { name, status, yaml } = saved;
     const isOff = status.kind === 'disconnected';
     return [
-      { id: 'edit', text: at('edit'), run: () => void navigate({ to: '/add', search: { edit: name } }) },
+      { id: 'edit', text: t('edit'), run: () => void navigate({ to: '/add', search: { edit: name } }) },
       {
         id: 'switch',
-        text: st(isOff ? 'connect' : 'disconnect'),
+        text: tSaved(isOff ? 'connect' : 'disconnect'),
         disabled: isPending || status.kind === 'replaced',
         run: () => void submit({ name, part: 'connection', isOn: isOff }),
       },
-      { id: 'export', text: at('export'), run: () => saveText('vivarium.yaml', yaml, 'application/yaml') },
-      { id: 'remove', text: at('remove'), run: () => setLeaving(saved) },
+      { id: 'export', text: t('export'), run: () => saveText('vivarium.yaml', yaml, 'application/yaml') },
+      { id: 'remove', text: t('remove'), run: () => setLeaving(saved) },
     ];
   };
   const feedback = (
@@ -49,15 +49,15 @@ export function useSavedActions(): SavedActions {
 }
 
 function RemoveDialog({ saved, onClose }: { readonly saved: SavedConnection; readonly onClose: () => void }) {
-  const at = useAddTexts();
+  const t = useAddTexts();
   const { submit, fault } = useSubmit(removeEnsembleMutation);
   return (
-    <Dialog title={at('removeIt', { name: saved.title })} onClose={onClose}>
-      <p className={dialogCss.note}>{at('removeNote')}</p>
+    <Dialog title={t('removeIt', { name: saved.title })} onClose={onClose}>
+      <p className={dialogCss.note}>{t('removeNote')}</p>
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
         <Button look="danger" onClick={() => void submit(saved.name, { onSuccess: onClose })}>
-          {at('remove')}
+          {t('remove')}
         </Button>
       </DialogActions>
     </Dialog>

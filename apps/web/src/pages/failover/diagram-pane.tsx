@@ -47,7 +47,7 @@ interface DiagramPaneProps {
 export function DiagramPane(props: DiagramPaneProps) {
   const { ensemble, view, other, chart, axis, steps, replay, showsPhases, isLatest, onLive } = props;
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const { act, block, fault } = useControl(ensemble);
   const [isCutting, setCutting] = useState(false);
   const { live } = chart;
@@ -103,9 +103,9 @@ export function DiagramPane(props: DiagramPaneProps) {
           {other === undefined ? null : (
             <Lanes
               chart={recordedChart({ ensemble, view: other, axis, showsPhases }, replay.tMs ?? undefined)}
-              label={ft('compared')}
+              label={tFailover('compared')}
             >
-              <p className={`label cut ${lanesCss.numbers}`}>{ft('compared')}</p>
+              <p className={`label cut ${lanesCss.numbers}`}>{tFailover('compared')}</p>
               <VoteArrows view={other} axis={axis} />
             </Lanes>
           )}
@@ -125,7 +125,7 @@ interface PowerButtonProps {
 
 /** Kills a member, or undoes the fault that it has. */
 function PowerButton({ ensemble, member: { id, thread, isolated }, block, onControl }: PowerButtonProps) {
-  const ct = useControlTexts();
+  const t = useControlTexts();
   const action =
     thread === 'killed' ? 'restart' : thread === 'paused' ? 'resume' : isolated ? 'rejoin' : 'kill';
   const control: ControlBody = { action, member: id };
@@ -134,10 +134,10 @@ function PowerButton({ ensemble, member: { id, thread, isolated }, block, onCont
       look={action === 'kill' ? 'plain' : 'primary'}
       className={lanesCss.power}
       block={block}
-      aria-label={controlText('act', ensemble, [control], ct)}
+      aria-label={controlText('act', ensemble, [control], t)}
       onClick={() => onControl(control)}
     >
-      {ct(action === 'restart' ? 'short.start' : `short.${action}`)}
+      {t(action === 'restart' ? 'short.start' : `short.${action}`)}
     </Button>
   );
 }

@@ -13,7 +13,7 @@ import css from './failover.module.css';
 
 /** Lists the losses of applications that an election can have caused. Shows nothing while it is open whether there are any. */
 export function ElectionCost({ view: { summary, marks } }: { readonly view: FailoverView }) {
-  const ft = useFailoverTexts();
+  const t = useFailoverTexts();
   const language = useLanguage();
   const { data, error } = useQuery(electionCostQuery(summary));
   if (error !== null) return <ErrorNote error={error} />;
@@ -26,9 +26,9 @@ export function ElectionCost({ view: { summary, marks } }: { readonly view: Fail
   if (changes.length === 0 && !isFree) return null;
   const note = changes.length === 0 ? 'cost.none' : data.more ? 'cost.more' : (`cost.${state}` as const);
   return (
-    <section className={css.cost} aria-label={ft('cost')} data-testid="election-cost">
+    <section className={css.cost} aria-label={t('cost')} data-testid="election-cost">
       <p>
-        <strong>{ft('cost')}</strong> {ft(note, { n: applications })}
+        <strong>{t('cost')}</strong> {t(note, { n: applications })}
       </p>
       {changes.length === 0 ? null : (
         <ul>
@@ -43,7 +43,7 @@ export function ElectionCost({ view: { summary, marks } }: { readonly view: Fail
                 >
                   {visible(name[language])}
                 </Link>
-                {ft('cost.change', { text: visible(text[language]) })}
+                {t('cost.change', { text: visible(text[language]) })}
               </span>
             </li>
           ))}

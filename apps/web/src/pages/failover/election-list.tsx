@@ -32,7 +32,7 @@ export const linkTo = (id: number) =>
 /** Lists the recorded elections, and the times in which the ensemble was not observed. */
 export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const navigate = useNavigate();
   // A time without sight in which a leader was elected has a record.
   const spans = ensemble.standing.unobserved?.filter(({ hadElection }) => hadElection !== true) ?? [];
@@ -40,7 +40,11 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
   if (rows.length === 0)
     return (
       <div className={css.none}>
-        <p>{ensemble.standing.verdict.kind === 'standalone' ? ft('none.standalone') : t('failover.none')}</p>
+        <p>
+          {ensemble.standing.verdict.kind === 'standalone'
+            ? tFailover('none.standalone')
+            : t('failover.none')}
+        </p>
         <OpenFile onOpen={onFile} />
       </div>
     );
@@ -90,8 +94,8 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
         isHeadUnseen
         onOpen={open}
         columns={[
-          { head: ft('column.time'), cell: time, look: 'mono' },
-          { head: ft('column.cause'), cell: cause, fit: 'wrap' },
+          { head: tFailover('column.time'), cell: time, look: 'mono' },
+          { head: tFailover('column.cause'), cell: cause, fit: 'wrap' },
         ]}
       />
     </Pane>
@@ -112,11 +116,11 @@ function StartTime({ summary }: { readonly summary: FailoverSummary }) {
 
 function Unobserved({ span: { sinceMs, untilMs, hadElection, hadWrites } }: { readonly span: Span }) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   return (
     <>
       {untilMs === null
-        ? ft('unobserved.lasts')
+        ? tFailover('unobserved.lasts')
         : t('unobserved.for', { took: formatTook(untilMs - sinceMs, t) })}
       {hadElection === null ? null : (
         <p className="label">{t(hadWrites ? 'unobserved.written' : 'unobserved.calm')}</p>

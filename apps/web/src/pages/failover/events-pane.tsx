@@ -39,7 +39,7 @@ export function EventsPane({
   onStep,
 }: EventsPaneProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const showsAll = search.votes === 'all';
   const head = (
     <header className={css.bar}>
@@ -58,7 +58,7 @@ export function EventsPane({
       <LaneFigures view={view} />
       {view.marks.some((mark) => 'vote' in mark) ? null : (
         <p className="note">
-          {ft('noVotes')} <SightLink />
+          {tFailover('noVotes')} <SightLink />
         </p>
       )}
     </Pane>
@@ -66,17 +66,17 @@ export function EventsPane({
 }
 
 function CompareWith({ others, search, onGo }: Pick<EventsPaneProps, 'others' | 'search' | 'onGo'>) {
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const t = useTranslate();
   if (others.length === 0) return null;
   return (
     <label className={css.compare}>
-      {ft('compare')}
+      {tFailover('compare')}
       <select value={search.vs ?? ''} onChange={({ target }) => onGo({ vs: target.value || undefined })}>
-        <option value="">{ft('compareNone')}</option>
+        <option value="">{tFailover('compareNone')}</option>
         {others.map((other) => (
           <option key={other.id} value={other.id}>
-            {`${startText(other, t)} · ${other.toEpoch === null ? ft('epochUnknown') : `e${other.toEpoch}`}`}
+            {`${startText(other, t)} · ${other.toEpoch === null ? tFailover('epochUnknown') : `e${other.toEpoch}`}`}
           </option>
         ))}
       </select>

@@ -37,7 +37,7 @@ type RecordedLane = FailoverView['lanes'][number];
 
 interface Context {
   readonly t: Translate;
-  readonly ft: FailoverTranslate;
+  readonly tFailover: FailoverTranslate;
   /** Whether this election is the current one, and there is still no leader. */
   readonly isStuck: boolean;
 }
@@ -48,20 +48,20 @@ export function explain(view: FailoverView, context: Context): ElectionStep[] {
   return [...tellers, clients].flatMap((tell) => tell(view, context) ?? []);
 }
 
-function unobserved(view: FailoverView, { t, ft }: Context): ElectionStep {
+function unobserved(view: FailoverView, { t, tFailover }: Context): ElectionStep {
   const what = causeSentence(view.summary, namesOf(view), t);
-  return { about: 'winner', text: ft('step.unobserved', { what, when: startText(view.summary, t) }) };
+  return { about: 'winner', text: tFailover('step.unobserved', { what, when: startText(view.summary, t) }) };
 }
 
-function fault(view: FailoverView, { t, ft }: Context): ElectionStep {
+function fault(view: FailoverView, { t, tFailover }: Context): ElectionStep {
   const { cause, fromLeader } = view.summary;
   const tMs = Math.min(0, recordedLanes(view).writes[1]?.tMs ?? 0);
-  if (cause.kind === 'started') return { about: 'fault', tMs, text: ft('step.started') };
+  if (cause.kind === 'started') return { about: 'fault', tMs, text: tFailover('step.started') };
   const nameOf = namesOf(view);
   if (cause.kind === 'leaderDeposed' && cause.member !== null && !cause.absent?.length)
-    return { about: 'fault', tMs, text: ft('step.deposed', { name: nameOf(cause.member) }) };
+    return { about: 'fault', tMs, text: tFailover('step.deposed', { name: nameOf(cause.member) }) };
   const titled = (id: number): string =>
-    id === fromLeader ? ft('step.leader', { name: nameOf(id) }) : nameOf(id);
+    id === fromLeader ? tFailover('step.leader', { name: nameOf(id) }) : nameOf(id);
   return { about: 'fault', tMs, text: t('failover.heading', { what: faultText(view.summary, titled, t) }) };
 }
 
@@ -72,7 +72,7 @@ function returnedAt({ bands }: RecordedLane): number {
   return electing?.fromTMs ?? Number.POSITIVE_INFINITY;
 }
 
-function noticed(view: FailoverView, { t, ft }: Context): ElectionStep | null {
+function noticed(view: FailoverView, { t, tFailover }: Context): ElectionStep | null {
   const { kind, member, members: gone = [member], absent = [] } = view.summary.cause;
   if (kind === 'beforeStart' || kind === 'silent') return null;
   const isPlanned = kind === 'started' || kind === 'handedOver';
@@ -95,19 +95,28 @@ function noticed(view: FailoverView, { t, ft }: Context): ElectionStep | null {
     t,
   );
   const key = isPlanned ? 'step.voted' : hasLostQuorum(view.summary) ? 'step.tooFew' : 'step.noticed';
-  return { about: 'noticed', tMs: Math.min(...voters.map(({ tMs }) => tMs)), text: ft(key, { names }) };
+  return {
+    about: 'noticed',
+    tMs: Math.min(...voters.map(({ tMs }) => tMs)),
+    text: tFailover(key, { names }),
+  };
 }
 
-function winner(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep | null {
+function winner(view: FailoverView, { t, tFailover, isStuck }: Context): ElectionStep | null {
   const { summary, lanes } = view;
   const { toLeader, toEpoch, cause } = summary;
   const nameOf = namesOf(view);
   if (toLeader === null && isStuck) return null;
   if (toLeader === null)
-    return toEpoch === null ? null : { about: 'winner', text: ft('step.unseenWinner', { epoch: toEpoch }) };
+    return toEpoch === null
+      ? null
+      : { about: 'winner', text: tFailover('step.unseenWinner', { epoch: toEpoch }) };
   const name = nameOf(toLeader);
   if (!isElection(summary))
-    return { about: 'winner', text: ft(hasLeaderStayed(summary) ? 'step.stayed' : 'step.same', { name }) };
+    return {
+      about: 'winner',
+      text: tFailover(hasLeaderStayed(summary) ? 'step.stayed' : 'step.same', { name }),
+    };
   const tMs = ledSince(view);
   const hasReturned = (lane: RecordedLane): boolean =>
     cause.members?.includes(lane.member) ?? (cause.kind !== 'started' && returnedAt(lane) <= (tMs ?? 0));
@@ -117,34 +126,34 @@ function winner(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep |
   const field = winningField(view);
 
   const sentences = [
-    back.length === 0 ? [] : ft('step.back', { names: listNames(back, nameOf, t) }),
-    ft('step.won', { name }),
-    field === null ? [] : ft(`step.by.${field}`),
+    back.length === 0 ? [] : tFailover('step.back', { names: listNames(back, nameOf, t) }),
+    tFailover('step.won', { name }),
+    field === null ? [] : tFailover(`step.by.${field}`),
   ];
   return { about: 'winner', tMs, text: sentences.flat().join(t('between.sentences')) };
 }
 
-function writes(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep | null {
+function writes(view: FailoverView, { t, tFailover, isStuck }: Context): ElectionStep | null {
   const { summary, marks } = view;
   if (summary.cause.kind === 'started') return null;
   const took = outageText(summary, t);
   if (took === null) {
-    if (summary.state === 'ended') return { about: 'writes', text: ft('step.unmeasured') };
+    if (summary.state === 'ended') return { about: 'writes', text: tFailover('step.unmeasured') };
     if (!isStuck || summary.gapSinceMs === null) return null;
     if (summary.startBoundsMs)
       return {
         about: 'writes',
-        text: ft('step.blockedBefore', { time: formatTime(summary.startBoundsMs.max) }),
+        text: tFailover('step.blockedBefore', { time: formatTime(summary.startBoundsMs.max) }),
       };
     const key = summary.cause.kind === 'beforeStart' ? 'step.blockedBefore' : 'step.blocked';
-    return { about: 'writes', text: ft(key, { time: formatTime(summary.gapSinceMs) }) };
+    return { about: 'writes', text: tFailover(key, { time: formatTime(summary.gapSinceMs) }) };
   }
   const mayExpire = (summary.gapMs ?? EXPIRY_MIN_MS) >= EXPIRY_MIN_MS;
   const n = mayExpire ? marks.filter(({ kind }) => kind === 'sessionExpired').length : 0;
   const sentences = [
-    ft('step.writes', { took }),
-    hasWaitedForSyncLimit(view) ? ft('step.syncLimit') : [],
-    n === 0 ? [] : ft('step.expired', { n }),
+    tFailover('step.writes', { took }),
+    hasWaitedForSyncLimit(view) ? tFailover('step.syncLimit') : [],
+    n === 0 ? [] : tFailover('step.expired', { n }),
   ];
   return {
     about: 'writes',
@@ -154,7 +163,7 @@ function writes(view: FailoverView, { t, ft, isStuck }: Context): ElectionStep |
   };
 }
 
-function clients({ summary }: FailoverView, { t, ft }: Context): ElectionStep | null {
+function clients({ summary }: FailoverView, { t, tFailover }: Context): ElectionStep | null {
   if (summary.clients === undefined) return null;
   const { before, after, afterTMs, untilTMs, isPartial } = summary.clients;
   if (after === null || afterTMs === null || (isPartial && summary.state === 'running')) return null;
@@ -165,13 +174,14 @@ function clients({ summary }: FailoverView, { t, ft }: Context): ElectionStep | 
   });
   const counts = { before, after, missing: before - after };
   const isTimed = startBoundsOf(summary) === null;
-  if (isPartial) return step(ft('step.clients.partial', counts));
-  if (before + after === 0) return step(ft('step.clients.none'));
-  if (after < before && untilTMs === null) return step(ft('step.clients.missing', counts));
+  if (isPartial) return step(tFailover('step.clients.partial', counts));
+  if (before + after === 0) return step(tFailover('step.clients.none'));
+  if (after < before && untilTMs === null) return step(tFailover('step.clients.missing', counts));
   if (after < before && untilTMs !== null && isTimed)
-    return step(ft('step.clients.lost', { ...counts, took: lastedText(untilTMs, t) }));
+    return step(tFailover('step.clients.lost', { ...counts, took: lastedText(untilTMs, t) }));
   // Without an election, the clients may have kept their connections.
-  if (before === 0 || !isTimed || !isElection(summary)) return step(ft('step.clients.counted', counts));
+  if (before === 0 || !isTimed || !isElection(summary))
+    return step(tFailover('step.clients.counted', counts));
   const took = lastedText(1_000 * Math.ceil(afterTMs / 1_000), t);
-  return step(ft('step.clients.back', { ...counts, took }));
+  return step(tFailover('step.clients.back', { ...counts, took }));
 }

@@ -56,7 +56,7 @@ interface FailoverViewProps {
 export function FailoverView(props: FailoverViewProps) {
   const { ensemble, view, error, fileName, isLatest, search } = props;
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const summary = view?.summary;
   const isRunning = isLatest && summary?.state === 'running';
   const nowMs = useClock(isRunning ? summary.startedAtMs : null);
@@ -85,7 +85,7 @@ export function FailoverView(props: FailoverViewProps) {
   const chart = isLive ? liveChart(ensemble, nowMs, lostAtMs) : recordedChart(input, tMs ?? undefined);
   const { gapSinceMs } = ensemble.standing;
   const isStuck = useLive((now) => isLeaderless(now) && now.link.state === 'live') && isRunning;
-  const steps = view === undefined ? [] : explain(view, { t, ft, isStuck });
+  const steps = view === undefined ? [] : explain(view, { t, tFailover, isStuck });
   const blockedMs =
     isStuck && gapSinceMs !== null ? Math.max(0, nowMs - (summary.gapSinceMs ?? gapSinceMs)) : null;
   const soFar =
@@ -114,11 +114,11 @@ export function FailoverView(props: FailoverViewProps) {
         aria-pressed={showsPhases}
         onClick={() => go(showsPhases ? WITHOUT_PHASES : { show: 'phases' })}
       >
-        {ft('phases')}
+        {tFailover('phases')}
       </Button>
       <Button onClick={() => saveText(recordingName(view), recordingText(view), 'application/json')}>
         <Download size={14} />
-        <span className="unseen-on-phone">{ft('export')}</span>
+        <span className="unseen-on-phone">{tFailover('export')}</span>
       </Button>
     </>
   );
@@ -134,7 +134,7 @@ export function FailoverView(props: FailoverViewProps) {
           ensemble.failovers.length === 0 ? null : (
             <Pane title={t('failover.marks')} className={css.explanation}>
               <ErrorNote error={error} />
-              {error === null ? <p className="note">{ft('loading')}</p> : null}
+              {error === null ? <p className="note">{tFailover('loading')}</p> : null}
             </Pane>
           )
         ) : showsPhases ? (

@@ -32,7 +32,7 @@ interface HeadingProps {
 /** Sums up a chosen election. The live page tells the present, and a recent election only while all members serve. */
 export function Heading({ view, isLive, soFar }: HeadingProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const unanswered = useLive(({ ensemble, link }) =>
     link.state === 'live' && ensemble?.standing.verdict.kind === 'unreachable'
       ? verdictSentence(ensemble.standing.verdict, t)
@@ -61,19 +61,19 @@ export function Heading({ view, isLive, soFar }: HeadingProps) {
   return (
     <div className={`heading ${css.heading}`}>
       <h1>
-        {told && isLive ? whenText(told, ft) : null}
+        {told && isLive ? whenText(told, tFailover) : null}
         <strong>{what}</strong>
-        {took === null ? null : ft('heading.outage', { took })}
+        {took === null ? null : tFailover('heading.outage', { took })}
       </h1>
     </div>
   );
 }
 
-function whenText({ summary }: FailoverView, ft: FailoverTranslate): string {
+function whenText({ summary }: FailoverView, t: FailoverTranslate): string {
   const bounds = startBoundsOf(summary);
   return bounds === null
-    ? ft('heading.at', { time: formatTime(summary.startedAtMs) })
-    : ft('heading.between', boundTimes(bounds));
+    ? t('heading.at', { time: formatTime(summary.startedAtMs) })
+    : t('heading.between', boundTimes(bounds));
 }
 
 /** Members that are not polled cannot be seen to serve, and so do not count. */

@@ -29,7 +29,7 @@ interface ElectionAxisProps {
 /** Draws the numbers of the steps above the lanes, the times below them, and the position of the replay. */
 export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxisProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const place = tMs === null ? 1 : axis.placeOf(tMs);
 
   return (
@@ -41,23 +41,23 @@ export function ElectionAxis({ axis, steps, replay: { tMs, seek } }: ElectionAxi
             key={fromTMs}
             className={css.break}
             style={{ left: percent(axis.placeOf((fromTMs + toTMs) / 2)) }}
-            title={ft('folded', { took: formatTook(toTMs - fromTMs, t) })}
+            title={tFailover('folded', { took: formatTook(toTMs - fromTMs, t) })}
           />
         ))}
         {tMs === null ? null : <i className={css.ahead} style={{ left: percent(place) }} />}
       </div>
       <div className={css.axis}>
-        <span className={css.first}>{ft('axis.before')}</span>
+        <span className={css.first}>{tFailover('axis.before')}</span>
         {axis.ticks.map((tick) => (
           <Tick key={tick} place={axis.placeOf(tick)} text={tickText(tick)} />
         ))}
 
-        <span className={css.last}>{ft('axis.after')}</span>
+        <span className={css.last}>{tFailover('axis.after')}</span>
         <input
           type="range"
-          aria-label={ft('position')}
-          aria-valuetext={tMs === null ? ft('axis.after') : timeOf(tMs)}
-          title={ft('keys')}
+          aria-label={tFailover('position')}
+          aria-valuetext={tMs === null ? tFailover('axis.after') : timeOf(tMs)}
+          title={tFailover('keys')}
           max={1}
           step="any"
           value={place}
@@ -98,7 +98,7 @@ interface ClockAxisProps {
 /** Draws the time of day below the live lanes, and above them a link that zooms into each record. */
 export function ClockAxis({ live: { sinceMs, ticks, placeOf }, records }: ClockAxisProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   return (
     <>
       <div className={css.numbers}>
@@ -106,7 +106,7 @@ export function ClockAxis({ live: { sinceMs, ticks, placeOf }, records }: ClockA
           .filter(({ startedAtMs }) => startedAtMs > sinceMs)
           .map((record) => {
             const { id, startedAtMs } = record;
-            const label = ft('zoom', { time: startText(record, t) });
+            const label = tFailover('zoom', { time: startText(record, t) });
             return (
               <Link
                 key={id}
@@ -125,7 +125,7 @@ export function ClockAxis({ live: { sinceMs, ticks, placeOf }, records }: ClockA
         {ticks.map((atMs) => (
           <Tick key={atMs} place={placeOf(atMs)} text={formatTime(atMs)} />
         ))}
-        <span className={css.last}>{ft('axis.now')}</span>
+        <span className={css.last}>{tFailover('axis.now')}</span>
       </div>
     </>
   );

@@ -12,12 +12,12 @@ type Lane = FailoverView['lanes'][number];
 /** Shows the durations that the members measured themselves; nothing if none has published any. */
 export function LaneFigures({ view }: { readonly view: FailoverView }) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const nameOf = namesOf(view);
   const lanes = view.lanes.filter(({ figures }) => figures !== undefined);
   if (lanes.length === 0) return null;
   const column = (figure: keyof NonNullable<Lane['figures']>, metric: string): Column<Lane> => ({
-    head: ft(`figures.${figure}`),
+    head: tFailover(`figures.${figure}`),
     hint: metric,
     look: 'number',
     cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatTook(figures[figure], t)),
@@ -25,10 +25,10 @@ export function LaneFigures({ view }: { readonly view: FailoverView }) {
   return (
     <div className={css.figures}>
       <Table
-        label={ft('figures')}
+        label={tFailover('figures')}
         rows={lanes}
         columns={[
-          { head: ft('figures.member'), cell: ({ member }) => nameOf(member), look: 'mono' },
+          { head: tFailover('figures.member'), cell: ({ member }) => nameOf(member), look: 'mono' },
           column('electionMs', 'election_time'),
           column('syncMs', 'follower_sync_time'),
           column('unavailableMs', 'unavailable_time'),

@@ -30,7 +30,7 @@ interface LanesProps {
 /** Draws one lane for each member with its modes and its clients, and one for the writes. Time runs from left to right. */
 export function Lanes({ chart: { lanes, writes, writeState, live }, label, beside, children }: LanesProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const wordFor = ({ member }: ChartLane, state: DrawnState): string =>
     member?.isShared && state === 'follower' ? t('member.shared') : t(`glyph.${state}`);
   const [track, { width }] = useSize<HTMLDivElement>({ width: 700, height: 0 });
@@ -44,7 +44,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
   };
   const writeText = (band: ChartBand<WriteState>): string => {
     const took = outage(band);
-    return took === null ? ft(`writes.${band.state}`) : ft('writes.blockedFor', { took });
+    return took === null ? tFailover(`writes.${band.state}`) : tFailover('writes.blockedFor', { took });
   };
   const bandText = (lane: ChartLane, { state, forMs }: ChartBand<DrawnState>): string =>
     [wordFor(lane, state), state === 'behind' && forMs ? formatTook(forMs, t) : []].flat().join(' ');
@@ -81,7 +81,7 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
           </div>
           {hasClients ? (
             <p className={css.clients} data-testid="clients">
-              <span className="unseen">{ft('clients')} </span>
+              <span className="unseen">{tFailover('clients')} </span>
               <ClientFigure lanes={[lane]} isLive={isLive} />
             </p>
           ) : null}
@@ -91,8 +91,8 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
       <div className={`${css.lane} ${css.writes}`} data-testid="writes" data-state={writeState}>
         <p className={css.who}>
           <Icon size={16} />
-          <b>{ft('writes')}</b>
-          <small>{ft(`writes.${writeState}`)}</small>
+          <b>{tFailover('writes')}</b>
+          <small>{tFailover(`writes.${writeState}`)}</small>
         </p>
         <div ref={track} className={css.track}>
           <div className={css.above} aria-hidden="true">
@@ -102,13 +102,13 @@ export function Lanes({ chart: { lanes, writes, writeState, live }, label, besid
         </div>
       </div>
       {hasClients ? (
-        <p className={`label ${css.clientsHead}`} title={ft('clients.hint')} aria-hidden="true">
-          {ft('clients')}
+        <p className={`label ${css.clientsHead}`} title={tFailover('clients.hint')} aria-hidden="true">
+          {tFailover('clients')}
         </p>
       ) : null}
       {hasClients && lanes.length > 1 ? (
         <p className={`${css.clients} ${css.total}`} data-testid="client-total">
-          <span className="label">{ft('clients.total')} </span>
+          <span className="label">{tFailover('clients.total')} </span>
           <ClientFigure
             lanes={isLive ? lanes.filter(({ member }) => member !== undefined) : lanes}
             isLive={isLive}

@@ -42,13 +42,13 @@ export function MessageLegend() {
 /** Legend for the clients, and for the faults in view, which are often too short to carry their labels. */
 export function LaneLegend({ chart: { lanes } }: { readonly chart: FailoverChartData }) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const states = new Set(lanes.flatMap(({ bands }) => bands.map(({ state }) => state)));
   const faults = [...states].filter((state) => !ROLES.includes(state) && state !== 'standalone').sort();
   return (
     <ul className={`label ${css.legend} ${css.faults}`} aria-hidden="true">
       {lanes.some(({ clients }) => clients.some(({ state }) => state)) ? (
-        <li data-label={ft('clients')}>
+        <li data-label={tFailover('clients')}>
           <i className={`${lanesCss.count} ${lanesCss.swatch}`} />
         </li>
       ) : null}
@@ -63,16 +63,16 @@ export function LaneLegend({ chart: { lanes } }: { readonly chart: FailoverChart
 
 /** Legend for Zab's phases, which are often too short to carry their labels. */
 export function PhaseLegend() {
-  const ft = useFailoverTexts();
+  const t = useFailoverTexts();
   return (
-    <ul className={`label ${css.legend}`} aria-label={ft('legend')}>
+    <ul className={`label ${css.legend}`} aria-label={t('legend')}>
       {(['looking', 'discovery', 'syncing'] as const).map((state) => (
         <li key={state}>
           <i className={`${lanesCss.band} ${lanesCss.swatch}`} data-state={state} />
-          {ft(`legend.${state}`)}
+          {t(`legend.${state}`)}
         </li>
       ))}
-      <li>{ft('legend.vote')}</li>
+      <li>{t('legend.vote')}</li>
     </ul>
   );
 }

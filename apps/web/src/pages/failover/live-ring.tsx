@@ -22,7 +22,7 @@ const cutOf = (pair: Pair): ControlBody => ({ action: 'cut', ...pair });
 /** Draws the present state of the members as a ring, with the messages between embedded ones. */
 export function LiveRing({ ensemble, isCutting, onControl }: LiveRingProps) {
   const t = useTranslate();
-  const ct = useControlTexts();
+  const tControl = useControlTexts();
   const { isMoving } = useMotion();
   const [crossed, setCrossed] = useState<readonly Pair[]>([]);
   const { members, standing } = ensemble;
@@ -52,7 +52,7 @@ export function LiveRing({ ensemble, isCutting, onControl }: LiveRingProps) {
       />
       {isCutting ? (
         <p className={css.cutNote} role="status">
-          {crossed.length === 0 ? t('links.draw') : effectOf(ensemble, crossed.map(cutOf), ct).text}
+          {crossed.length === 0 ? t('links.draw') : effectOf(ensemble, crossed.map(cutOf), tControl).text}
         </p>
       ) : null}
     </>

@@ -22,7 +22,7 @@ export interface MarkListProps {
  */
 export const MarkList = memo(function MarkList({ view, marks, current, onChoose }: MarkListProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const explain = useExplain();
   const name = namesOf(view);
   const list = useRef<HTMLDivElement>(null);
@@ -40,7 +40,12 @@ export const MarkList = memo(function MarkList({ view, marks, current, onChoose 
         onOpen={onChoose}
         isHeadUnseen
         columns={[
-          { head: ft('column.time'), cell: ({ tMs }) => timeOf(tMs), look: 'number', className: css.at },
+          {
+            head: tFailover('column.time'),
+            cell: ({ tMs }) => timeOf(tMs),
+            look: 'number',
+            className: css.at,
+          },
           {
             head: t('failover.marks'),
             fit: 'wrap',

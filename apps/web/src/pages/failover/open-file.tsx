@@ -13,7 +13,7 @@ export interface OpenedRecording {
 
 /** Lets the user open an exported failover recording. */
 export function OpenFile({ onOpen }: { readonly onOpen: (opened: OpenedRecording) => void }) {
-  const ft = useFailoverTexts();
+  const t = useFailoverTexts();
   const input = useRef<HTMLInputElement>(null);
   const open = async (file: File | undefined) => {
     if (file === undefined) return;
@@ -21,7 +21,7 @@ export function OpenFile({ onOpen }: { readonly onOpen: (opened: OpenedRecording
       onOpen({ name: file.name, view: readRecording(await file.text()) });
     } catch (error) {
       if (!(error instanceof RecordingError)) throw error;
-      say(ft(error.fault));
+      say(t(error.fault));
     }
   };
   return (
@@ -31,13 +31,13 @@ export function OpenFile({ onOpen }: { readonly onOpen: (opened: OpenedRecording
         type="file"
         accept="application/json,.json"
         hidden
-        aria-label={ft('open')}
+        aria-label={t('open')}
         onChange={({ target }) => {
           void open(target.files?.[0]);
           target.value = '';
         }}
       />
-      <IconButton icon={FolderOpen} label={ft('open')} look="quiet" onClick={() => input.current?.click()} />
+      <IconButton icon={FolderOpen} label={t('open')} look="quiet" onClick={() => input.current?.click()} />
     </>
   );
 }

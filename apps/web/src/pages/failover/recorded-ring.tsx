@@ -16,7 +16,7 @@ interface RecordedRingProps {
 
 /** Draws the ring with the states that the lanes have at the position of the replay. */
 export function RecordedRing({ view, chart: { lanes }, tMs }: RecordedRingProps) {
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const t = useTranslate();
   const { fromEpoch, toEpoch, fromLeader, toLeader } = view.summary;
   const isDecided = tMs >= (ledSince(view) ?? Number.POSITIVE_INFINITY);
@@ -37,7 +37,7 @@ export function RecordedRing({ view, chart: { lanes }, tMs }: RecordedRingProps)
   const isolated = lanes.filter(({ state }) => state === 'isolated').map(({ id }) => id);
   return (
     <RingScene
-      label={ft('ring.recorded')}
+      label={tFailover('ring.recorded')}
       members={members}
       epoch={isDecided ? (toEpoch ?? fromEpoch) : fromEpoch}
       links={pairsOf(lanes.map(({ id }) => id))}

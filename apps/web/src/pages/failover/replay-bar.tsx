@@ -23,29 +23,29 @@ interface ReplayBarProps {
 /** Says whether the diagram shows the present, a replay or the end of a record, and switches between them. */
 export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: ReplayBarProps) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   const present = useLive(({ link }) => (link.state === 'live' ? 'live' : 'stale'));
   const { tMs, isPlaying, toggle } = replay;
   const shows = isLive ? present : tMs === null ? 'record' : 'replay';
   return (
     <>
       <h2 className={css.shows} data-testid="shows" data-shows={shows}>
-        {ft(`shows.${shows}`)}
+        {tFailover(`shows.${shows}`)}
       </h2>
       {summary === undefined ? null : (
-        <Button className={css.play} title={ft('keys')} onClick={toggle}>
+        <Button className={css.play} title={tFailover('keys')} onClick={toggle}>
           {isPlaying ? <Pause size={14} /> : <Play size={14} />}
-          {ft(isPlaying ? 'pause' : tMs === null ? 'replay' : 'play')}
+          {tFailover(isPlaying ? 'pause' : tMs === null ? 'replay' : 'play')}
         </Button>
       )}
-      {isLive ? null : <Button onClick={onLive}>{ft('toLive')}</Button>}
-      {fileName === undefined ? null : <span>{ft('opened', { name: fileName })}</span>}
+      {isLive ? null : <Button onClick={onLive}>{tFailover('toLive')}</Button>}
+      {fileName === undefined ? null : <span>{tFailover('opened', { name: fileName })}</span>}
       {shows === 'record' && summary !== undefined ? (
         <span className="mono">{startText(summary, t, formatStamp)}</span>
       ) : null}
       {tMs === null ? null : (
         <>
-          <span>{tMs > axis.toTMs && summary?.clients ? null : paceText(axis, ft)}</span>
+          <span>{tMs > axis.toTMs && summary?.clients ? null : paceText(axis, tFailover)}</span>
           <b className="mono" data-testid="playhead">
             {timeOf(tMs)}
           </b>
@@ -55,8 +55,8 @@ export function ReplayBar({ summary, fileName, isLive, axis, replay, onLive }: R
   );
 }
 
-function paceText({ fromTMs, toTMs, breaks, placeOf }: TimeAxis, ft: FailoverTranslate): string | null {
+function paceText({ fromTMs, toTMs, breaks, placeOf }: TimeAxis, t: FailoverTranslate): string | null {
   const ratio = (REPLAY_MS * (placeOf(toTMs) - placeOf(fromTMs))) / (toTMs - fromTMs);
   const n = Math.round(Math.max(ratio, 1 / ratio));
-  return n === 1 || breaks.length > 0 ? null : ft(ratio > 1 ? 'slower' : 'faster', { n });
+  return n === 1 || breaks.length > 0 ? null : t(ratio > 1 ? 'slower' : 'faster', { n });
 }

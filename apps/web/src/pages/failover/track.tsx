@@ -97,10 +97,10 @@ export function Absences({
   readonly ruler: Ruler;
 }) {
   const t = useTranslate();
-  const ft = useFailoverTexts();
+  const tFailover = useFailoverTexts();
   return absences.map((absence) => {
     const took = formatTook(absence.forMs, t);
-    const title = ft('absence', { took });
+    const title = tFailover('absence', { took });
     const label = textWithin(absence, [title, took], ruler);
     return (
       <i

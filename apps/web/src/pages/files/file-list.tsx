@@ -10,7 +10,7 @@ import css from './lanes.module.css';
 /** The files of a copy as a table, newest first. */
 export function FileList({ copy }: { readonly copy: CopyView }) {
   const t = useFilesTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const local = useLocalText();
   const damageOf = ({ damage }: CopyView['files'][number]) =>
     damage &&
@@ -40,7 +40,7 @@ export function FileList({ copy }: { readonly copy: CopyView }) {
         {
           head: t('column.size'),
           value: ({ bytes }) => bytes,
-          cell: ({ bytes }) => formatBytes(bytes, tt),
+          cell: ({ bytes }) => formatBytes(bytes, tCommon),
           look: 'number',
         },
         { head: t('column.damage'), value: damageOf, cell: damageOf },

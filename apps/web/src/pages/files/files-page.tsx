@@ -22,9 +22,9 @@ import { LanesPane } from './lanes-pane.tsx';
 /** Says whether the opened members start, which file stops them, and what to do. */
 export function FilesPage() {
   const t = useFilesTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const local = useLocalText();
-  usePageTitle(tt('nav.files'));
+  usePageTitle(tCommon('nav.files'));
   const { data: view, error, refetch } = useQuery(filesQuery);
   const fault = error === null ? null : faultOf(error);
   const isLive = fault?.code === 'NOT_FOUND';
@@ -42,7 +42,7 @@ export function FilesPage() {
           ) : (
             <>
               <b>{local(verdict.headline.lead)}</b>
-              {tt('between.sentences')}
+              {tCommon('between.sentences')}
               {local(verdict.headline.rest)}
             </>
           )}
@@ -57,7 +57,7 @@ export function FilesPage() {
         </Panes>
       ) : (
         <Panes>
-          <Pane title={tt('nav.files')}>
+          <Pane title={tCommon('nav.files')}>
             <div className={css.body}>
               {isLive ? (
                 <div>
@@ -88,7 +88,7 @@ export function FilesPage() {
 
 function Reading({ progress }: { readonly progress: FilesView['progress'] | undefined }) {
   const t = useFilesTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const { readBytes = 0, totalBytes = 0 } = progress ?? {};
   return (
     <>
@@ -99,7 +99,10 @@ function Reading({ progress }: { readonly progress: FilesView['progress'] | unde
       <p className={css.soft}>
         {totalBytes === 0
           ? null
-          : t('read', { done: formatBytes(readBytes, tt), total: formatBytes(totalBytes, tt) })}{' '}
+          : t('read', {
+              done: formatBytes(readBytes, tCommon),
+              total: formatBytes(totalBytes, tCommon),
+            })}{' '}
         {t('reading')}
       </p>
     </>

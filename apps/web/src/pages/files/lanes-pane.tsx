@@ -97,7 +97,7 @@ interface LaneProps {
 
 function Lane({ copy, axis, isListed, onList }: LaneProps) {
   const t = useFilesTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const local = useLocalText();
   const { name, state, last, files } = copy;
   const Chevron = isListed ? ChevronDown : ChevronRight;
@@ -124,13 +124,13 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
         {last === null ? null : (
           <CopyLink copy={name} page="tree" className={buttonLook()}>
             <ListTree size={13} />
-            {tt('nav.tree')}
+            {tCommon('nav.tree')}
           </CopyLink>
         )}
         {files.some(({ kind }) => kind === 'log') ? (
           <CopyLink copy={name} page="activity" className={buttonLook()}>
             <History size={13} />
-            {tt('nav.activity')}
+            {tCommon('nav.activity')}
           </CopyLink>
         ) : null}
       </div>

@@ -24,24 +24,24 @@ interface AdviceRowProps {
 /** Returns the one sentence of a row: about each member, or about the first with the names of the others. */
 export function useAdviceText(): (row: FindingGroup) => string {
   const t = useTranslate();
-  const ht = useHealthTexts();
+  const tHealth = useHealthTexts();
   const local = useLocalText();
   const shorten = useShorten();
   const members = useLive(({ ensemble }) => ensemble?.members.length ?? 0);
   return (row) => {
     const [first, ...others] = row;
     const text = local(first.text);
-    if (isAboutAll(row, members)) return withSubject(text, memberOf(first), ht('advice.eachMember'));
+    if (isAboutAll(row, members)) return withSubject(text, memberOf(first), tHealth('advice.eachMember'));
     const names = others.map(memberOf).join(t('between.items'));
     return shorten(
-      others.length === 0 ? text : `${text}${t('between.clauses')}${ht('advice.also', { names })}`,
+      others.length === 0 ? text : `${text}${t('between.clauses')}${tHealth('advice.also', { names })}`,
     );
   };
 }
 
 /** Shows advice as one line, which opens to its evidence, consequence and fix. */
 export function AdviceRow({ row, muting, children }: AdviceRowProps) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const short = useShortText();
   const textOf = useAdviceText();
   const [first] = row;
@@ -59,24 +59,24 @@ export function AdviceRow({ row, muting, children }: AdviceRowProps) {
       <div className={css.explanation}>
         <dl>
           <div>
-            <dt className="label">{ht('column.evidence')}</dt>
+            <dt className="label">{t('column.evidence')}</dt>
             {row.map((each) => (
               <dd key={each.id}>
                 <Subject finding={each} /> · {short(each.evidence)}
               </dd>
             ))}
             <dd>
-              <small>{ht('source', { source: short(first.source) })}</small>
+              <small>{t('source', { source: short(first.source) })}</small>
             </dd>
           </div>
           <div>
-            <dt className="label">{ht('column.consequence')}</dt>
+            <dt className="label">{t('column.consequence')}</dt>
             {distinct(({ consequence }) => consequence.en).map(({ id, consequence }) => (
               <dd key={id}>{short(consequence)}</dd>
             ))}
           </div>
           <div>
-            <dt className="label">{ht('column.fix')}</dt>
+            <dt className="label">{t('column.fix')}</dt>
             {distinct(({ fix, copy }) => `${fix.en} ${copy}`).map((each) => (
               <dd key={each.id}>
                 <Fix finding={each} />
@@ -86,9 +86,9 @@ export function AdviceRow({ row, muting, children }: AdviceRowProps) {
         </dl>
         {children}
         <div className="row">
-          <span className="soft">{ht('since', { time: formatShortStamp(sinceMs) })}</span>
+          <span className="soft">{t('since', { time: formatShortStamp(sinceMs) })}</span>
           {first.dueMs === null ? null : (
-            <span className="soft">{ht('due', { time: formatShortStamp(first.dueMs) })}</span>
+            <span className="soft">{t('due', { time: formatShortStamp(first.dueMs) })}</span>
           )}
           <MuteButtons items={muting} />
         </div>

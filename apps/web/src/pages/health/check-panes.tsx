@@ -23,19 +23,19 @@ const BUDGETED = [
 /** Lists the checks that could not run, with their reasons. Settings has the remedies. */
 export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
   const t = useTranslate();
-  const ht = useHealthTexts();
+  const tHealth = useHealthTexts();
   const local = useShortText();
   if (rules.length === 0) return null;
   const link = rules.some(({ setting }) => setting !== null) && <SightLink />;
   return (
-    <FoldedPane title={ht('unchecked')} caption={rules.length} end={link}>
+    <FoldedPane title={tHealth('unchecked')} caption={rules.length} end={link}>
       {groupUnchecked(rules).map(({ rules: group, reasons, isOnSettings, blocked }) => (
         <div key={group[0]?.rule} className={css.group}>
           <div className={css.reason}>
             {blocked
               ? local(blocked.reason)
               : isOnSettings
-                ? ht('unchecked.onSettings')
+                ? tHealth('unchecked.onSettings')
                 : reasons.map(local).join(t('between.sentences'))}
           </div>
           {blocked?.setting ? <Copyable text={blocked.setting} /> : null}
@@ -49,7 +49,7 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
           </ul>
           {isOnSettings && (!blocked || reasons.length > 1) ? (
             <details>
-              <summary>{ht('unchecked.reasons')}</summary>
+              <summary>{tHealth('unchecked.reasons')}</summary>
               {reasons.map((reason) => (
                 <p key={reason.en}>{local(reason)}</p>
               ))}
@@ -63,11 +63,11 @@ export function UncheckedPane({ rules }: { readonly rules: readonly UncheckedRul
 
 /** Lists the checks that wait for their first facts, or for a suspected problem to last. */
 export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[] }) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const local = useShortText();
   if (rules.length === 0) return null;
   return (
-    <FoldedPane title={ht('pending')} caption={rules.length}>
+    <FoldedPane title={t('pending')} caption={rules.length}>
       <ul className={`${css.group} ${css.checks}`}>
         {rules.map(({ rule, title, reason }) => (
           <li key={rule}>
@@ -82,12 +82,12 @@ export function PendingPane({ rules }: { readonly rules: readonly UncheckedRule[
 }
 
 export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const local = useShortText();
   return (
-    <FoldedPane title={ht('passed')} caption={passed.length}>
+    <FoldedPane title={t('passed')} caption={passed.length}>
       {passed.length === 0 ? (
-        <p className="note">{ht('passed.none')}</p>
+        <p className="note">{t('passed.none')}</p>
       ) : (
         <ul className={`${css.group} ${css.checks} ${css.columns} ${css.passed}`}>
           {passed.map(({ rule, title, summary }) => (
@@ -100,7 +100,7 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
         </ul>
       )}
       <div className={css.group}>
-        <p>{ht('script')}</p>
+        <p>{t('script')}</p>
         <Copyable text="vivarium doctor --connect HOST:2181 --json" />
       </div>
     </FoldedPane>
@@ -109,7 +109,7 @@ export function PassedPane({ passed }: Pick<HealthView, 'passed'>) {
 
 /** Says when each source with a budget was read, and how much of it. */
 export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const local = useShortText();
   const sources = BUDGETED.flatMap((source) => {
     const { readAtMs, text } = coverage.find((each) => each.source === source) ?? {};
@@ -117,12 +117,12 @@ export function CoveragePane({ coverage }: Pick<HealthView, 'coverage'>) {
   });
   if (sources.length === 0) return null;
   return (
-    <FoldedPane title={ht('coverage')}>
+    <FoldedPane title={t('coverage')}>
       <ul className={`${css.group} ${css.checks}`}>
         {sources.map(({ source, readAtMs, text }) => (
           <li key={source}>
-            <span>{ht(`coverage.${source}`)}</span>
-            <span className={css.figure}>{ht('coverage.read', { time: formatTime(readAtMs) })}</span>
+            <span>{t(`coverage.${source}`)}</span>
+            <span className={css.figure}>{t('coverage.read', { time: formatTime(readAtMs) })}</span>
             <small>{local(text)}</small>
           </li>
         ))}

@@ -14,7 +14,7 @@ import css from './explain-pane.module.css';
 
 /** Explains pasted lines of a server's log. */
 export function ExplainPane() {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const [text, setText] = useState('');
   // Keep the text with its result, so that an answer never stands below other lines.
   const [asked, setAsked] = useState<string | null>(null);
@@ -26,25 +26,25 @@ export function ExplainPane() {
   };
   const isCurrent = asked === text && !isPending;
   return (
-    <FoldedPane title={ht('explain')}>
+    <FoldedPane title={t('explain')}>
       <Form className={css.form} onSubmit={onSubmit}>
         <textarea
           className="mono"
           rows={4}
           wrap="off"
           spellCheck={false}
-          aria-label={ht('explain.lines')}
-          placeholder={ht('explain.hint')}
+          aria-label={t('explain.lines')}
+          placeholder={t('explain.hint')}
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
         <Button type="submit" disabled={isTooLong || isPending || text.trim() === ''}>
-          {ht('explain.submit')}
+          {t('explain.submit')}
         </Button>
         {isTooLong ? (
-          <span role="alert">{ht('explain.tooLong', { n: PASTED_CHARS_MAX })}</span>
+          <span role="alert">{t('explain.tooLong', { n: PASTED_CHARS_MAX })}</span>
         ) : (
-          <span className="caption">{ht('explain.private')}</span>
+          <span className="caption">{t('explain.private')}</span>
         )}
       </Form>
       <div aria-live="polite">
@@ -56,18 +56,18 @@ export function ExplainPane() {
 }
 
 function Causes({ entries, causes }: ExplainedLines) {
-  const ht = useHealthTexts();
-  const ft = useFindingTexts();
+  const t = useHealthTexts();
+  const tFinding = useFindingTexts();
   const local = useLocalText();
-  if (causes.length === 0) return <p className={css.cause}>{ht('explain.none', { n: entries })}</p>;
+  if (causes.length === 0) return <p className={css.cause}>{t('explain.none', { n: entries })}</p>;
   return causes.map(({ id, text, evidence, consequence, isOver, ...fix }) => (
     <div key={id} className={css.cause}>
       <h3>{local(text)}</h3>
       <p className={`mono ${css.evidence}`}>{local(evidence)}</p>
-      {isOver ? <p>{ht('explain.over')}</p> : null}
+      {isOver ? <p>{t('explain.over')}</p> : null}
       <p>{local(consequence)}</p>
       <div>
-        <b>{ft('fix')}</b>
+        <b>{tFinding('fix')}</b>
         <Fix finding={fix} />
       </div>
     </div>

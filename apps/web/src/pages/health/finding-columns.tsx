@@ -8,7 +8,7 @@ import { useHealthTexts } from './en.ts';
 
 /** Returns the columns of the findings, their row menu, and the failure of the last attempt to unmute one. */
 export function useFindingColumns(onMute: (finding: Finding) => void) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const short = useShortText();
   const { muting, fault } = useMuting(onMute);
   const what = (finding: Finding) => {
@@ -21,8 +21,8 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
           <Level level={level} />
           <span className="soft">
             {dueMs === null
-              ? ht('since', { time: formatShortStamp(sinceMs) })
-              : ht('due', { time: formatShortStamp(dueMs) })}
+              ? t('since', { time: formatShortStamp(sinceMs) })
+              : t('due', { time: formatShortStamp(dueMs) })}
           </span>
           <MuteButtons items={muting(finding)} />
         </div>
@@ -31,20 +31,20 @@ export function useFindingColumns(onMute: (finding: Finding) => void) {
     );
   };
   const columns: Column<Finding>[] = [
-    { head: ht('column.finding'), fit: 'wrap', cell: what },
+    { head: t('column.finding'), fit: 'wrap', cell: what },
     {
-      head: ht('column.evidence'),
+      head: t('column.evidence'),
       fit: 'wrap',
       cell: ({ evidence, source }) => (
         <>
           {short(evidence)}
-          <small>{ht('source', { source: short(source) })}</small>
+          <small>{t('source', { source: short(source) })}</small>
         </>
       ),
     },
-    { head: ht('column.consequence'), fit: 'wrap', cell: ({ consequence }) => short(consequence) },
+    { head: t('column.consequence'), fit: 'wrap', cell: ({ consequence }) => short(consequence) },
     {
-      head: ht('column.fix'),
+      head: t('column.fix'),
       fit: 'wrap',
       cell: (finding) => <Fix finding={finding} />,
     },

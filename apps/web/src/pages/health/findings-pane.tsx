@@ -20,7 +20,7 @@ import { Symptoms } from './symptoms.tsx';
  * Without findings there is no pane, because the verdict says so.
  */
 export function FindingsPane() {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const show = useSearch({ from: '/c/$conn/health', shouldThrow: false })?.show ?? 'open';
   const navigate = useNavigate({ from: '/c/$conn/health' });
   const findings = useFindings();
@@ -41,11 +41,11 @@ export function FindingsPane() {
   const hasChoice = muted.length > 0 || show === 'muted';
   const choice = hasChoice && (
     <Choice
-      label={ht('show')}
+      label={t('show')}
       value={show}
       options={(['open', 'muted'] as const).map((value) => ({
         value,
-        text: ht(`show.${value}`, { n: counts[value] }),
+        text: t(`show.${value}`, { n: counts[value] }),
       }))}
       onChoose={(next) => void navigate({ search: next === 'muted' ? { show: next } : {}, replace: true })}
     />
@@ -58,12 +58,12 @@ export function FindingsPane() {
   return (
     <>
       {causes.length === 0 && !hasChoice ? null : (
-        <Pane title={ht('findings')} caption={rows.length > 1 ? ht('order') : null} end={choice}>
+        <Pane title={t('findings')} caption={rows.length > 1 ? t('order') : null} end={choice}>
           <FaultNote fault={fault} />
           <div ref={list} className={css.findings}>
             {rows.length === 0 && show === 'open' ? null : (
               <Table
-                label={ht('findings')}
+                label={t('findings')}
                 rows={rows}
                 columns={columns}
                 menu={menu}
@@ -76,7 +76,7 @@ export function FindingsPane() {
                   'data-urgent': level === 'now' && mute === null,
                 })}
                 manual="health"
-                empty={ht('none.muted')}
+                empty={t('none.muted')}
               />
             )}
             {(show === 'open' ? advice : []).map((row) => (

@@ -39,25 +39,25 @@ export function HealthPage() {
 
 function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) {
   const t = useTranslate();
-  const ft = useFindingTexts();
-  const ht = useHealthTexts();
+  const tFinding = useFindingTexts();
+  const tHealth = useHealthTexts();
   const state = useLive(shownStateOf);
   const verdict = useLive(({ health }) => health?.verdict);
   const { soon = 0, muted = 0 } = verdict ?? {};
   const rest = [
-    state === 'now' && soon > 0 && ht('moreSoon', { n: soon }),
-    muted > 0 && ht('muted', { n: muted }),
+    state === 'now' && soon > 0 && tHealth('moreSoon', { n: soon }),
+    muted > 0 && tHealth('muted', { n: muted }),
   ];
   return (
     <div className={`heading ${css.heading}`}>
       <h1 data-testid="health-verdict" data-state={state}>
-        <strong>{stateText(state, verdict, ft)}</strong>
+        <strong>{stateText(state, verdict, tFinding)}</strong>
         {rest.flatMap((sentence) => (sentence ? t('between.sentences') + sentence : []))}
       </h1>
       <div className={css.tools}>
         {checkedAtMs === undefined ? null : (
           <span className="caption unseen-on-phone">
-            {ht('checkedAt', { time: formatTime(checkedAtMs) })}
+            {tHealth('checkedAt', { time: formatTime(checkedAtMs) })}
           </span>
         )}
         <HealthTools />

@@ -11,7 +11,7 @@ import { useHealthTexts } from './en.ts';
 
 /** Buttons that run the checks at once and download the report. */
 export function HealthTools() {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const faultText = useFaultText();
   const block = useRightBlock('operate');
   const check = useSubmit(checkNowMutation);
@@ -21,10 +21,10 @@ export function HealthTools() {
       <Button
         block={block}
         aria-busy={check.isPending}
-        onClick={() => void check.submit(undefined, { onSuccess: () => say(ht('checked')), onError })}
+        onClick={() => void check.submit(undefined, { onSuccess: () => say(t('checked')), onError })}
       >
         <RefreshCw size={14} />
-        <span className="unseen-on-phone">{ht(check.isPending ? 'checking' : 'check')}</span>
+        <span className="unseen-on-phone">{t(check.isPending ? 'checking' : 'check')}</span>
       </Button>
       <ReportMenu name="health" mutation={reportMutation} />
     </>

@@ -12,10 +12,10 @@ interface SymptomsProps {
 
 /** Lists the findings that a cause explains, or that a summary consists of. */
 export function Symptoms({ cause, symptoms }: SymptomsProps) {
-  const ht = useHealthTexts();
+  const t = useHealthTexts();
   const local = useShortText();
   const others = symptoms.filter(({ rule }) => rule !== cause.rule);
-  const label = ht(others.length === 0 ? 'parts' : 'symptoms');
+  const label = t(others.length === 0 ? 'parts' : 'symptoms');
   return (
     <div className={css.symptoms} data-urgent={cause.level === 'now' && cause.mute === null}>
       <span className="label">{label}</span>
@@ -35,7 +35,7 @@ export function Symptoms({ cause, symptoms }: SymptomsProps) {
           </li>
         ))}
       </ul>
-      {others.some(({ isFixHeld }) => isFixHeld) ? <small>{ht('symptoms.held')}</small> : null}
+      {others.some(({ isFixHeld }) => isFixHeld) ? <small>{t('symptoms.held')}</small> : null}
     </div>
   );
 }

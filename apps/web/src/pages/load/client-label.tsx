@@ -18,18 +18,18 @@ export interface ClientSelection {
 
 /** Returns a function that names a client: by its role, such as "broker 3", or else by its address or session id. */
 export function useClientName(): (client: Client) => string {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const roles = useSessionRoles();
   return ({ alias, id, own, address }) =>
-    own ? lt('own') : (roles.get(alias)?.text ?? address ?? id ?? alias);
+    own ? t('own') : (roles.get(alias)?.text ?? address ?? id ?? alias);
 }
 
 /** Returns the column that names a client. */
 export function useClientColumn(): Column<Client> {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const nameOf = useClientName();
   return {
-    head: lt('client'),
+    head: t('client'),
     fit: 'fill',
     className: css.text,
     value: nameOf,

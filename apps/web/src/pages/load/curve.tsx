@@ -13,7 +13,7 @@ export function Curve({
   readonly rate: LoadRate;
   readonly isFailure?: boolean;
 }) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const runs = runsOf(rate.curve);
   const most = Math.max(0, ...runs.flat().map(([, each]) => each));
   const yOf = (each: number): string =>
@@ -30,7 +30,7 @@ export function Curve({
       preserveAspectRatio="none"
       role="img"
     >
-      <title>{runs.length === 0 ? lt('noCurve') : lt('curve', { rate: formatRate(most) })}</title>
+      <title>{runs.length === 0 ? t('noCurve') : t('curve', { rate: formatRate(most) })}</title>
       <path
         className={css.area}
         d={lines.map(({ start, points }) => `M${points}V${HEIGHT}H${start}Z`).join('')}

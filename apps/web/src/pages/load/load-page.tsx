@@ -25,8 +25,8 @@ import { WritersPane } from './writers-pane.tsx';
 
 /** Shows which clients, hosts and paths cause the load. */
 export function LoadPage() {
-  const lt = useLoadTexts();
-  usePageTitle(lt('title'));
+  const t = useLoadTexts();
+  usePageTitle(t('title'));
   useSessionRoles({ isLive: true });
   const search: LoadSearch = useSearch({ from: '/c/$conn/load', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/load' });
@@ -44,12 +44,12 @@ export function LoadPage() {
       <>
         <PageHeading />
         <p className="note">
-          {lt('unmeasured')} <SightLink />
+          {t('unmeasured')} <SightLink />
         </p>
       </>
     );
   const shared = {
-    period: lt('last', { span: lt(`span.${span}`) }),
+    period: t('last', { span: t(`span.${span}`) }),
     chosen: id === undefined ? first : clients.find(({ alias }) => alias === id),
     onChoose: (alias: string) => go({ id: alias === id ? undefined : alias }),
   };
@@ -58,11 +58,11 @@ export function LoadPage() {
       <BesideTabs>
         <div className={css.period}>
           {view?.hasTap === false || view?.blind.some(isBlocked) ? <SightLink /> : null}
-          <span className={`label ${css.scale}`}>{lt('scale')}</span>
+          <span className={`label ${css.scale}`}>{t('scale')}</span>
           <Choice
-            label={lt('span')}
+            label={t('span')}
             value={span}
-            options={LOAD_SPANS.map((value) => ({ value, text: lt(`span.${value}`) }))}
+            options={LOAD_SPANS.map((value) => ({ value, text: t(`span.${value}`) }))}
             onChoose={(next) => go({ span: next })}
           />
         </div>
@@ -85,7 +85,7 @@ export function LoadPage() {
 
 function Heading({ view }: { readonly view: LoadView | undefined }) {
   const t = useTranslate();
-  const lt = useLoadTexts();
+  const tLoad = useLoadTexts();
   const nameOf = useClientName();
   const nowMs = useServerNowMs();
   const clients = view?.clients ?? null;
@@ -102,11 +102,11 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
         <>
           <strong>
             {first === undefined
-              ? lt(isWhole ? 'heading.none' : 'heading.noneOfSome')
-              : lt(isWhole ? 'heading.client' : 'heading.clientOfSome', { name: nameOf(first), share })}
+              ? tLoad(isWhole ? 'heading.none' : 'heading.noneOfSome')
+              : tLoad(isWhole ? 'heading.client' : 'heading.clientOfSome', { name: nameOf(first), share })}
           </strong>
           {rise &&
-            lt('heading.rose', {
+            tLoad('heading.rose', {
               from: formatRate(rise.from),
               to: formatRate(perSecond),
               time: formatTime(rise.atMs, 'minutes'),
@@ -115,7 +115,7 @@ function Heading({ view }: { readonly view: LoadView | undefined }) {
       }
       caption={
         <span className="caption">
-          {lt('caption', { rate: formatRate(total), age: formatAge(nowMs - clients.readAtMs, t) })}
+          {tLoad('caption', { rate: formatRate(total), age: formatAge(nowMs - clients.readAtMs, t) })}
         </span>
       }
     />

@@ -24,15 +24,15 @@ export interface RankingProps<Row> {
 /** A pane with the busiest rows and a sum of the others. */
 export function Ranking<Row>(props: RankingProps<Row>) {
   const { name, caption, ranking, none, keyOf, columns, isMarked, onOpen, own, action, children } = props;
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const [isOpen, setOpen] = useState(false);
   const limit = isOpen || ranking.count === FIRST_ROWS + 1 ? ranking.rows.length : FIRST_ROWS;
   const others = ranking.count - Math.min(limit, ranking.rows.length);
   const toggle = (others > 0 || isOpen) && (
     <>
-      {isOpen && others > 0 ? `${lt(`${name}.rest`, { n: others })} · ` : null}
+      {isOpen && others > 0 ? `${t(`${name}.rest`, { n: others })} · ` : null}
       <button type="button" className={css.toggle} onClick={() => setOpen(!isOpen)}>
-        {isOpen ? lt('fewer') : lt(`${name}.rest`, { n: others })}
+        {isOpen ? t('fewer') : t(`${name}.rest`, { n: others })}
       </button>
     </>
   );
@@ -44,10 +44,10 @@ export function Ranking<Row>(props: RankingProps<Row>) {
     }),
   );
   return (
-    <Pane title={lt(`${name}.title`)} caption={caption} className={css.pane}>
+    <Pane title={t(`${name}.title`)} caption={caption} className={css.pane}>
       {children}
       <Table
-        label={lt('rows', { title: lt(`${name}.title`) })}
+        label={t('rows', { title: t(`${name}.title`) })}
         rows={ranking.rows}
         columns={footed}
         limit={limit}
@@ -60,8 +60,8 @@ export function Ranking<Row>(props: RankingProps<Row>) {
       />
       <footer className={css.foot}>
         <p>
-          {lt('average', { s: Math.round(ranking.overMs / 1_000) })}
-          {lt(`${name}.source`)} {own}
+          {t('average', { s: Math.round(ranking.overMs / 1_000) })}
+          {t(`${name}.source`)} {own}
         </p>
         {action}
       </footer>
@@ -75,9 +75,9 @@ export function NoRanking({
   text,
   children,
 }: Pick<RankingProps<never>, 'name' | 'children'> & { readonly text: string }) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   return (
-    <Pane title={lt(`${name}.title`)} className={css.pane}>
+    <Pane title={t(`${name}.title`)} className={css.pane}>
       <p className="note">{text}</p>
       {children}
     </Pane>

@@ -36,7 +36,7 @@ function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
 }
 
 export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const nameOfClient = useClientName();
   const { blind, nameOf, isAll, isWithheld } = useBlind(view, 'cons');
   const { clients } = view;
@@ -44,34 +44,34 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
   if (clients === null && isWithheld) return null;
   if (clients === null)
     return (
-      <NoRanking name="clients" text={lt(isAll ? 'clients.needs' : 'measuring')}>
+      <NoRanking name="clients" text={t(isAll ? 'clients.needs' : 'measuring')}>
         <BlindList blind={blind} isBrief />
       </NoRanking>
     );
   const rate = rateColumns<ClientRow>(({ requests }) => requests, clients.requests);
   const { own } = clients;
-  const unmeasured = clients.unmeasured === 0 ? '' : lt('clients.unmeasured', { n: clients.unmeasured });
+  const unmeasured = clients.unmeasured === 0 ? '' : t('clients.unmeasured', { n: clients.unmeasured });
   return (
     <Ranking
       name="clients"
-      caption={lt('clients.caption', { n: clients.count }) + unmeasured}
+      caption={t('clients.caption', { n: clients.count }) + unmeasured}
       ranking={clients}
       own={
         own?.sessions
-          ? lt('clients.own', { rate: formatRate(own.requests.perSecond), n: own.sessions })
+          ? t('clients.own', { rate: formatRate(own.requests.perSecond), n: own.sessions })
           : undefined
       }
-      none={lt('clients.none')}
+      none={t('clients.none')}
       keyOf={({ alias, member }) => `${alias} ${member}`}
       isMarked={({ alias }) => alias === chosen?.alias}
       onOpen={({ alias }) => onChoose(alias)}
       columns={[
         client,
-        { ...DETAIL, head: lt('host'), value: ({ address }) => hostOf(address ?? '') },
-        { ...DETAIL, head: lt('member'), value: ({ member }) => nameOf(member) },
+        { ...DETAIL, head: t('host'), value: ({ address }) => hostOf(address ?? '') },
+        { ...DETAIL, head: t('member'), value: ({ member }) => nameOf(member) },
         rate.curve(period),
-        rate.figure(lt('requests')),
-        rate.share(lt('share')),
+        rate.figure(t('requests')),
+        rate.share(t('share')),
       ]}
       action={
         chosen && (
@@ -81,7 +81,7 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
             search={{ id: chosen.alias }}
             className={css.action}
           >
-            {lt('clients.open', { name: nameOfClient(chosen) })}
+            {t('clients.open', { name: nameOfClient(chosen) })}
           </Link>
         )
       }
@@ -92,46 +92,46 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
 }
 
 export function HostsPane({ view, period, chosen }: RequestPaneProps) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const { isAll } = useBlind(view, 'cons');
   const { hosts, clients } = view;
-  if (hosts === null) return isAll ? null : <NoRanking name="hosts" text={lt('measuring')} />;
+  if (hosts === null) return isAll ? null : <NoRanking name="hosts" text={t('measuring')} />;
   const rate = rateColumns<RowOf<'hosts'>>(({ requests }) => requests, hosts.requests);
   return (
     <Ranking
       name="hosts"
-      caption={lt('hosts.caption', { n: hosts.count })}
+      caption={t('hosts.caption', { n: hosts.count })}
       ranking={hosts}
-      none={lt('clients.none')}
+      none={t('clients.none')}
       keyOf={({ host }) => host}
       isMarked={({ host }) => host === hostOf(chosen?.address ?? '')}
       columns={[
-        codeColumn<RowOf<'hosts'>>(lt('host'), ({ host }) => host),
+        codeColumn<RowOf<'hosts'>>(t('host'), ({ host }) => host),
         {
-          head: lt('clients'),
+          head: t('clients'),
           look: 'number',
           value: (row) => row.clients,
           cell: (row) => count(row.clients),
           foot: (shown) => count(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
         },
         rate.curve(period),
-        rate.figure(lt('requests')),
-        rate.share(lt('share')),
+        rate.figure(t('requests')),
+        rate.share(t('share')),
       ]}
     />
   );
 }
 
 export function PathsPane({ view, period }: RequestPaneProps) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const { blind, nameOf, isAll, isWithheld } = useBlind(view, 'mntr');
   const { paths, withoutPaths } = view;
   const old =
-    withoutPaths.length === 0 ? null : lt('paths.old', { members: withoutPaths.map(nameOf).join(', ') });
+    withoutPaths.length === 0 ? null : t('paths.old', { members: withoutPaths.map(nameOf).join(', ') });
   if (paths === null && isWithheld) return null;
   if (paths === null)
     return (
-      <NoRanking name="paths" text={old ?? lt(isAll ? 'paths.needs' : 'measuring')}>
+      <NoRanking name="paths" text={old ?? t(isAll ? 'paths.needs' : 'measuring')}>
         <BlindList blind={blind} isBrief />
       </NoRanking>
     );
@@ -143,22 +143,20 @@ export function PathsPane({ view, period }: RequestPaneProps) {
     <Ranking
       name="paths"
       caption={
-        most && most.reads.perSecond > 0 ? lt('paths.caption', { share, path: visible(most.path) }) : null
+        most && most.reads.perSecond > 0 ? t('paths.caption', { share, path: visible(most.path) }) : null
       }
       ranking={paths}
       own={
-        paths.ownReads?.perSecond
-          ? lt('paths.own', { rate: formatRate(paths.ownReads.perSecond) })
-          : undefined
+        paths.ownReads?.perSecond ? t('paths.own', { rate: formatRate(paths.ownReads.perSecond) }) : undefined
       }
-      none={lt('paths.none')}
+      none={t('paths.none')}
       keyOf={({ path }) => path}
       columns={[
-        codeColumn<RowOf<'paths'>>(lt('path'), ({ path }) => readable(path)),
+        codeColumn<RowOf<'paths'>>(t('path'), ({ path }) => readable(path)),
         reads.curve(period),
-        reads.figure(lt('reads')),
+        reads.figure(t('reads')),
         writes.curve(period),
-        writes.figure(lt('writes')),
+        writes.figure(t('writes')),
       ]}
     >
       <BlindList blind={blind} isBrief />

@@ -17,9 +17,9 @@ import type { RequestPaneProps } from './request-panes.tsx';
 type WriterRow = NonNullable<LoadView['writers']>['rows'][number];
 
 export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoose }: RequestPaneProps) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   const client = useClientColumn();
-  if (writers === null) return hasTap ? <NoRanking name="writers" text={lt('writers.waiting')} /> : null;
+  if (writers === null) return hasTap ? <NoRanking name="writers" text={t('writers.waiting')} /> : null;
   const { succeeded, failed } = writers;
   const figure = (isFailure: boolean): Column<WriterRow> => {
     const isOfKind = ({ error }: WriterRow): boolean => (error !== null) === isFailure;
@@ -28,7 +28,7 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
     );
     const ratesOf = (rows: readonly WriterRow[]) => rows.filter(isOfKind).map(({ writes }) => writes);
     return {
-      head: lt(isFailure ? 'failed' : 'writes'),
+      head: t(isFailure ? 'failed' : 'writes'),
       look: 'number',
       value: (row) => (isOfKind(row) ? row.writes.perSecond : null),
       cell: (row) => (isOfKind(row) ? draw(row.writes.perSecond) : null),
@@ -40,23 +40,23 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
       name="writers"
       caption={
         <>
-          {lt('writers.caption', { rate: formatRate(succeeded.perSecond) })}{' '}
+          {t('writers.caption', { rate: formatRate(succeeded.perSecond) })}{' '}
           {failed.perSecond === 0 ? null : (
             <span className={css.failure}>
-              {lt('writers.failing', { rate: formatRate(failed.perSecond) })}
+              {t('writers.failing', { rate: formatRate(failed.perSecond) })}
             </span>
           )}
         </>
       }
       ranking={writers}
-      none={lt('writers.none')}
+      none={t('writers.none')}
       keyOf={(row) => `${row.alias} ${row.error ?? row.path ?? writers.rows.indexOf(row)}`}
       isMarked={({ alias }) => alias === chosen?.alias}
       onOpen={({ alias }) => onChoose(alias)}
       columns={[
         client,
         {
-          head: lt('writers.target'),
+          head: t('writers.target'),
           value: ({ path, error }) => path ?? error,
           cell: (row) => <Target row={row} />,
           fit: 'fill',
@@ -77,7 +77,7 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
           search={chosen === undefined ? { kind: 'writes' } : { session: chosen.alias }}
           className={css.action}
         >
-          {lt('writers.open')}
+          {t('writers.open')}
         </Link>
       }
     >
@@ -87,20 +87,20 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
 }
 
 function Target({ row: { path, error } }: { readonly row: WriterRow }) {
-  const lt = useLoadTexts();
+  const t = useLoadTexts();
   if (path !== null)
     return (
       <span className="mono" title={visible(path)}>
         <Name of={path} />
       </span>
     );
-  if (error === null) return <span className="faint">{lt('writers.hidden')}</span>;
+  if (error === null) return <span className="faint">{t('writers.hidden')}</span>;
   return (
     <>
       <span className={`mono ${css.failure}`} title={error}>
         <TriangleAlert size={13} /> {error}
       </span>{' '}
-      <span className="soft">{lt('writers.unknown')}</span>
+      <span className="soft">{t('writers.unknown')}</span>
     </>
   );
 }

@@ -38,7 +38,7 @@ export interface ChartPaneProps {
 export function ChartPane({ chart, page, window, marks, hand, step, leader, onZoomOut }: ChartPaneProps) {
   const { members, count, stepMs } = page;
   const { fromMs, toMs } = window;
-  const mt = useMetricsTexts();
+  const t = useMetricsTexts();
   const [frame, { width, height }] = useSize<HTMLDivElement>({ width: 430, height: 160 });
   const scale = useMemo(() => scaleOf(chart), [chart]);
   const area = useMemo<Area>(
@@ -56,7 +56,7 @@ export function ChartPane({ chart, page, window, marks, hand, step, leader, onZo
   const x = stepScale(count, area)(step);
   const y = yScale(scale, area);
   const { selected } = hand;
-  const name = mt(`chart.${kind.name}`);
+  const name = t(`chart.${kind.name}`);
   return (
     <Pane
       title={name}

@@ -7,17 +7,17 @@ import { useMetricsTexts } from './en.ts';
 
 /** Names the subtree that grows fastest, or else says how the number of znodes changed in the displayed range. */
 export function GrowthNote({ counts, stepMs }: { readonly counts: Values; readonly stepMs: number }) {
-  const mt = useMetricsTexts();
+  const t = useMetricsTexts();
   const subtree = useQuery(growthQuery).data?.subtrees?.[0];
   const perDay = Math.round(subtree?.nodesPerDay ?? 0);
   if (subtree !== undefined && perDay > 0)
     return (
       <>
-        <PathLink path={subtree.path} /> {mt('growth.subtree', { n: perDay })}
+        <PathLink path={subtree.path} /> {t('growth.subtree', { n: perDay })}
       </>
     );
   const change = changeOf(counts);
   if (change === null || change.by === 0) return null;
-  const span = spanText(change.steps * stepMs, mt);
-  return mt(change.by > 0 ? 'growth.grew' : 'growth.shrank', { n: Math.abs(change.by), span });
+  const span = spanText(change.steps * stepMs, t);
+  return t(change.by > 0 ? 'growth.grew' : 'growth.shrank', { n: Math.abs(change.by), span });
 }

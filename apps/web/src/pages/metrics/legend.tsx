@@ -16,7 +16,7 @@ interface LegendProps {
 
 /** Names the lines of a chart, each with its value at the time cursor. */
 export function Legend({ chart: { lines, kind }, members, step, leader }: LegendProps) {
-  const mt = useMetricsTexts();
+  const tMetrics = useMetricsTexts();
   const t = useTranslate();
   const names = diagramNames(lines.map(({ name }) => name));
   const isSilent = (line: ChartLine): boolean =>
@@ -30,15 +30,15 @@ export function Legend({ chart: { lines, kind }, members, step, leader }: Legend
         const leads = leader !== null && line.id === leader;
         return (
           <div key={line.name}>
-            <dt data-leads={leads} title={leads ? `${line.name} · ${mt('leads')}` : line.name}>
+            <dt data-leads={leads} title={leads ? `${line.name} · ${tMetrics('leads')}` : line.name}>
               <svg width="14" height="4" aria-hidden="true">
                 <path d="M0 2h14" strokeWidth="4" {...strokeOf(line, at)} />
               </svg>
-              <span className="cut">{line.id === null ? mt('by.ensemble') : names[at]}</span>
-              {leads ? <span className="unseen">{mt('leads')}</span> : null}
+              <span className="cut">{line.id === null ? tMetrics('by.ensemble') : names[at]}</span>
+              {leads ? <span className="unseen">{tMetrics('leads')}</span> : null}
             </dt>
             {value === null ? (
-              <dd className="faint">{isSilent(line) ? mt('noAnswer') : '–'}</dd>
+              <dd className="faint">{isSilent(line) ? tMetrics('noAnswer') : '–'}</dd>
             ) : (
               <dd className={`mono ${css.value}`}>{valueText(value, kind.unit, t)}</dd>
             )}

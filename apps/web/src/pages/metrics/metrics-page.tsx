@@ -29,8 +29,8 @@ const FIRST_CHARTS = 6;
 
 /** Charts the metrics of all members over time. */
 export function MetricsPage() {
-  const mt = useMetricsTexts();
-  usePageTitle(mt('title'));
+  const t = useMetricsTexts();
+  usePageTitle(t('title'));
   const search: MetricsSearch = useSearch({ from: '/c/$conn/metrics', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/metrics' });
   const go: MetricsNavigator = (next, replace = false) =>
@@ -39,17 +39,17 @@ export function MetricsPage() {
   const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
   const tools = (
     <div className={css.tools}>
-      {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{mt('zoomOut')}</Button>}
+      {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{t('zoomOut')}</Button>}
       <Choice
-        label={mt('lines')}
+        label={t('lines')}
         value={search.by ?? 'member'}
-        options={(['member', 'ensemble'] as const).map((value) => ({ value, text: mt(`by.${value}`) }))}
+        options={(['member', 'ensemble'] as const).map((value) => ({ value, text: t(`by.${value}`) }))}
         onChoose={(by) => go({ by: by === 'ensemble' ? by : undefined })}
       />
       <Choice<MetricRange>
-        label={mt('range')}
+        label={t('range')}
         value={search.from === undefined ? (data?.shown ?? null) : null}
-        options={(data?.offered ?? ['1h']).map((value) => ({ value, text: mt(`range.${value}`) }))}
+        options={(data?.offered ?? ['1h']).map((value) => ({ value, text: t(`range.${value}`) }))}
         onChoose={(range) => go({ range, from: undefined, to: undefined, cursor: undefined })}
       />
     </div>
@@ -62,7 +62,7 @@ export function MetricsPage() {
       <div className={css.empty}>
         {error === null ? (
           <p>
-            {mt(isReading ? 'reading' : 'none')}
+            {t(isReading ? 'reading' : 'none')}
             {isReading ? null : <ManualLink topic="metrics" />}
           </p>
         ) : (
@@ -83,7 +83,7 @@ interface ChartsProps {
 }
 
 function Charts({ page, search, go, tools, error }: ChartsProps) {
-  const mt = useMetricsTexts();
+  const tMetrics = useMetricsTexts();
   const t = useTranslate();
   const failovers = useLive((now) => now.ensemble?.failovers);
   const fsyncLimitMs = useLive(({ health }) => health?.limits['slow-disk']);
@@ -108,10 +108,12 @@ function Charts({ page, search, go, tools, error }: ChartsProps) {
   const caption = (
     <>
       {isBlocked ? <SightLink /> : null}
-      {isYoung ? <span className="soft">{mt('since', { time: momentText(sinceMs, window) })}</span> : null}
+      {isYoung ? (
+        <span className="soft">{tMetrics('since', { time: momentText(sinceMs, window) })}</span>
+      ) : null}
       {tools}
       <Button look="quiet" onClick={() => alerts.current?.scrollIntoView()}>
-        {mt('toAlerts')}
+        {tMetrics('toAlerts')}
       </Button>
     </>
   );
@@ -119,7 +121,7 @@ function Charts({ page, search, go, tools, error }: ChartsProps) {
     <>
       <PageHeading caption={caption} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.page} tabIndex={0} aria-label={mt('title')}>
+      <section className={css.page} tabIndex={0} aria-label={tMetrics('title')}>
         <ErrorNote error={error} />
         <div className={css.charts}>
           {(isWhole ? charts : charts.slice(0, FIRST_CHARTS)).map((chart) => (
@@ -132,11 +134,11 @@ function Charts({ page, search, go, tools, error }: ChartsProps) {
           ))}
         </div>
         <p className={css.keys}>
-          {mt('step', { span: spanText(stepMs, mt) })}
+          {tMetrics('step', { span: spanText(stepMs, tMetrics) })}
           {t('between.sentences')}
-          {mt('silent')}
+          {tMetrics('silent')}
           {t('between.sentences')}
-          {mt('keys')}
+          {tMetrics('keys')}
         </p>
         <div ref={alerts} className={css.alerts}>
           {isWhole ? <AlertsPane /> : null}

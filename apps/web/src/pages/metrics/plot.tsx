@@ -40,7 +40,7 @@ export function strokeOf(
 /** The part of a chart that does not depend on the cursor. Memoised, so that only new data re-renders it. */
 export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silent, count }: PlotProps) {
   const t = useTranslate();
-  const mt = useMetricsTexts();
+  const tMetrics = useMetricsTexts();
   const { kind, lines, limit } = chart;
   const { left, right, bottom } = area;
   const isAlone = lines.length === 1;
@@ -78,7 +78,7 @@ export const Plot = memo(function Plot({ chart, scale, area, marks, xOfMs, silen
         <>
           <path className={css.limit} d={`M${left} ${limitY}H${right}`} />
           <text className={css.limitText} x={left + 6} y={limitY - 3}>
-            {mt('limit', { value: tickText(limit, kind.unit, t) })}
+            {tMetrics('limit', { value: tickText(limit, kind.unit, t) })}
           </text>
         </>
       )}

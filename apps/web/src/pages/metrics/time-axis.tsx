@@ -36,7 +36,7 @@ export interface TimeAxisProps {
  * and restarts take priority over times.
  */
 export function TimeAxis({ window, marks }: TimeAxisProps) {
-  const mt = useMetricsTexts();
+  const t = useMetricsTexts();
   const pen = usePen();
   const [frame, { width }] = useSize<HTMLDivElement>({ width: 430, height: 18 });
   const labels = useMemo(() => {
@@ -54,17 +54,17 @@ export function TimeAxis({ window, marks }: TimeAxisProps) {
     const isShort = span < SHORT_PX;
     const newest = marks.toReversed();
     for (const mark of newest.filter(({ kind }) => kind === 'election')) {
-      const text = isShort ? mt('electionShort') : mt('election', { time: momentText(mark.atMs, window) });
+      const text = isShort ? t('electionShort') : t('election', { time: momentText(mark.atMs, window) });
       place(`e${mark.atMs}`, text, mark.atMs, 1, linkTo('failover' in mark ? mark.failover : null));
     }
     for (const mark of newest) {
       if (mark.kind !== 'restart') continue;
-      const text = isShort ? mt('restartShort') : mt('restart', { name: mark.member });
+      const text = isShort ? t('restartShort') : t('restart', { name: mark.member });
       place(`r${mark.atMs}`, text, mark.atMs, 0, plain);
     }
     for (const { atMs: ms, text } of timeTicks(window, span / TICK_PX)) place(`t${ms}`, text, ms, 0.5, tick);
     return placed;
-  }, [width, window, marks, mt, pen]);
+  }, [width, window, marks, t, pen]);
   return (
     <div ref={frame} className={css.times}>
       {labels.map(({ key, text, left, show }) => (

@@ -26,7 +26,7 @@ export interface ApplicationsListProps {
 
 /** Lists the main subtrees with their sizes and write rates. Phones show it instead of the drawing. */
 export function ApplicationsList({ outline, describe, troubles, hasParts }: ApplicationsListProps) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const navigate = useNavigate();
   const { applications, others } = outline;
   const linkTo = (application: OutlineApplication) => {
@@ -58,22 +58,22 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
   );
   return (
     <Table
-      label={ct('applications')}
+      label={t('applications')}
       rows={applications}
       rowKey={({ path }) => path}
       details={(application) => hasParts && <Parts outline={outline} application={application} />}
       onOpen={(application) => void navigate(linkTo(application))}
       columns={[
-        { head: ct('column.application'), value: ({ path }) => path, cell: name, fit: 'wrap' },
+        { head: t('column.application'), value: ({ path }) => path, cell: name, fit: 'wrap' },
         {
-          head: ct('column.znodes'),
+          head: t('column.znodes'),
           value: ({ znodes }) => znodes,
           cell: ({ znodes }) => (znodes === null ? <Unknown /> : formatCount(znodes)),
           look: 'number',
           hideBelow: 500,
         },
         {
-          head: ct('column.writes'),
+          head: t('column.writes'),
           value: ({ writesPerMinute }) => writesPerMinute,
           cell: pace,
           look: 'number',
@@ -82,8 +82,8 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
       end={
         others.count > 0 && (
           <p>
-            <b>{ct('others', { n: formatCount(others.count) })}</b>{' '}
-            {others.znodes === null ? null : ct('size', { n: others.znodes })}
+            <b>{t('others', { n: formatCount(others.count) })}</b>{' '}
+            {others.znodes === null ? null : t('size', { n: others.znodes })}
           </p>
         )
       }
@@ -105,14 +105,14 @@ function Parts({
   readonly application: OutlineApplication;
 }) {
   const t = useTranslate();
-  const ct = useOverviewTexts();
+  const tOverview = useOverviewTexts();
   const { path: top } = application;
   const rows =
     nodes === null
       ? application.parts.map(({ path, znodes, bytes }) => ({
           path,
           text: [
-            ...(znodes === null ? [] : [ct('size', { n: znodes })]),
+            ...(znodes === null ? [] : [tOverview('size', { n: znodes })]),
             ...(bytes === null ? [] : [formatBytes(bytes, t)]),
           ].join(t('between.clauses')),
         }))
@@ -120,7 +120,7 @@ function Parts({
           .filter(({ path }) => path !== top && isWithin(path, top))
           .map(({ path, kind, holds }) => ({
             path,
-            text: holds ? `${ct(kind)}${t('between.clauses')}${ct('holds')}` : ct(kind),
+            text: holds ? `${tOverview(kind)}${t('between.clauses')}${tOverview('holds')}` : tOverview(kind),
           }));
   return (
     <ul className={css.parts}>

@@ -45,7 +45,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   const search = useSearch({ from: '/c/$conn', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn' });
   const go = (next: OverviewSearch) => void navigate({ search: next, replace: true });
-  const ct = useOverviewTexts();
+  const tOverview = useOverviewTexts();
   const t = useTranslate();
   const local = useLocalText();
   const recognised = useDrawnApplications() ?? NONE;
@@ -60,7 +60,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
   );
   const isFrozen = state === 'frozen' || state === 'stale';
   const says = (subtree: Subtree, among = recognised) =>
-    describe(subtree, among, simulated.includes(subtree.path), ct, local, t);
+    describe(subtree, among, simulated.includes(subtree.path), tOverview, local, t);
   const switchTo = (as: 'drawing' | 'list') => {
     const { as: _, ...rest } = search;
     go(as === 'list' ? { ...rest, as } : rest);
@@ -82,12 +82,12 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
       end={
         canSwitch ? (
           <Choice
-            label={ct('view')}
+            label={tOverview('view')}
             value={isList ? 'list' : 'drawing'}
             onChoose={switchTo}
             options={[
-              { value: 'drawing', text: ct('view.drawing') },
-              { value: 'list', text: ct('view.list') },
+              { value: 'drawing', text: tOverview('view.drawing') },
+              { value: 'list', text: tOverview('view.list') },
             ]}
           />
         ) : null
@@ -97,12 +97,12 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
       <div className={css.body} tabIndex={-1} onKeyDown={onKey}>
         {state !== 'live' && outline !== null ? (
           <p className={css.old}>
-            {ct(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs)) })}
+            {tOverview(state, { time: formatTime(Math.min(outline.readAtMs, seenUntilMs)) })}
           </p>
         ) : null}
         <ErrorNote error={error} />
         {outline === null && error === null ? (
-          <p className={css.wait}>{ct(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
+          <p className={css.wait}>{tOverview(isUnreadable(ensemble) ? 'unreadable' : 'reading')}</p>
         ) : null}
         {isBare ? (
           <Bare text={isPast || isFrozen ? 'bare.then' : state === 'split' ? 'bare.one' : 'bare'} />
@@ -130,17 +130,17 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
 }
 
 function Bare({ text }: { readonly text: 'bare' | 'bare.then' | 'bare.one' }) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   return (
     <p className={css.bare}>
-      <strong>{ct(text)}</strong>
+      <strong>{t(text)}</strong>
       {text === 'bare' ? <BareActs /> : null}
     </p>
   );
 }
 
 function BareActs() {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const navigate = useNavigate();
   const isDemoAbsent = useIsDemoAbsent();
   const startDemo = useStartDemo();
@@ -149,9 +149,9 @@ function BareActs() {
       <Button
         onClick={() => void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path: '/' } })}
       >
-        {ct('bare.create')}
+        {t('bare.create')}
       </Button>
-      {isDemoAbsent ? <Button onClick={() => void startDemo()}>{ct('startDemo')}</Button> : null}
+      {isDemoAbsent ? <Button onClick={() => void startDemo()}>{t('startDemo')}</Button> : null}
     </>
   );
 }
@@ -164,12 +164,12 @@ function Tools({
   readonly ensemble: EnsembleView | null;
   readonly onSelect: (path: string) => void;
 }) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const block = useRightBlock('connections');
   if (ensemble === null || !can(ensemble, 'sandbox')) return null;
   return (
     <div className={css.foot}>
-      <strong>{ct('try')}</strong>
+      <strong>{t('try')}</strong>
       <KillLeader ensemble={ensemble} />
       <StartKilled ensemble={ensemble} />
       <TryDemo onSelect={onSelect} />

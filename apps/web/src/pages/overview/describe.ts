@@ -51,7 +51,7 @@ export function describe(
   application: Subtree,
   recognised: readonly RecognisedApplication[],
   isSimulated: boolean,
-  ct: OverviewTranslate,
+  tOverview: OverviewTranslate,
   local: (text: LocalText) => string,
   t: Translate,
 ): Description {
@@ -61,46 +61,46 @@ export function describe(
   if (first !== undefined) {
     const { kind } = first.facts;
     const full = local(first.name);
-    const name = isSimulated ? ct('app.simulated', { name: full }) : full;
+    const name = isSimulated ? tOverview('app.simulated', { name: full }) : full;
     // If the path holds several kinds of software, return no kind rather than picking one of them.
     const isMixed = known.some(({ facts }) => facts.kind !== kind);
     return {
       kind: isMixed
         ? null
         : {
-            name: first.certainty === 'certain' ? name : ct('app.probably', { name }),
+            name: first.certainty === 'certain' ? name : tOverview('app.probably', { name }),
             icon: iconOfApplication(first.facts.kind),
           },
       sentence: known.map(({ summary }) => local(summary)).join(t('between.sentences')),
       ids: known.map(({ id }) => id),
     };
   }
-  const size = znodes === null ? '' : ct('size', { n: znodes });
+  const size = znodes === null ? '' : tOverview('size', { n: znodes });
   if (recipe !== null)
     return {
-      kind: { name: ct(`kind.${recipe.kind}`), icon: RECIPE_ICONS[recipe.kind] },
-      sentence: recipeSentence(recipe, ct) ?? size,
+      kind: { name: tOverview(`kind.${recipe.kind}`), icon: RECIPE_ICONS[recipe.kind] },
+      sentence: recipeSentence(recipe, tOverview) ?? size,
     };
-  if (isClosed) return { kind: null, sentence: ct('closed.open') };
+  if (isClosed) return { kind: null, sentence: tOverview('closed.open') };
   return { kind: null, sentence: size };
 }
 
-export function recipeSentence(recipe: RecipeState, ct: OverviewTranslate): string | null {
+export function recipeSentence(recipe: RecipeState, t: OverviewTranslate): string | null {
   switch (recipe.kind) {
     case 'lock':
-      if (recipe.holder === null) return ct('does.lock.free');
-      return ct('does.lock', { holder: recipe.holder, n: recipe.waiting });
+      if (recipe.holder === null) return t('does.lock.free');
+      return t('does.lock', { holder: recipe.holder, n: recipe.waiting });
     case 'election':
-      if (recipe.leader === null) return ct('does.election.none');
-      if (recipe.next === null) return ct('does.election.alone', { leader: recipe.leader });
-      return ct('does.election', { leader: recipe.leader, next: recipe.next });
+      if (recipe.leader === null) return t('does.election.none');
+      if (recipe.next === null) return t('does.election.alone', { leader: recipe.leader });
+      return t('does.election', { leader: recipe.leader, next: recipe.next });
     case 'queue':
-      if (recipe.claimed === null || recipe.depth === 0) return ct('does.queue', { n: recipe.depth });
-      return ct('does.queue.claimed', { n: recipe.depth, claimed: recipe.claimed });
+      if (recipe.claimed === null || recipe.depth === 0) return t('does.queue', { n: recipe.depth });
+      return t('does.queue.claimed', { n: recipe.depth, claimed: recipe.claimed });
     case 'group':
-      if (recipe.sessions === undefined) return ct('does.group', { n: recipe.members });
-      if (recipe.sessions === null) return ct('ephemerals', { n: recipe.members });
-      return ct('does.group.shared', { n: recipe.members, sessions: recipe.sessions });
+      if (recipe.sessions === undefined) return t('does.group', { n: recipe.members });
+      if (recipe.sessions === null) return t('ephemerals', { n: recipe.members });
+      return t('does.group.shared', { n: recipe.members, sessions: recipe.sessions });
     case 'configuration':
       return null;
   }

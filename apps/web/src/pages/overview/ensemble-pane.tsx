@@ -21,7 +21,7 @@ import { MemberStrip } from './member-strip.tsx';
 /** Shows the members with their modes and connections, and the latest election. A row links to the member's actions. */
 export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
-  const ct = useOverviewTexts();
+  const tOverview = useOverviewTexts();
   if (useIsPhone())
     return (
       <Pane title={t('ensemble.title')} head={null} className={css.pane}>
@@ -31,7 +31,7 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
   return (
     <Pane
       title={t('ensemble.title')}
-      caption={captionOf(ensemble, ct)}
+      caption={captionOf(ensemble, tOverview)}
       className={css.pane}
       end={
         <Link to="/c/$conn/ensemble" params={{ conn: here }} className={css.more}>
@@ -50,7 +50,7 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
 function Members({ ensemble: { members, standing } }: { readonly ensemble: EnsembleView }) {
   const t = useTranslate();
   const shorten = useShorten();
-  const ct = useOverviewTexts();
+  const tOverview = useOverviewTexts();
   const clients = useClientColumn(members);
   const role = (member: MemberView) => (
     <>
@@ -82,8 +82,8 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       className={css.members}
       rowData={(member) => ({ 'data-kind': glyphOf(member, standing) })}
       columns={[
-        { head: ct('members.member'), cell: link },
-        { head: ct('members.role'), cell: role, className: css.role },
+        { head: tOverview('members.member'), cell: link },
+        { head: tOverview('members.role'), cell: role, className: css.role },
         clients,
       ]}
     />
@@ -120,14 +120,14 @@ function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
 }
 
 /** States how many voters may fail before writes stop. */
-function captionOf({ standing }: EnsembleView, ct: OverviewTranslate): string | null {
+function captionOf({ standing }: EnsembleView, t: OverviewTranslate): string | null {
   const { verdict } = standing;
-  if (verdict.kind === 'split') return ct('ensemble.split');
-  if (areVotersDisputed(standing)) return ct('ensemble.differ');
+  if (verdict.kind === 'split') return t('ensemble.split');
+  if (areVotersDisputed(standing)) return t('ensemble.differ');
   if (verdict.kind === 'unknown' || verdict.kind === 'unreachable') return null;
   const n = marginOf(verdict);
-  if (n !== null) return ct('ensemble.losable', { n });
+  if (n !== null) return t('ensemble.losable', { n });
   if (verdict.kind === 'led' || verdict.kind === 'leaderUnseen' || isPartlySeen(verdict))
-    return ct('ensemble.partly');
+    return t('ensemble.partly');
   return null;
 }

@@ -16,16 +16,16 @@ const HEIGHT = 14;
 
 /** Shows an application's write rate, or how long the application has been idle. */
 export function Pace({ application }: { readonly application: OutlineApplication }) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const isPast = usePastMoment() !== null;
   const { writesPerMinute: n, writtenAtMs } = application;
   const text = useOfNow((nowMs) => {
-    if (n === undefined) return ct('pace.unknown');
-    if (writtenAtMs === null) return ct('pace.none');
+    if (n === undefined) return t('pace.unknown');
+    if (writtenAtMs === null) return t('pace.none');
     const idleMs = Math.floor((nowMs - writtenAtMs) / STEP_MS) * STEP_MS;
     if (idleMs >= IDLE_MS || (n === 0 && idleMs > 0))
-      return ct('pace.idle', { span: spanText(idleMs < 60_000 ? idleMs : minutes(idleMs), ct) });
-    return n < RARE ? ct('pace.rare', { n }) : ct('pace.rate', { n: perSecondText(n) });
+      return t('pace.idle', { span: spanText(idleMs < 60_000 ? idleMs : minutes(idleMs), t) });
+    return n < RARE ? t('pace.rare', { n }) : t('pace.rate', { n: perSecondText(n) });
   });
   return isPast ? null : <span>{text}</span>;
 }

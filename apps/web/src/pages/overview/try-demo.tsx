@@ -26,7 +26,7 @@ const MARK = 'from the dashboard';
 
 /** Buttons with which the user can acquire the demo's lock, edit its configuration and stop one of its Solr nodes. */
 export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => void }) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const navigate = useNavigate();
   const hasLock = useHasActed('locks');
   const hasConfig = useHasActed('configuration');
@@ -35,7 +35,7 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
       {hasLock ? <TakeLock onSelect={onSelect} /> : null}
       {hasConfig ? (
         <Button
-          title={ct('edit.will', { path: CONFIG })}
+          title={t('edit.will', { path: CONFIG })}
           onClick={() =>
             void navigate({
               to: '/c/$conn/tree',
@@ -44,7 +44,7 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
             })
           }
         >
-          {ct('edit')}
+          {t('edit')}
         </Button>
       ) : null}
       <StopNode />
@@ -62,7 +62,7 @@ function useHasActed(actor: DemoView['actors'][number]['id']): boolean {
 
 /** Button that stops or starts the first node of the demo's Solr, and opens the page that shows the effect. */
 function StopNode() {
-  const dt = useDemoTexts();
+  const t = useDemoTexts();
   const navigate = useNavigate();
   const switchDemo = useSwitchDemo();
   const actor = useStoppable(DEMO_ROOT);
@@ -73,21 +73,21 @@ function StopNode() {
     const app = `solr:${actor.roots[0]}`;
     await navigate({ to: '/c/$conn/applications', params: { conn: here }, search: { app } });
   };
-  const effect = node.isOn ? dt('try.will', { client: node.id }) : dt('try.returns', { n: actor.minutes });
+  const effect = node.isOn ? t('try.will', { client: node.id }) : t('try.returns', { n: actor.minutes });
   return (
     <Button
       disabled={actor.isPaused}
-      title={actor.isPaused ? dt('try.paused') : effect}
+      title={actor.isPaused ? t('try.paused') : effect}
       onClick={() => void toggle()}
     >
-      {dt(node.isOn ? 'try.stopOne' : 'try.startOne')}
+      {t(node.isOn ? 'try.stopOne' : 'try.startOne')}
     </Button>
   );
 }
 
 /** Button that queues for the demo's lock like any other client, or leaves the queue if already in it. */
 function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const block = useWriteBlock('edit', LOCK);
   const { view } = useRecipe(LOCK, 'lock');
   const create = useSubmit(createNodeMutation);
@@ -102,7 +102,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       {
         onSuccess: (made) => {
           onSelect(made.path);
-          say(ct('take.taken', { name: recipeName(made.path) }));
+          say(t('take.taken', { name: recipeName(made.path) }));
         },
         onError,
       },
@@ -113,7 +113,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       {
         onSuccess: () => {
           onSelect(LOCK);
-          say(ct('take.left'));
+          say(t('take.left'));
         },
         onError,
       },
@@ -123,19 +123,19 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
     return (
       <Button
         disabled={isDisabled}
-        title={block ?? ct('take.will', { path: LOCK })}
+        title={block ?? t('take.will', { path: LOCK })}
         onClick={() => void take()}
       >
-        {ct('take')}
+        {t('take')}
       </Button>
     );
   return (
     <Button
       disabled={isDisabled}
-      title={block ?? ct('take.leave', { path: mine.path })}
+      title={block ?? t('take.leave', { path: mine.path })}
       onClick={() => void leave(mine)}
     >
-      {mine.watches === null ? ct('take.holds') : ct('take.waits', { n: at })}
+      {mine.watches === null ? t('take.holds') : t('take.waits', { n: at })}
     </Button>
   );
 }

@@ -23,12 +23,12 @@ export interface AllPaneProps {
   readonly recipes: readonly FoundRecipe[];
   readonly atMs: number;
   readonly shown: string | null;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
   readonly children: ReactNode;
 }
 
 /** Table that compares all recipes of one kind, such as locks by time held. Shown while no recipe is selected. */
-export function AllPane({ page, kind, recipes, atMs, shown, rt, children }: AllPaneProps) {
+export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }: AllPaneProps) {
   const { nowMs } = useMoment(atMs);
   const rows = recipes.toSorted((a, b) => weightOf(kind, b) - weightOf(kind, a));
   const link = ({ path }: FoundRecipe) => (
@@ -43,44 +43,45 @@ export function AllPane({ page, kind, recipes, atMs, shown, rt, children }: AllP
   );
   const ageOf = ({ summary }: FoundRecipe) => (summary?.sinceMs == null ? null : nowMs - summary.sinceMs);
   return (
-    <Pane title={rt(`all.${kind}`)} caption={rt(`all.order.${kind}`)} className={css.recipe}>
+    <Pane title={tRecipe(`all.${kind}`)} caption={tRecipe(`all.order.${kind}`)} className={css.recipe}>
       <Table
-        label={rt(`all.${kind}`)}
+        label={tRecipe(`all.${kind}`)}
         rows={rows}
         rowKey={({ path }) => path}
         rowData={({ path }) => ({ 'data-key': path })}
         current={shown}
         testId="all-recipes"
         columns={[
-          { head: rt(`kind.${kind}`), value: ({ path }) => path, cell: link, look: 'mono', fit: 'wrap' },
-          kind === 'group' && { head: rt('all.application'), cell: ({ path }) => <Owner path={path} /> },
+          { head: tRecipe(`kind.${kind}`), value: ({ path }) => path, cell: link, look: 'mono', fit: 'wrap' },
+          kind === 'group' && { head: tRecipe('all.application'), cell: ({ path }) => <Owner path={path} /> },
           (kind === 'lock' || kind === 'election') && {
-            head: rt(`all.by.${kind}`),
+            head: tRecipe(`all.by.${kind}`),
             value: ({ summary }) => summary?.by,
-            cell: ({ summary }) => (summary === undefined ? '…' : <Holder summary={summary} rt={rt} />),
+            cell: ({ summary }) =>
+              summary === undefined ? '…' : <Holder summary={summary} tRecipe={tRecipe} />,
             fit: 'wrap',
           },
           kind !== 'group' && {
-            head: rt(`all.since.${kind}`),
+            head: tRecipe(`all.since.${kind}`),
             value: ageOf,
-            cell: (recipe) => (ageOf(recipe) === null ? <Unknown /> : spanText(ageOf(recipe) ?? 0, rt)),
+            cell: (recipe) => (ageOf(recipe) === null ? <Unknown /> : spanText(ageOf(recipe) ?? 0, tRecipe)),
             look: 'mono',
           },
           kind !== 'configuration' && {
-            head: rt(`all.count.${kind}`),
+            head: tRecipe(`all.count.${kind}`),
             value: ({ summary }) => summary?.waiting,
             cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting)),
             look: 'number',
           },
           kind === 'queue' && {
-            head: rt('all.growth'),
+            head: tRecipe('all.growth'),
             value: ({ summary }) => summary?.perSecond,
-            cell: ({ summary }) => growthText(summary?.perSecond ?? null, rt),
+            cell: ({ summary }) => growthText(summary?.perSecond ?? null, tRecipe),
             look: 'number',
           },
           {
-            head: rt('column.confidence'),
-            cell: ({ confidence }) => <Confidence confidence={confidence} rt={rt} />,
+            head: tRecipe('column.confidence'),
+            cell: ({ confidence }) => <Confidence confidence={confidence} tRecipe={tRecipe} />,
             hideBelow: 600,
           },
         ]}
@@ -115,16 +116,22 @@ function Owner({ path }: { readonly path: string }) {
   );
 }
 
-function Holder({ summary, rt }: { readonly summary: RecipeSummary; readonly rt: RecipeTranslate }) {
+function Holder({
+  summary,
+  tRecipe,
+}: {
+  readonly summary: RecipeSummary;
+  readonly tRecipe: RecipeTranslate;
+}) {
   const { by, session } = summary;
-  if (by === null) return rt('queue.unclaimed');
+  if (by === null) return tRecipe('queue.unclaimed');
   const name = recipeName(by);
   return session === null ? name : <SessionName session={session}>{name}</SessionName>;
 }
 
 /** Formats the growth of a queue in items per second, for example "+3/s". */
-function growthText(perSecond: number | null, rt: RecipeTranslate): string {
+function growthText(perSecond: number | null, tRecipe: RecipeTranslate): string {
   if (perSecond === null) return '—';
   const rounded = Math.round(perSecond * 10) / 10;
-  return rt('queue.rate', { n: `${rounded > 0 ? '+' : ''}${rounded}` });
+  return tRecipe('queue.rate', { n: `${rounded > 0 ? '+' : ''}${rounded}` });
 }

@@ -15,20 +15,20 @@ const TEXT_MAX = 200;
 const OPEN_FIRST = 2;
 
 /** Lists the versions of a configuration with their changes, and the sessions that watch it. */
-export function ConfigurationPart({ path, facts, moment, rt }: RecipeViewProps<ConfigurationFacts>) {
+export function ConfigurationPart({ path, facts, moment, tRecipe }: RecipeViewProps<ConfigurationFacts>) {
   const t = useTranslate();
   const { current, versions } = facts;
   const isCut = versions.some(({ text }) => text !== null && text.length >= TEXT_MAX);
   return (
     <>
       <p className={`caption ${css.fact}`}>
-        {rt('config.current', { version: current.version })}
+        {tRecipe('config.current', { version: current.version })}
         {t('between.clauses')}
-        {rt('config.read', { age: spanText(moment.nowMs - current.atMs, rt) })}
+        {tRecipe('config.read', { age: spanText(moment.nowMs - current.atMs, tRecipe) })}
       </p>
-      {moment.isPast ? null : <Watchers path={path} version={current.version} rt={rt} />}
-      <h3 className={`label ${css.heading}`}>{rt('config.versions')}</h3>
-      {versions.length < 2 && !moment.isPast ? <p className="note">{rt('config.never')}</p> : null}
+      {moment.isPast ? null : <Watchers path={path} version={current.version} tRecipe={tRecipe} />}
+      <h3 className={`label ${css.heading}`}>{tRecipe('config.versions')}</h3>
+      {versions.length < 2 && !moment.isPast ? <p className="note">{tRecipe('config.never')}</p> : null}
       <ol className={css.versions}>
         {versions.toReversed().map((version, at, newestFirst) => (
           <Version
@@ -36,11 +36,11 @@ export function ConfigurationPart({ path, facts, moment, rt }: RecipeViewProps<C
             version={version}
             before={newestFirst[at + 1] ?? null}
             isOpen={at < OPEN_FIRST}
-            rt={rt}
+            tRecipe={tRecipe}
           />
         ))}
       </ol>
-      {isCut ? <p className="label note">{rt('config.cut')}</p> : null}
+      {isCut ? <p className="label note">{tRecipe('config.cut')}</p> : null}
     </>
   );
 }
@@ -49,25 +49,27 @@ interface VersionProps {
   readonly version: ConfigurationVersion;
   readonly before: ConfigurationVersion | null;
   readonly isOpen: boolean;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
-function Version({ version, before, isOpen, rt }: VersionProps) {
+function Version({ version, before, isOpen, tRecipe }: VersionProps) {
   const t = useTranslate();
   const missing = before === null ? 0 : version.version - before.version - 1;
   return (
     <li>
       <details className={css.version} open={isOpen}>
         <summary className={css.versionHead}>
-          <strong>{rt('config.current', { version: version.version })}</strong>
+          <strong>{tRecipe('config.current', { version: version.version })}</strong>
           <span className="mono">{formatTime(version.atMs)}</span>
           <span className="mono">{version.mzxid}</span>
           <span className="mono">{formatBytes(version.dataLength, t)}</span>
-          {missing > 0 ? <span className="faint">{rt('config.missing', { n: missing })}</span> : null}
+          {missing > 0 ? <span className="faint">{tRecipe('config.missing', { n: missing })}</span> : null}
         </summary>
         {version.text === null ? (
           <p className="faint">
-            {version.isMasked ? rt('config.masked') : rt('config.binary', { n: version.dataLength })}
+            {version.isMasked
+              ? tRecipe('config.masked')
+              : tRecipe('config.binary', { n: version.dataLength })}
           </p>
         ) : before?.text == null ? (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
@@ -78,8 +80,8 @@ function Version({ version, before, isOpen, rt }: VersionProps) {
           <Diff
             before={before.text}
             after={version.text}
-            beforeLabel={rt('config.current', { version: before.version })}
-            afterLabel={rt('config.current', { version: version.version })}
+            beforeLabel={tRecipe('config.current', { version: before.version })}
+            afterLabel={tRecipe('config.current', { version: version.version })}
           />
         )}
       </details>

@@ -15,28 +15,32 @@ import { type ReignBand, reignBands } from './reigns.ts';
 import { valueText } from './value-text.ts';
 
 /** Shows the previous leaders in a row. Below that row, lists the current leader and the candidates. */
-export function ElectionPart({ facts, moment, hosts, rt }: RecipeViewProps<ElectionFacts>) {
+export function ElectionPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<ElectionFacts>) {
   const { leader, candidates } = facts;
   const next = candidates[0];
   return (
     <>
       <p className={`caption ${css.fact}`}>
         {leader === null
-          ? rt('election.none')
+          ? tRecipe('election.none')
           : next === undefined
-            ? rt('election.alone', { leader: recipeName(leader.name) })
-            : rt('election.next', { leader: recipeName(leader.name), next: recipeName(next.name) })}
+            ? tRecipe('election.alone', { leader: recipeName(leader.name) })
+            : tRecipe('election.next', { leader: recipeName(leader.name), next: recipeName(next.name) })}
       </p>
-      <h3 className={`label ${css.heading}`}>{rt('election.lineage')}</h3>
-      <Ribbon bands={reignBands(facts.lineage, moment.nowMs)} isUnconfirmed={moment.isUnconfirmed} rt={rt} />
+      <h3 className={`label ${css.heading}`}>{tRecipe('election.lineage')}</h3>
+      <Ribbon
+        bands={reignBands(facts.lineage, moment.nowMs)}
+        isUnconfirmed={moment.isUnconfirmed}
+        tRecipe={tRecipe}
+      />
       <Line
         kind="election"
-        label={rt('election.line')}
+        label={tRecipe('election.line')}
         rows={[...(leader === null ? [] : [leader]), ...candidates]}
         total={facts.total}
         moment={moment}
         hosts={hosts}
-        rt={rt}
+        tRecipe={tRecipe}
       />
     </>
   );
@@ -49,10 +53,10 @@ const RIBBON = `${css.ribbon} ${edges.scroller}`;
 interface RibbonProps {
   readonly bands: readonly ReignBand[];
   readonly isUnconfirmed: boolean;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
-function Ribbon({ bands, isUnconfirmed, rt }: RibbonProps) {
+function Ribbon({ bands, isUnconfirmed, tRecipe }: RibbonProps) {
   const list = useRef<HTMLOListElement>(null);
   const isAtEnd = useRef(true);
   useScrollEdges(list);
@@ -66,49 +70,59 @@ function Ribbon({ bands, isUnconfirmed, rt }: RibbonProps) {
     isAtEnd.current = scrollWidth - scrollLeft - clientWidth < END_PX;
   };
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <ol ref={list} className={RIBBON} onScroll={noteEnd} tabIndex={0} aria-label={rt('election.lineage')}>
+    <ol
+      ref={list}
+      className={RIBBON}
+      onScroll={noteEnd}
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
+      tabIndex={0}
+      aria-label={tRecipe('election.lineage')}
+    >
       {bands.map((band) => (
         <Fragment key={band.reign.token}>
           {band.emptyMs === 0 ? null : (
-            <li className={css.empty}>{rt('election.between', { age: spanText(band.emptyMs, rt) })}</li>
+            <li className={css.empty}>
+              {tRecipe('election.between', { age: spanText(band.emptyMs, tRecipe) })}
+            </li>
           )}
-          <Reign band={band} isUnconfirmed={isUnconfirmed} rt={rt} />
+          <Reign band={band} isUnconfirmed={isUnconfirmed} tRecipe={tRecipe} />
         </Fragment>
       ))}
     </ol>
   );
 }
 
-function Reign({ band, isUnconfirmed, rt }: Omit<RibbonProps, 'bands'> & { readonly band: ReignBand }) {
+function Reign({ band, isUnconfirmed, tRecipe }: Omit<RibbonProps, 'bands'> & { readonly band: ReignBand }) {
   const { reign, forMs, widthPx } = band;
   const leads = reign.toMs === null;
-  const age = spanText(forMs, rt);
+  const age = spanText(forMs, tRecipe);
   return (
     <li className={css.reign} data-leads={leads && !isUnconfirmed} style={{ minWidth: widthPx }}>
       <span className={css.reignName}>
         <ZnodeLink path={reign.path} className="mono" title={reign.path}>
           {recipeName(reign.name)}
         </ZnodeLink>
-        {valueText(reign, rt) === null ? null : <span className={css.reignWho}>{valueText(reign, rt)}</span>}
+        {valueText(reign, tRecipe) === null ? null : (
+          <span className={css.reignWho}>{valueText(reign, tRecipe)}</span>
+        )}
       </span>
       <span className={css.reignAge}>
-        {reign.fromKind === 'atLeast' ? rt('election.atLeast', { age }) : age}
+        {reign.fromKind === 'atLeast' ? tRecipe('election.atLeast', { age }) : age}
       </span>
       <span className={css.reignAge}>
         {reign.toMs === null
           ? isUnconfirmed
-            ? rt('state.unconfirmed.election')
-            : rt('election.since', { time: formatTime(reign.fromMs) })
-          : rt('election.ended', { time: formatTime(reign.toMs) })}
+            ? tRecipe('state.unconfirmed.election')
+            : tRecipe('election.since', { time: formatTime(reign.fromMs) })
+          : tRecipe('election.ended', { time: formatTime(reign.toMs) })}
       </span>
       {reign.end === null ? null : (
         <span className={css.reignEnd} data-testid="reign-end" data-how={reign.end.how}>
           {reign.end.by === null ? (
-            rt(`election.end.${reign.end.how}`)
+            tRecipe(`election.end.${reign.end.how}`)
           ) : (
             <>
-              {rt('election.end.deletedBy')} <SessionName session={reign.end.by} />
+              {tRecipe('election.end.deletedBy')} <SessionName session={reign.end.by} />
             </>
           )}
         </span>

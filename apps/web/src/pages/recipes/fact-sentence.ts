@@ -3,8 +3,8 @@ import type { DemoTranslate } from '../../shared/demo/en.ts';
 import { nameOf, visible } from '../../shared/path.ts';
 
 /** Describes an event of a demo scenario in one sentence. */
-export function factSentence({ client, what, path, about }: DemoFact, dt: DemoTranslate): string {
-  return dt(`fact.${what}`, { client, node: nodeText(path), about: nodeText(about) });
+export function factSentence({ client, what, path, about }: DemoFact, t: DemoTranslate): string {
+  return t(`fact.${what}`, { client, node: nodeText(path), about: nodeText(about) });
 }
 
 /** Shortens a path to its last segment. A text that is not a path, such as a version or a member name, stays whole. */

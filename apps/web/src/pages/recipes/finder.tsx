@@ -15,11 +15,11 @@ interface FinderProps {
   readonly text: string;
   readonly onText: (text: string) => void;
   readonly onPoint: (path: string) => void;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** The foot of a list of recipes: a field to open any other path, and how much of the tree was scanned. */
-export function Finder({ found: { list, fault }, rt, ...field }: FinderProps) {
+export function Finder({ found: { list, fault }, tRecipe, ...field }: FinderProps) {
   const total = useLive(({ ensemble }) =>
     Math.max(0, ...(ensemble?.members ?? []).map(({ nodeCount }) => nodeCount ?? 0)),
   );
@@ -27,13 +27,13 @@ export function Finder({ found: { list, fault }, rt, ...field }: FinderProps) {
     <>
       <FaultNote fault={fault} />
       <div className={css.finder}>
-        <PointAt {...field} rt={rt} />
+        <PointAt {...field} tRecipe={tRecipe} />
         {list === null ? null : (
           <p className={`label ${css.looked}`}>
             {list.isPartial && total > list.looked
-              ? rt('found.partial', { n: list.looked, total })
-              : rt('found.looked', { n: list.looked })}
-            {list.isPartial ? <ScanAll rt={rt} /> : null}
+              ? tRecipe('found.partial', { n: list.looked, total })
+              : tRecipe('found.looked', { n: list.looked })}
+            {list.isPartial ? <ScanAll tRecipe={tRecipe} /> : null}
           </p>
         )}
       </div>
@@ -42,7 +42,7 @@ export function Finder({ found: { list, fault }, rt, ...field }: FinderProps) {
 }
 
 /** Button that searches the rest of a large tree for recipes. That search sends one request per znode. */
-function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
+function ScanAll({ tRecipe }: { readonly tRecipe: RecipeTranslate }) {
   const queries = useQueryClient();
   const [isBusy, setBusy] = useState(false);
   const scan = () => {
@@ -51,12 +51,12 @@ function ScanAll({ rt }: { readonly rt: RecipeTranslate }) {
   };
   return (
     <Button disabled={isBusy} onClick={scan}>
-      {rt(isBusy ? 'found.looking' : 'found.all')}
+      {tRecipe(isBusy ? 'found.looking' : 'found.all')}
     </Button>
   );
 }
 
-function PointAt({ text, onText, onPoint, rt }: Omit<FinderProps, 'found'>) {
+function PointAt({ text, onText, onPoint, tRecipe }: Omit<FinderProps, 'found'>) {
   const [isWrong, setWrong] = useState(false);
   const submit = () => {
     const path = text.length > 1 ? text.replace(/\/$/, '') : text;
@@ -66,7 +66,7 @@ function PointAt({ text, onText, onPoint, rt }: Omit<FinderProps, 'found'>) {
   return (
     <Form className={css.point} onSubmit={submit}>
       <label className="label" htmlFor="recipe-path">
-        {rt('point')}
+        {tRecipe('point')}
       </label>
       <span className={css.pointLine}>
         <input
@@ -81,11 +81,11 @@ function PointAt({ text, onText, onPoint, rt }: Omit<FinderProps, 'found'>) {
           aria-describedby={isWrong ? 'recipe-path-wrong' : undefined}
           onChange={(event) => onText(event.target.value)}
         />
-        <Button type="submit">{rt('point.go')}</Button>
+        <Button type="submit">{tRecipe('point.go')}</Button>
       </span>
       {isWrong ? (
         <span id="recipe-path-wrong" role="alert" className={css.wrong}>
-          {rt('point.slash')}
+          {tRecipe('point.slash')}
         </span>
       ) : null}
     </Form>

@@ -19,31 +19,31 @@ export interface FoundPaneProps {
   readonly recipes: readonly FoundRecipe[];
   readonly shown: string | null;
   readonly children: ReactNode;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** Lists detected recipes with their confidence, beside the selected one. */
-export function FoundPane({ page, found, recipes, shown, rt, children }: FoundPaneProps) {
+export function FoundPane({ page, found, recipes, shown, tRecipe, children }: FoundPaneProps) {
   const navigate = useNavigate();
   const { list, fault } = found;
   const linkTo = ({ path }: FoundRecipe) =>
     ({ to: '/c/$conn/recipes/$kind', params: { conn: here, kind: page }, search: { path } }) as const;
   return (
-    <Pane title={rt('found.title')} caption={rt('found.caption')} className={css.found}>
+    <Pane title={tRecipe('found.title')} caption={tRecipe('found.caption')} className={css.found}>
       {list === null && fault !== null ? null : (
         <Table
-          label={rt('found.title')}
+          label={tRecipe('found.title')}
           rows={list === null ? undefined : recipes}
           rowKey={({ path }) => path}
           current={shown}
           className={css.foundList}
-          loading={rt('found.looking')}
+          loading={tRecipe('found.looking')}
           manual="recipes"
-          empty={<strong>{rt(`none.${KIND_OF[page]}`)}</strong>}
+          empty={<strong>{tRecipe(`none.${KIND_OF[page]}`)}</strong>}
           onOpen={(recipe) => void navigate(linkTo(recipe))}
           columns={[
             {
-              head: rt('column.path'),
+              head: tRecipe('column.path'),
               value: ({ path }) => path,
               title: ({ path }) => visible(path),
               look: 'mono',
@@ -55,14 +55,14 @@ export function FoundPane({ page, found, recipes, shown, rt, children }: FoundPa
               ),
             },
             page !== 'config' && {
-              head: rt('column.size'),
+              head: tRecipe('column.size'),
               value: ({ size }) => size,
               cell: ({ size }) => formatCount(size),
               look: 'number',
             },
             {
-              head: rt('column.confidence'),
-              cell: ({ confidence }) => <Confidence confidence={confidence} rt={rt} />,
+              head: tRecipe('column.confidence'),
+              cell: ({ confidence }) => <Confidence confidence={confidence} tRecipe={tRecipe} />,
             },
           ]}
         />
@@ -73,7 +73,13 @@ export function FoundPane({ page, found, recipes, shown, rt, children }: FoundPa
 }
 
 /** Shows how confident the detection of a recipe is, as text and as one to three bars. */
-export function Confidence({ confidence, rt }: { confidence: RecipeConfidence; rt: RecipeTranslate }) {
+export function Confidence({
+  confidence,
+  tRecipe,
+}: {
+  confidence: RecipeConfidence;
+  tRecipe: RecipeTranslate;
+}) {
   const level = { certain: 3, likely: 2, possible: 1, told: 3 }[confidence];
   return (
     <span className={`label ${css.confidence}`}>
@@ -87,7 +93,7 @@ export function Confidence({ confidence, rt }: { confidence: RecipeConfidence; r
           />
         ))}
       </svg>
-      {rt(`confidence.${confidence}`)}
+      {tRecipe(`confidence.${confidence}`)}
     </span>
   );
 }

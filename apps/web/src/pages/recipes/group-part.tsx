@@ -11,22 +11,22 @@ import { SessionLink } from './session-link.tsx';
 import { valueText } from './value-text.ts';
 
 /** Shows the members of a group, and who joined and left. */
-export function GroupPart({ facts, moment, hosts, rt }: RecipeViewProps<GroupFacts>) {
+export function GroupPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<GroupFacts>) {
   const strip = presenceStrip(facts, moment.nowMs);
   return (
     <>
       <p className={`caption ${css.fact}`}>
-        {facts.total === 0 ? rt('group.nobody') : rt('group.members', { n: facts.total })}
+        {facts.total === 0 ? tRecipe('group.nobody') : tRecipe('group.members', { n: facts.total })}
       </p>
-      {strip.rows.length === 0 ? null : <Strip strip={strip} rt={rt} />}
+      {strip.rows.length === 0 ? null : <Strip strip={strip} tRecipe={tRecipe} />}
       {facts.members.length === 0 ? null : (
         <Table
-          label={rt('group.member')}
+          label={tRecipe('group.member')}
           rows={facts.members}
           rowKey={({ id }) => id}
           columns={[
             {
-              head: rt('group.member'),
+              head: tRecipe('group.member'),
               value: ({ id }) => memberName(id).full,
               look: 'mono',
               cell: ({ id, path }) => (
@@ -36,74 +36,74 @@ export function GroupPart({ facts, moment, hosts, rt }: RecipeViewProps<GroupFac
               ),
             },
             {
-              head: rt('group.since'),
+              head: tRecipe('group.since'),
               value: ({ sinceMs }) => sinceMs,
               cell: ({ sinceMs }) => formatTime(sinceMs),
               look: 'mono',
             },
             {
-              head: rt('group.session'),
+              head: tRecipe('group.session'),
               value: ({ session }) => session,
-              cell: ({ session }) => <SessionLink session={session} hosts={hosts} rt={rt} />,
+              cell: ({ session }) => <SessionLink session={session} hosts={hosts} tRecipe={tRecipe} />,
             },
-            { head: rt('group.data'), value: (member) => valueText(member, rt), fit: 'fill' },
+            { head: tRecipe('group.data'), value: (member) => valueText(member, tRecipe), fit: 'fill' },
           ]}
         />
       )}
       {facts.total > facts.members.length ? (
-        <p className="note">{rt('more', { n: facts.total - facts.members.length })}</p>
+        <p className="note">{tRecipe('more', { n: facts.total - facts.members.length })}</p>
       ) : null}
-      <h3 className={`label ${css.heading}`}>{rt('group.moves')}</h3>
+      <h3 className={`label ${css.heading}`}>{tRecipe('group.moves')}</h3>
       <Table
-        label={rt('group.moves')}
+        label={tRecipe('group.moves')}
         rows={facts.moves.toReversed()}
         rowKey={({ atMs, id, what }) => `${atMs} ${id} ${what}`}
-        empty={rt('group.noMoves')}
+        empty={tRecipe('group.noMoves')}
         columns={[
-          { head: rt('column.time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
+          { head: tRecipe('column.time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
           {
-            head: rt('group.member'),
+            head: tRecipe('group.member'),
             value: ({ id }) => memberName(id).short,
             title: ({ id }) => memberName(id).full,
             look: 'mono',
           },
-          { head: rt('column.change'), value: ({ what }) => rt(`group.${what}`), fit: 'fill' },
+          { head: tRecipe('column.change'), value: ({ what }) => tRecipe(`group.${what}`), fit: 'fill' },
         ]}
       />
     </>
   );
 }
 
-function Strip({ strip, rt }: { readonly strip: PresenceStrip; readonly rt: RecipeTranslate }) {
+function Strip({ strip, tRecipe }: { readonly strip: PresenceStrip; readonly tRecipe: RecipeTranslate }) {
   return (
     <div className={css.presence}>
-      <h3 className="label">{rt('group.presence')}</h3>
+      <h3 className="label">{tRecipe('group.presence')}</h3>
       <ul className={css.lanes}>
         {strip.rows.map((row) => (
           <li key={row.id} className={css.lane} data-here={row.isHere}>
             <span className={`mono cut ${css.laneName}`} title={memberName(row.id).full}>
               {memberName(row.id).short}
             </span>
-            <Bands row={row} strip={strip} rt={rt} />
+            <Bands row={row} strip={strip} tRecipe={tRecipe} />
           </li>
         ))}
       </ul>
       <div className={`mono label ${css.axis}`}>
         <span>{formatTime(strip.fromMs)}</span>
-        <span>{rt('now')}</span>
+        <span>{tRecipe('now')}</span>
       </div>
     </div>
   );
 }
 
-function Bands({ row, strip, rt }: { row: Presence; strip: PresenceStrip; rt: RecipeTranslate }) {
+function Bands({ row, strip, tRecipe }: { row: Presence; strip: PresenceStrip; tRecipe: RecipeTranslate }) {
   const spanMs = strip.toMs - strip.fromMs;
   const percent = (ms: number) => (100 * ms) / spanMs;
   const bands = row.stays.map((stay) => {
-    const from = stay.isBeginSeen ? formatTime(stay.fromMs) : rt('group.begin');
-    return `${from} – ${stay.isHere ? rt('now') : formatTime(stay.toMs)}`;
+    const from = stay.isBeginSeen ? formatTime(stay.fromMs) : tRecipe('group.begin');
+    return `${from} – ${stay.isHere ? tRecipe('now') : formatTime(stay.toMs)}`;
   });
-  const label = rt('group.band', { id: memberName(row.id).short, bands: bands.join(', ') });
+  const label = tRecipe('group.band', { id: memberName(row.id).short, bands: bands.join(', ') });
   return (
     <svg className={css.bands} role="img" aria-label={label} preserveAspectRatio="none" viewBox="0 0 100 12">
       <title>{label}</title>

@@ -6,11 +6,11 @@ export interface HeadingProps {
   readonly kind: RecipeKind;
   /** The detected recipes of this kind; empty while the user has selected a single recipe. */
   readonly recipes: readonly FoundRecipe[];
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** Summarises all recipes of a kind, such as how many locks are held and how many clients wait. */
-export function Heading({ kind, recipes, rt }: HeadingProps) {
+export function Heading({ kind, recipes, tRecipe }: HeadingProps) {
   const summaries = recipes.flatMap(({ summary }) => (summary === undefined ? [] : [summary]));
   const isIncomplete = kind !== 'configuration' && summaries.length < recipes.length;
   if (recipes.length === 0 || isIncomplete) return <PageHeading />;
@@ -22,8 +22,8 @@ export function Heading({ kind, recipes, rt }: HeadingProps) {
     <PageHeading
       answer={
         <>
-          <strong>{rt(`heading.${kind}`, { n, total })}</strong>
-          {kind === 'lock' ? rt('heading.waiting', { n: waiting }) : null}
+          <strong>{tRecipe(`heading.${kind}`, { n, total })}</strong>
+          {kind === 'lock' ? tRecipe('heading.waiting', { n: waiting }) : null}
         </>
       }
     />

@@ -18,11 +18,11 @@ export interface WaitingLineProps {
   readonly total: number;
   readonly moment: RecipeClock;
   readonly hosts: ReadonlyMap<string, string>;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** Shows clients in their queue, each with an arrow to the node that it watches. */
-export function Line({ kind, label, rows, total, moment, hosts, rt }: WaitingLineProps) {
+export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: WaitingLineProps) {
   if (rows.length === 0) return null;
   const arrows = arrowsOf(rows);
   return (
@@ -53,30 +53,30 @@ export function Line({ kind, label, rows, total, moment, hosts, rt }: WaitingLin
                 <ZnodeLink path={row.path} className={`mono ${css.name}`} title={row.path}>
                   {recipeName(row.name)}
                 </ZnodeLink>
-                <Who text={valueText(row, rt)} />
+                <Who text={valueText(row, tRecipe)} />
                 {row.access === null ? null : (
-                  <span className={css.access}>{rt(`access.${row.access}`)}</span>
+                  <span className={css.access}>{tRecipe(`access.${row.access}`)}</span>
                 )}
                 <span className={css.state} data-look={lookOf(row, moment)}>
-                  {stateOf(row, kind, moment, rt)}
+                  {stateOf(row, kind, moment, tRecipe)}
                 </span>
               </span>
               <span className={css.second}>
-                <SessionLink session={row.session} hosts={hosts} rt={rt} />
+                <SessionLink session={row.session} hosts={hosts} tRecipe={tRecipe} />
                 {row.watches === null ? (
                   <span className={css.aside}>
-                    {rt('token')} <span className="mono">{row.token}</span>
+                    {tRecipe('token')} <span className="mono">{row.token}</span>
                   </span>
                 ) : (
-                  <span className={css.aside}>{rt('watches', { name: recipeName(row.watches) })}</span>
+                  <span className={css.aside}>{tRecipe('watches', { name: recipeName(row.watches) })}</span>
                 )}
               </span>
             </li>
           ))}
         </ol>
       </div>
-      {total > rows.length ? <p className={css.note}>{rt('more', { n: total - rows.length })}</p> : null}
-      {arrows.length === 0 ? null : <p className={`label ${css.note}`}>{rt('inferred')}</p>}
+      {total > rows.length ? <p className={css.note}>{tRecipe('more', { n: total - rows.length })}</p> : null}
+      {arrows.length === 0 ? null : <p className={`label ${css.note}`}>{tRecipe('inferred')}</p>}
     </div>
   );
 }
@@ -99,16 +99,17 @@ function stateOf(
   row: RecipeParticipant,
   kind: WaitingLineProps['kind'],
   moment: RecipeClock,
-  rt: RecipeTranslate,
+  tRecipe: RecipeTranslate,
 ) {
-  const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, rt);
+  const age = (sinceMs: number) => spanText(moment.nowMs - sinceMs, tRecipe);
   const isLock = kind === 'lock';
-  if (row.watches !== null) return rt(isLock ? 'state.waits' : 'state.standsBy', { age: age(row.sinceMs) });
+  if (row.watches !== null)
+    return tRecipe(isLock ? 'state.waits' : 'state.standsBy', { age: age(row.sinceMs) });
   // When the page shows a past state, we do not know how long a client had held the lock or been the leader.
   if (moment.isPast) return '';
-  if (moment.isUnconfirmed) return rt(`state.unconfirmed.${kind}`);
+  if (moment.isUnconfirmed) return tRecipe(`state.unconfirmed.${kind}`);
   const key = isLock ? 'state.holds' : 'state.leads';
-  return rt(row.heldSinceKind === 'seen' ? key : `${key}AtLeast`, {
+  return tRecipe(row.heldSinceKind === 'seen' ? key : `${key}AtLeast`, {
     age: age(row.heldSinceMs ?? row.sinceMs),
   });
 }

@@ -20,44 +20,44 @@ const GROWS_ABOVE = 0.2;
 const STRIP_MAX = 60;
 
 /** Shows the length of a queue, the waiting time and whether the backlog is growing. */
-export function QueuePart({ facts, moment, rt }: RecipeViewProps<QueueFacts>) {
+export function QueuePart({ facts, moment, tRecipe }: RecipeViewProps<QueueFacts>) {
   const { depth, items, inPerSecond, outPerSecond, ratesOverMs } = facts;
   const [head] = items;
   const growth = inPerSecond === null || outPerSecond === null ? 0 : inPerSecond - outPerSecond;
   const rate = (perSecond: number | null) =>
-    perSecond === null ? rt('queue.noRate') : rt('queue.rate', { n: perSecond.toFixed(1) });
-  const over = ratesOverMs === null ? null : rt('queue.over', { age: spanText(ratesOverMs, rt) });
+    perSecond === null ? tRecipe('queue.noRate') : tRecipe('queue.rate', { n: perSecond.toFixed(1) });
+  const over = ratesOverMs === null ? null : tRecipe('queue.over', { age: spanText(ratesOverMs, tRecipe) });
   return (
     <>
       <Figures>
-        <Fact name={rt('queue.depth')}>{formatCount(depth)}</Fact>
-        <Fact name={rt('queue.head')}>
-          {head === undefined ? '—' : spanText(moment.nowMs - head.sinceMs, rt)}
+        <Fact name={tRecipe('queue.depth')}>{formatCount(depth)}</Fact>
+        <Fact name={tRecipe('queue.head')}>
+          {head === undefined ? '—' : spanText(moment.nowMs - head.sinceMs, tRecipe)}
         </Fact>
-        <Fact name={rt('queue.in')}>
+        <Fact name={tRecipe('queue.in')}>
           {rate(inPerSecond)} <span className="label">{over}</span>
         </Fact>
-        <Fact name={rt('queue.out')}>
+        <Fact name={tRecipe('queue.out')}>
           {rate(outPerSecond)} <span className="label">{over}</span>
         </Fact>
       </Figures>
       {growth > GROWS_ABOVE ? (
         <p className={css.warning}>
           <TriangleAlert size={16} />
-          <span>{rt('queue.grows', { n: growth.toFixed(1) })}</span>
+          <span>{tRecipe('queue.grows', { n: growth.toFixed(1) })}</span>
         </p>
       ) : null}
       {depth === 0 ? (
-        <p className={`caption ${css.fact}`}>{rt('queue.empty')}</p>
+        <p className={`caption ${css.fact}`}>{tRecipe('queue.empty')}</p>
       ) : (
         <>
-          <Strip items={items} depth={depth} rt={rt} />
-          <Items items={items} depth={depth} nowMs={moment.nowMs} rt={rt} />
+          <Strip items={items} depth={depth} tRecipe={tRecipe} />
+          <Items items={items} depth={depth} nowMs={moment.nowMs} tRecipe={tRecipe} />
         </>
       )}
       {facts.claimsPath === null ? null : (
         <p className={`label ${css.fact}`}>
-          {rt('queue.claims')}{' '}
+          {tRecipe('queue.claims')}{' '}
           <ZnodeLink path={facts.claimsPath} className="mono">
             {visible(facts.claimsPath)}
           </ZnodeLink>
@@ -71,11 +71,19 @@ export function QueuePart({ facts, moment, rt }: RecipeViewProps<QueueFacts>) {
  * Draws a queue as a row of cells, one per item, with the head at the right. The cells of items that a consumer is
  * processing are filled.
  */
-function Strip({ items, depth, rt }: { items: readonly QueueItem[]; depth: number; rt: RecipeTranslate }) {
+function Strip({
+  items,
+  depth,
+  tRecipe,
+}: {
+  items: readonly QueueItem[];
+  depth: number;
+  tRecipe: RecipeTranslate;
+}) {
   const shown = items.slice(0, STRIP_MAX);
   const claimed = items.filter(({ claimedBy }) => claimedBy !== null).length;
   const left = depth - shown.length;
-  const text = rt('queue.strip', { n: depth, claimed });
+  const text = tRecipe('queue.strip', { n: depth, claimed });
   return (
     <div className={css.strip} role="img" aria-label={text}>
       <span className={`label cut ${css.stripText}`}>{text}</span>
@@ -91,20 +99,20 @@ interface ItemsProps {
   readonly items: readonly QueueItem[];
   readonly depth: number;
   readonly nowMs: number;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
-function Items({ items, depth, nowMs, rt }: ItemsProps) {
+function Items({ items, depth, nowMs, tRecipe }: ItemsProps) {
   return (
     <>
-      <h3 className={`label ${css.heading}`}>{rt('queue.items')}</h3>
+      <h3 className={`label ${css.heading}`}>{tRecipe('queue.items')}</h3>
       <Table
-        label={rt('queue.items')}
+        label={tRecipe('queue.items')}
         rows={items}
         rowKey={({ path }) => path}
         columns={[
           {
-            head: rt('queue.item'),
+            head: tRecipe('queue.item'),
             value: ({ name }) => name,
             look: 'mono',
             cell: ({ name, path }) => (
@@ -114,34 +122,41 @@ function Items({ items, depth, nowMs, rt }: ItemsProps) {
             ),
           },
           {
-            head: rt('queue.age'),
+            head: tRecipe('queue.age'),
             value: ({ sinceMs }) => -sinceMs,
-            cell: ({ sinceMs }) => spanText(nowMs - sinceMs, rt),
+            cell: ({ sinceMs }) => spanText(nowMs - sinceMs, tRecipe),
             look: 'mono',
           },
           {
-            head: rt('queue.claim'),
+            head: tRecipe('queue.claim'),
             value: ({ claimedBy }) => claimedBy,
-            cell: (item) => claimOf(item, nowMs, rt),
+            cell: (item) => claimOf(item, nowMs, tRecipe),
           },
-          { head: rt('queue.data'), value: (item) => dataOf(item, rt), fit: 'fill' },
+          { head: tRecipe('queue.data'), value: (item) => dataOf(item, tRecipe), fit: 'fill' },
         ]}
       />
-      {depth > items.length ? <p className="note">{rt('more', { n: depth - items.length })}</p> : null}
+      {depth > items.length ? <p className="note">{tRecipe('more', { n: depth - items.length })}</p> : null}
     </>
   );
 }
 
-function claimOf({ claimedBy, claimedSinceMs }: QueueItem, nowMs: number, rt: RecipeTranslate): ReactNode {
-  if (claimedBy === null) return <span className="faint">{rt('queue.unclaimed')}</span>;
+function claimOf(
+  { claimedBy, claimedSinceMs }: QueueItem,
+  nowMs: number,
+  tRecipe: RecipeTranslate,
+): ReactNode {
+  if (claimedBy === null) return <span className="faint">{tRecipe('queue.unclaimed')}</span>;
   return (
     <SessionName session={claimedBy}>
-      {rt('queue.claimed', { session: claimedBy, age: spanText(nowMs - (claimedSinceMs ?? nowMs), rt) })}
+      {tRecipe('queue.claimed', {
+        session: claimedBy,
+        age: spanText(nowMs - (claimedSinceMs ?? nowMs), tRecipe),
+      })}
     </SessionName>
   );
 }
 
-function dataOf({ dataLength, ...value }: QueueItem, rt: RecipeTranslate): string {
-  if (dataLength === 0) return rt('queue.noData');
-  return valueText(value, rt) ?? rt('queue.bytes', { n: dataLength });
+function dataOf({ dataLength, ...value }: QueueItem, tRecipe: RecipeTranslate): string {
+  if (dataLength === 0) return tRecipe('queue.noData');
+  return valueText(value, tRecipe) ?? tRecipe('queue.bytes', { n: dataLength });
 }

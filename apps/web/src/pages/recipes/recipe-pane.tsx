@@ -32,48 +32,50 @@ export interface RecipePaneProps {
   readonly as: RecipeKind | null;
   readonly followed: RecipeQueryState;
   readonly onTreat: (as: RecipeKind | null) => void;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** Shows a recipe: path, confidence and details. */
-export function RecipePane({ path, kind, as, followed, onTreat, rt }: RecipePaneProps) {
+export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: RecipePaneProps) {
   const { view, fault, isGone } = followed;
   return (
-    <Pane title={rt(`kind.${kind}`)} head={null} className={css.recipe}>
+    <Pane title={tRecipe(`kind.${kind}`)} head={null} className={css.recipe}>
       <header className={css.head}>
         <h2 className={css.title}>
-          <ZnodeLink path={path} className={`mono ${css.path}`} title={rt('open')}>
+          <ZnodeLink path={path} className={`mono ${css.path}`} title={tRecipe('open')}>
             {visible(path)}
           </ZnodeLink>
         </h2>
         {view === null || view.facts.kind === 'none' ? null : (
-          <Confidence confidence={view.confidence} rt={rt} />
+          <Confidence confidence={view.confidence} tRecipe={tRecipe} />
         )}
         <label className={`label ${css.treat}`}>
-          {rt('treat')}{' '}
+          {tRecipe('treat')}{' '}
           <select value={as ?? ''} onChange={({ target }) => onTreat(kindOf(target.value))}>
-            <option value="">{rt('treat.found')}</option>
+            <option value="">{tRecipe('treat.found')}</option>
             {RECIPE_KINDS.map((each) => (
               <option key={each} value={each}>
-                {rt(`kind.${each}`)}
+                {tRecipe(`kind.${each}`)}
               </option>
             ))}
           </select>
         </label>
         {view === null || view.evidence.length === 0 ? null : (
           <p className={`label ${css.evidence}`}>
-            {rt('why', { why: view.evidence.map((each) => rt(`evidence.${each}`)).join(rt('why.and')) })}
+            {tRecipe('why', {
+              why: view.evidence.map((each) => tRecipe(`evidence.${each}`)).join(tRecipe('why.and')),
+            })}
           </p>
         )}
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
       <section className={css.body} tabIndex={0} aria-label={visible(path)} data-testid="recipe">
         <FaultNote fault={fault} />
-        {isGone ? <p className={css.gone}>{rt('gone')}</p> : null}
+        {isGone ? <p className={css.gone}>{tRecipe('gone')}</p> : null}
         {view === null ? (
-          fault === null && <p className={`note ${css.wait}`}>{rt('reading')}</p>
+          fault === null && <p className={`note ${css.wait}`}>{tRecipe('reading')}</p>
         ) : (
-          <Drawing view={view} kind={kind} isGone={isGone} rt={rt} />
+          <Drawing view={view} kind={kind} isGone={isGone} tRecipe={tRecipe} />
         )}
       </section>
     </Pane>
@@ -88,33 +90,33 @@ interface DrawingProps {
   readonly view: RecipeView;
   readonly kind: RecipeKind;
   readonly isGone: boolean;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
-function Drawing({ view, kind, isGone, rt }: DrawingProps) {
+function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
   const moment = useMoment(view.atMs);
   const hosts = useHosts(sessionsOf(view));
   const { facts } = view;
   if (facts.kind === 'none')
     return (
       <p className={`note ${css.wait}`}>
-        <strong>{rt(`none.${kind}`)}</strong> {rt('none.point')}
+        <strong>{tRecipe(`none.${kind}`)}</strong> {tRecipe('none.point')}
       </p>
     );
   const shown: RecipeClock = isGone ? { ...moment, nowMs: view.atMs } : moment;
-  const shared = { path: view.path, moment: shown, hosts, rt };
+  const shared = { path: view.path, moment: shown, hosts, tRecipe };
   return (
     <>
-      {moment.isOld ? <Age atMs={view.atMs} rt={rt} /> : null}
+      {moment.isOld ? <Age atMs={view.atMs} tRecipe={tRecipe} /> : null}
       {facts.kind === kind ? null : (
         <p className={css.other}>
-          {rt('other', { kind: rt(`kind.${facts.kind}`) })}{' '}
+          {tRecipe('other', { kind: tRecipe(`kind.${facts.kind}`) })}{' '}
           <Link
             to="/c/$conn/recipes/$kind"
             params={{ conn: here, kind: PAGE_OF[facts.kind] }}
             search={{ path: view.path }}
           >
-            {rt('other.open')}
+            {tRecipe('other.open')}
           </Link>
         </p>
       )}
@@ -125,35 +127,35 @@ function Drawing({ view, kind, isGone, rt }: DrawingProps) {
       {facts.kind === 'configuration' ? <ConfigurationPart {...shared} facts={facts} /> : null}
       {'observedSinceMs' in facts && !moment.isPast ? (
         <p className={`label ${css.since}`}>
-          {rt('watched', { age: spanText(shown.nowMs - facts.observedSinceMs, rt) })}
+          {tRecipe('watched', { age: spanText(shown.nowMs - facts.observedSinceMs, tRecipe) })}
         </p>
       ) : null}
-      {isGone || moment.isPast ? null : <Declaration view={view} rt={rt} />}
+      {isGone || moment.isPast ? null : <Declaration view={view} tRecipe={tRecipe} />}
     </>
   );
 }
 
 /** Offers the lines that give an election or a group the page, the findings and the protection of an application. */
-function Declaration({ view, rt }: Pick<DrawingProps, 'view' | 'rt'>) {
+function Declaration({ view, tRecipe }: Pick<DrawingProps, 'view' | 'tRecipe'>) {
   const lines = declarationOf(view);
   if (lines === null) return null;
   return (
     <details className={css.declaration} data-testid="declaration">
-      <summary>{rt('declare')}</summary>
-      <p className="soft">{rt(view.facts.kind === 'group' ? 'declare.group' : 'declare.election')}</p>
+      <summary>{tRecipe('declare')}</summary>
+      <p className="soft">{tRecipe(view.facts.kind === 'group' ? 'declare.group' : 'declare.election')}</p>
       <Copyable text={lines} />
     </details>
   );
 }
 
 /** Shows the age of the displayed data, and explains that newer data cannot be read without a quorum. */
-function Age({ atMs, rt }: { readonly atMs: number; readonly rt: RecipeTranslate }) {
+function Age({ atMs, tRecipe }: { readonly atMs: number; readonly tRecipe: RecipeTranslate }) {
   const nowMs = useServerNowMs();
   return (
     <p className={css.gone}>
-      {rt('asOf', { time: formatTime(atMs), age: spanText(nowMs - atMs, rt) })}
-      {rt('stop')}
-      {rt('unconfirmed.why')}
+      {tRecipe('asOf', { time: formatTime(atMs), age: spanText(nowMs - atMs, tRecipe) })}
+      {tRecipe('stop')}
+      {tRecipe('unconfirmed.why')}
     </p>
   );
 }

@@ -9,5 +9,5 @@ export interface RecipeViewProps<F extends RecipeView['facts']> {
   readonly moment: RecipeClock;
   /** Client address of each session, keyed by the alias that is shown in place of the session id. */
   readonly hosts: ReadonlyMap<string, string>;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }

@@ -30,7 +30,7 @@ const FEW_RECIPES = 5;
 /** Lists recipes of one kind and shows the selected one. */
 export function RecipesPage() {
   const t = useTranslate();
-  const rt = useRecipeTexts();
+  const tRecipe = useRecipeTexts();
   const params = useParams({ strict: false });
   const page = recipePageOf(params.kind);
   const kind = KIND_OF[page];
@@ -60,15 +60,23 @@ export function RecipesPage() {
   const treat = (next: RecipeKind | null) =>
     go({ ...(path === null ? {} : { path }), ...(next === null ? {} : { as: next }) }, true);
   const finder = (
-    <Finder text={typed} onText={setTyped} found={found} onPoint={(next) => go({ path: next })} rt={rt} />
+    <Finder
+      text={typed}
+      onText={setTyped}
+      found={found}
+      onPoint={(next) => go({ path: next })}
+      tRecipe={tRecipe}
+    />
   );
   return (
     <>
-      {isPast ? null : <Heading kind={kind} recipes={search.path === undefined ? recipes : []} rt={rt} />}
+      {isPast ? null : (
+        <Heading kind={kind} recipes={search.path === undefined ? recipes : []} tRecipe={tRecipe} />
+      )}
       <div className={`page ${css.page}`}>
         <div className={`column ${css.side}`}>
           {isCompared ? null : (
-            <FoundPane page={page} found={found} recipes={recipes} shown={path} rt={rt}>
+            <FoundPane page={page} found={found} recipes={recipes} shown={path} tRecipe={tRecipe}>
               {finder}
             </FoundPane>
           )}
@@ -78,23 +86,37 @@ export function RecipesPage() {
         </div>
         <div className={`column ${css.main}`}>
           {isCompared && found.list !== null ? (
-            <AllPane page={page} kind={kind} recipes={recipes} atMs={found.list.atMs} shown={path} rt={rt}>
+            <AllPane
+              page={page}
+              kind={kind}
+              recipes={recipes}
+              atMs={found.list.atMs}
+              shown={path}
+              tRecipe={tRecipe}
+            >
               {finder}
             </AllPane>
           ) : null}
           {path === null && !isCompared ? (
-            <Pane title={rt(`kind.${kind}`)} className={css.recipe}>
+            <Pane title={tRecipe(`kind.${kind}`)} className={css.recipe}>
               {found.list === null ? (
                 <p className={`note ${css.wait}`}>
-                  {rt(found.fault === null ? 'found.looking' : 'found.unread')}
+                  {tRecipe(found.fault === null ? 'found.looking' : 'found.unread')}
                 </p>
               ) : (
-                <LooksLike kind={kind} rt={rt} />
+                <LooksLike kind={kind} tRecipe={tRecipe} />
               )}
             </Pane>
           ) : null}
           {path === null ? null : (
-            <RecipePane path={path} kind={kind} as={as} followed={followed} onTreat={treat} rt={rt} />
+            <RecipePane
+              path={path}
+              kind={kind}
+              as={as}
+              followed={followed}
+              onTreat={treat}
+              tRecipe={tRecipe}
+            />
           )}
         </div>
       </div>
@@ -103,12 +125,12 @@ export function RecipesPage() {
 }
 
 /** Shown if no recipe of this kind is detected. Explains what the page would show and what the znodes look like. */
-function LooksLike({ kind, rt }: { readonly kind: RecipeKind; readonly rt: RecipeTranslate }) {
+function LooksLike({ kind, tRecipe }: { readonly kind: RecipeKind; readonly tRecipe: RecipeTranslate }) {
   return (
     <div className={`note ${css.looks}`}>
-      <p className="caption">{rt(`shows.${kind}`)}</p>
-      <p>{rt(`looks.${kind}`)}</p>
-      <pre className="mono">{rt(`sample.${kind}`)}</pre>
+      <p className="caption">{tRecipe(`shows.${kind}`)}</p>
+      <p>{tRecipe(`looks.${kind}`)}</p>
+      <pre className="mono">{tRecipe(`sample.${kind}`)}</pre>
     </div>
   );
 }

@@ -23,8 +23,8 @@ const offsetText = (ms: number): string => `+${(ms / 1_000).toFixed(1)} s`;
 
 /** Describes a demo scenario, runs it and lists its events. */
 export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
-  const dt = useDemoTexts();
-  const tt = useTableTexts();
+  const t = useDemoTexts();
+  const tTable = useTableTexts();
   const block = useWriteBlock('operate');
   const run = useScenario();
   // When the run that was started from this pane reports the path of its recipe, the pane opens the recipe.
@@ -45,23 +45,23 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   }, [isMine, stage]);
   const isRunning = run?.state === 'running';
   return (
-    <Pane title={dt('textbook')} caption={dt('textbook.caption')} className={css.pane}>
+    <Pane title={t('textbook')} caption={t('textbook.caption')} className={css.pane}>
       <div className={css.description}>
-        <h3>{dt(`scenario.${scenario}`)}</h3>
-        <p>{dt(`description.${scenario}`)}</p>
+        <h3>{t(`scenario.${scenario}`)}</h3>
+        <p>{t(`description.${scenario}`)}</p>
         <span className={css.act}>
           <Button disabled={isRunning} block={block} onClick={() => void submit(scenario)}>
             <Play size={14} />
-            {dt(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
+            {t(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
           </Button>
           {shown?.state === 'running' && stage !== null ? (
             <Button look="quiet" onClick={() => onShow(stage)}>
-              {dt('show')}
+              {t('show')}
             </Button>
           ) : null}
           {shown === null ? null : (
             <span className="label" data-testid="scenario-state" data-state={shown.state}>
-              {dt(`state.${shown.state}`)}
+              {t(`state.${shown.state}`)}
             </span>
           )}
         </span>
@@ -69,9 +69,9 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
       <FaultNote fault={fault} />
       {shown?.failure ? (
         <div className={css.failure}>
-          {dt('failure')}
+          {t('failure')}
           <details>
-            <summary>{dt('failure.details')}</summary>
+            <summary>{t('failure.details')}</summary>
             <span lang="en">{shown.failure}</span>
           </details>
         </div>
@@ -79,14 +79,18 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
       {shown === null ? null : (
         <div ref={facts} className={css.facts}>
           <Table
-            label={dt('facts')}
+            label={t('facts')}
             rows={shown.facts}
             rowData={({ what }) => ({ 'data-what': what })}
             empty=""
             isHeadUnseen
             columns={[
-              { head: tt('time'), look: 'number', cell: ({ atMs }) => offsetText(atMs - shown.startedAtMs) },
-              { head: tt('event'), fit: 'wrap', cell: (fact) => factSentence(fact, dt) },
+              {
+                head: tTable('time'),
+                look: 'number',
+                cell: ({ atMs }) => offsetText(atMs - shown.startedAtMs),
+              },
+              { head: tTable('event'), fit: 'wrap', cell: (fact) => factSentence(fact, t) },
             ]}
           />
         </div>

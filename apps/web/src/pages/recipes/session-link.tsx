@@ -5,12 +5,12 @@ import css from './parts.module.css';
 export interface SessionLinkProps {
   readonly session: string | null;
   readonly hosts: ReadonlyMap<string, string>;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /** Shows the session that owns a znode, and the address of its client. */
-export function SessionLink({ session, hosts, rt }: SessionLinkProps) {
-  if (session === null) return <span>{rt('noSession')}</span>;
+export function SessionLink({ session, hosts, tRecipe }: SessionLinkProps) {
+  if (session === null) return <span>{tRecipe('noSession')}</span>;
   return (
     <span className={css.owner}>
       <SessionName session={session} />

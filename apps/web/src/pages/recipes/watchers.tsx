@@ -16,14 +16,14 @@ export interface WatchersProps {
    * clients set new ones.
    */
   readonly version: number;
-  readonly rt: RecipeTranslate;
+  readonly tRecipe: RecipeTranslate;
 }
 
 /**
  * Lists the sessions that watch the node. For an external ensemble, the list is fetched only when the user asks for it,
  * because listing watches is expensive for the members.
  */
-export function Watchers({ path, version, rt }: WatchersProps) {
+export function Watchers({ path, version, tRecipe }: WatchersProps) {
   const isFree = useCan('freeQueries');
   const [isAsked, setAsked] = useState(false);
   const { data, error, isLoading } = useQuery({
@@ -32,18 +32,18 @@ export function Watchers({ path, version, rt }: WatchersProps) {
   });
   return (
     <>
-      <h3 className={`label ${css.heading}`}>{rt('config.watchers')}</h3>
+      <h3 className={`label ${css.heading}`}>{tRecipe('config.watchers')}</h3>
       {!isFree && !isAsked ? (
         <p className="note">
-          <Button onClick={() => setAsked(true)}>{rt('config.ask')}</Button> {rt('config.askWhy')}
+          <Button onClick={() => setAsked(true)}>{tRecipe('config.ask')}</Button> {tRecipe('config.askWhy')}
         </p>
       ) : null}
       <ErrorNote error={error} />
-      {isLoading ? <p className="note">{rt('reading')}</p> : null}
+      {isLoading ? <p className="note">{tRecipe('reading')}</p> : null}
       {data === undefined ? null : data.watchedBy === null ? (
-        <p className="note">{rt('config.notTold')}</p>
+        <p className="note">{tRecipe('config.notTold')}</p>
       ) : data.watchedBy.length === 0 ? (
-        <p className="note">{rt(knowsAllWatches(data.blind) ? 'config.nobody' : 'config.noneListed')}</p>
+        <p className="note">{tRecipe(knowsAllWatches(data.blind) ? 'config.nobody' : 'config.noneListed')}</p>
       ) : (
         <ul className={css.watchers}>
           {data.watchedBy.map((session) => (

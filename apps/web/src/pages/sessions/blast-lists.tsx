@@ -18,7 +18,7 @@ const LISTED = 100;
  * sessions that are notified, and the watches that it loses.
  */
 export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const { session, vanishing, told, possiblyTold = [], watches } = blast;
   const idOf = useSessionId();
   const isWithheld = useIsWithheld();
@@ -32,13 +32,13 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
     <>
       {holdings.length === 0 ? null : (
         <section className={css.part} data-testid="holdings">
-          <h3>{st('recipes')}</h3>
+          <h3>{t('recipes')}</h3>
           <ul>
             {holdings.map(({ path, part, next }) => (
               <li key={path}>
-                {st(part, { path: visible(path) })}
+                {t(part, { path: visible(path) })}
                 {next === null ? null : (
-                  <span className={css.aside}> · {st('next', { name: recipeName(next) })}</span>
+                  <span className={css.aside}> · {t('next', { name: recipeName(next) })}</span>
                 )}
               </li>
             ))}
@@ -47,16 +47,14 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
       )}
       <section className={css.part} data-testid="vanishing">
         <h3>
-          {count === null ? st('vanishUnknown') : count === 0 ? st('vanishNone') : st(vanish, { n: count })}
+          {count === null ? t('vanishUnknown') : count === 0 ? t('vanishNone') : t(vanish, { n: count })}
         </h3>
         <ul>
           {vanishing.slice(0, LISTED).map(({ path, watchedBy }) => (
             <li key={path}>
               <PathLink path={path} />
               {watchedBy.length === 0 ? null : (
-                <span className={css.aside}>
-                  {st('watchedBy', { names: watchedBy.map(idOf).join(', ') })}
-                </span>
+                <span className={css.aside}>{t('watchedBy', { names: watchedBy.map(idOf).join(', ') })}</span>
               )}
             </li>
           ))}
@@ -65,21 +63,19 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
       </section>
       {isBlind && told.length + possiblyTold.length === 0 && isWithheld(blast.blind, 'wchc') ? null : (
         <section className={css.part} data-testid="told">
-          <h3>
-            {told.length > 0 ? st('told', { n: told.length }) : st(isBlind ? 'toldUnknown' : 'toldNone')}
-          </h3>
+          <h3>{told.length > 0 ? t('told', { n: told.length }) : t(isBlind ? 'toldUnknown' : 'toldNone')}</h3>
           <p className={css.aliases}>
             {told.slice(0, LISTED).map((alias) => (
               <SessionName key={alias} session={alias} />
             ))}
           </p>
-          {possiblyTold.length === 0 ? null : <p>{st('possiblyTold', { n: possiblyTold.length })}</p>}
+          {possiblyTold.length === 0 ? null : <p>{t('possiblyTold', { n: possiblyTold.length })}</p>}
         </section>
       )}
       {session.watchCount === null ? null : (
         <section className={css.part}>
           <h3>
-            {session.watchCount === 0 ? st('ownWatchesNone') : st('ownWatches', { n: session.watchCount })}
+            {session.watchCount === 0 ? t('ownWatchesNone') : t('ownWatches', { n: session.watchCount })}
           </h3>
           <ul>
             {watches.slice(0, LISTED).map((path) => (
@@ -96,6 +92,6 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
 }
 
 function More({ n }: { readonly n: number }) {
-  const st = useSessionTexts();
-  return n > 0 ? <li className={css.aside}>{st('more', { n })}</li> : null;
+  const t = useSessionTexts();
+  return n > 0 ? <li className={css.aside}>{t('more', { n })}</li> : null;
 }

@@ -23,7 +23,7 @@ export interface CloseDialogProps {
 /** Confirmation dialog for closing a session. The effect is the same as if the client had closed the session itself. */
 export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) {
   const t = useTranslate();
-  const st = useSessionTexts();
+  const tSession = useSessionTexts();
   const { session, told } = blast;
   const { alias, ephemeralCount } = session;
   const id = shownId(session);
@@ -38,8 +38,8 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
         onSuccess: ({ vanished }) => {
           say(
             vanished === null
-              ? st('closed', { alias: id })
-              : st('closedVanished', { alias: id, n: vanished }),
+              ? tSession('closed', { alias: id })
+              : tSession('closedVanished', { alias: id, n: vanished }),
           );
           onDone();
         },
@@ -47,25 +47,28 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
     );
   return (
     <Dialog
-      title={st('closeTitle', { alias: role === null ? id : `${role} (${id})` })}
+      title={tSession('closeTitle', { alias: role === null ? id : `${role} (${id})` })}
       danger
       onClose={onClose}
     >
-      <p className={`mono ${dialogCss.op}`}>{st('closeOp', { alias: id, member: name ?? '—' })}</p>
+      <p className={`mono ${dialogCss.op}`}>{tSession('closeOp', { alias: id, member: name ?? '—' })}</p>
       <p data-testid="close-follows">
         {ephemeralCount === null
-          ? st('closeUnknown')
-          : st(ephemeralCount === 0 || knowsAllWatches(blast.blind) ? 'closeFollows' : 'closeFollowsUnsure', {
-              ephemerals: ephemeralCount,
-              told: told.length,
-            })}
-        {session.own ? t('between.sentences') + st('closeOwn') : null}
+          ? tSession('closeUnknown')
+          : tSession(
+              ephemeralCount === 0 || knowsAllWatches(blast.blind) ? 'closeFollows' : 'closeFollowsUnsure',
+              {
+                ephemerals: ephemeralCount,
+                told: told.length,
+              },
+            )}
+        {session.own ? t('between.sentences') + tSession('closeOwn') : null}
       </p>
       <GuardFields draft={draft} />
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>
         <Button look="danger" disabled={isPending} onClick={() => void close()}>
-          {st('close')}
+          {tSession('close')}
         </Button>
       </DialogActions>
     </Dialog>

@@ -17,27 +17,27 @@ export interface EndedPaneProps {
 
 /** Lists the sessions that ended today, the latest first. */
 export function EndedPane({ ended, roles }: EndedPaneProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const todayMs = new Date(useNowMs()).setHours(0, 0, 0, 0);
   const today = ended.sessions.filter(({ atMs }) => atMs >= todayMs);
   const present = new Set([...roles.values()].map(({ text }) => text));
-  const since = ended.sinceMs > todayMs ? st('ended.since', { time: formatTime(ended.sinceMs) }) : null;
+  const since = ended.sinceMs > todayMs ? t('ended.since', { time: formatTime(ended.sinceMs) }) : null;
   return (
     <Pane
-      title={st('ended.title')}
-      caption={since ?? (today.length === 0 ? null : st('caption', { n: today.length }))}
+      title={t('ended.title')}
+      caption={since ?? (today.length === 0 ? null : t('caption', { n: today.length }))}
     >
       <Table
-        label={st('ended.title')}
+        label={t('ended.title')}
         rows={today}
         rowKey={({ alias, atMs }) => `${alias} ${atMs}`}
         limit={ROWS_MAX}
         isHeadUnseen
-        empty={st('ended.none')}
-        end={today.length > ROWS_MAX && st('more', { n: today.length - ROWS_MAX })}
+        empty={t('ended.none')}
+        end={today.length > ROWS_MAX && t('more', { n: today.length - ROWS_MAX })}
         columns={[
-          { head: st('ended.time'), look: 'mono', cell: ({ atMs }) => formatTime(atMs) },
-          { head: st('client'), fit: 'fill', cell: (session) => <EndedClient {...{ session, present }} /> },
+          { head: t('ended.time'), look: 'mono', cell: ({ atMs }) => formatTime(atMs) },
+          { head: t('client'), fit: 'fill', cell: (session) => <EndedClient {...{ session, present }} /> },
         ]}
       />
     </Pane>
@@ -51,7 +51,7 @@ interface EndedClientProps {
 }
 
 function EndedClient({ session, present }: EndedClientProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const words = useRoleWords();
   const { client, paths, how, ephemeralCount } = session;
   const [holds] = paths;
@@ -71,7 +71,7 @@ function EndedClient({ session, present }: EndedClientProps) {
         </span>
       )}
       <small>
-        {[st(`ended.${how}`), st('ended.held', { n: ephemeralCount }), isBack ? st('ended.back') : null]
+        {[t(`ended.${how}`), t('ended.held', { n: ephemeralCount }), isBack ? t('ended.back') : null]
           .filter((part) => part !== null)
           .join(' · ')}
       </small>

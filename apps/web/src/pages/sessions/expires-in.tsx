@@ -11,9 +11,9 @@ export interface ExpiresInProps {
 
 /** Shows the seconds until a session expires; a dash if that is unknown or there is no leader to expire it. */
 export function ExpiresIn({ session, readAtMs }: ExpiresInProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const hasNoLeader = useLive(isLeaderless);
   const leftS = useOfNow((nowMs) => expiresInS(session, readAtMs, nowMs) ?? -1);
   if (leftS < 0 || hasNoLeader) return '—';
-  return leftS === 0 ? st('expiring') : st('expiresIn', { s: leftS });
+  return leftS === 0 ? t('expiring') : t('expiresIn', { s: leftS });
 }

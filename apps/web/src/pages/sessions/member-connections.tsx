@@ -7,21 +7,21 @@ import { useSessionTexts } from './en.ts';
 
 /** Shows how many connections each member reports to the status poll. */
 export function MemberConnections() {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const nameOf = useMemberName();
   const members = useLive((now) => now.ensemble?.members);
   return (
-    <Pane title={st('members.title')}>
+    <Pane title={t('members.title')}>
       <Table
-        label={st('members.title')}
+        label={t('members.title')}
         rows={members ?? []}
         rowKey={({ id }) => id}
         isHeadUnseen
         columns={[
-          { head: st('member'), look: 'mono', fit: 'fill', cell: ({ id }) => nameOf(id) },
-          { head: st('members.count'), look: 'number', cell: (member) => clientCell(member) },
+          { head: t('member'), look: 'mono', fit: 'fill', cell: ({ id }) => nameOf(id) },
+          { head: t('members.count'), look: 'number', cell: (member) => clientCell(member) },
         ]}
-        end={<span className="soft">{st('members.note')}</span>}
+        end={<span className="soft">{t('members.note')}</span>}
       />
     </Pane>
   );

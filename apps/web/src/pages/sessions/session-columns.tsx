@@ -15,7 +15,7 @@ export function useSessionColumns(
   { hasIds, readAtMs, counts, timeoutsCount }: SessionPage,
   roles: ReadonlyMap<string, ProductSessionRole>,
 ): (Column<SessionView> | false)[] {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const nameOfMember = useMemberName();
   const isWide = !useIsPhone();
   const isLate = (session: SessionView): boolean => !session.own && isSessionLate(session, readAtMs);
@@ -23,42 +23,42 @@ export function useSessionColumns(
     session.own ? null : clientName(session, roles.get(session.alias));
   return [
     {
-      head: st('client'),
+      head: t('client'),
       fit: 'fill',
       className: css.client,
       title: (session) => nameOf(session)?.whole,
       cell: (session) => (
         <>
           <span className={session.own || nameOf(session)?.isCode === false ? undefined : 'mono'}>
-            {session.own ? st('own') : (nameOf(session)?.text ?? shownId(session))}
+            {session.own ? t('own') : (nameOf(session)?.text ?? shownId(session))}
           </span>
-          {isLate(session) ? <strong className={css.late}> {st('late')}</strong> : null}
+          {isLate(session) ? <strong className={css.late}> {t('late')}</strong> : null}
           {isWide ? null : <span className={`mono ${css.below}`}>{shownId(session)}</span>}
         </>
       ),
     },
-    isWide && { head: st(hasIds ? 'id' : 'alias'), look: 'mono', cell: shownId },
+    isWide && { head: t(hasIds ? 'id' : 'alias'), look: 'mono', cell: shownId },
     isWide &&
       counts.withAddress > 0 && {
-        head: st('address'),
+        head: t('address'),
         look: 'mono',
         hideBelow: 780,
         cell: ({ address }) => address ?? <Unknown />,
       },
     isWide &&
       counts.withAddress > 0 && {
-        head: st('member'),
+        head: t('member'),
         look: 'mono',
         cell: ({ member }) => (member === null ? <Unknown /> : nameOfMember(member)),
       },
     isWide &&
       counts.withEphemeralCount > 0 && {
-        head: st('ephemerals'),
+        head: t('ephemerals'),
         look: 'number',
         cell: ({ ephemeralCount: n }) => (n === null ? <Unknown /> : formatCount(n)),
       },
     (timeoutsCount || counts.withExpiry > 0) && {
-      head: st('expires'),
+      head: t('expires'),
       look: 'number',
       cell: (session) => (
         <span className={`${css.left} ${isLate(session) ? css.late : ''}`}>

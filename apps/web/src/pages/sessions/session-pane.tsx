@@ -38,24 +38,24 @@ export interface SessionPaneProps {
 export function SessionPane(props: SessionPaneProps) {
   const { alias, name, role, blast, fault, isEndProven, hasLink, onClose, onAgain, onBack } = props;
   const id = useSessionId()(alias);
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const hasNoLeader = useLive(isLeaderless);
   return (
     <Details
       title={name ?? id}
-      caption={st('detailCaption')}
-      label={st('detail')}
+      caption={t('detailCaption')}
+      label={t('detail')}
       testId="blast"
       onClose={onBack}
-      end={<IconButton icon={RefreshCw} label={st('again')} look="quiet" onClick={onAgain} />}
+      end={<IconButton icon={RefreshCw} label={t('again')} look="quiet" onClick={onAgain} />}
     >
       {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
-        <p className="note">{st(isEndProven && !hasNoLeader ? 'gone' : 'notListed', { alias: id })}</p>
+        <p className="note">{t(isEndProven && !hasNoLeader ? 'gone' : 'notListed', { alias: id })}</p>
       ) : (
         <FaultNote fault={fault} />
       )}
       {blast === undefined ? (
-        fault === null && <p className="note">{st('asking')}</p>
+        fault === null && <p className="note">{t('asking')}</p>
       ) : (
         <>
           {role === undefined ? null : (
@@ -78,21 +78,21 @@ export function SessionPane(props: SessionPaneProps) {
 }
 
 function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);
   const { alias, address, timeoutMs, establishedMs, lastOp, lastSeenMs, received, sent, id } = session;
   const rows: readonly (readonly [string, string | null, string?])[] = [
-    ...(id === null ? [] : [[st('id'), id, st('idHint')] as const]),
-    [st(id === null ? 'alias' : 'aliasOf'), alias],
-    [st('address'), address],
-    [st('member'), name],
-    [st('since'), establishedMs === null ? null : formatStamp(establishedMs)],
-    [st('timeout'), timeoutMs === null ? null : st('ms', { s: Math.round(timeoutMs / 100) / 10 })],
-    [st('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs)],
-    [st('lastOp'), lastOp],
+    ...(id === null ? [] : [[t('id'), id, t('idHint')] as const]),
+    [t(id === null ? 'alias' : 'aliasOf'), alias],
+    [t('address'), address],
+    [t('member'), name],
+    [t('since'), establishedMs === null ? null : formatStamp(establishedMs)],
+    [t('timeout'), timeoutMs === null ? null : t('ms', { s: Math.round(timeoutMs / 100) / 10 })],
+    [t('lastSeen'), lastSeenMs === null ? null : formatTime(lastSeenMs)],
+    [t('lastOp'), lastOp],
     [
-      st('traffic'),
+      t('traffic'),
       received === null || sent === null ? null : `${formatCount(received)}, ${formatCount(sent)}`,
     ],
   ];
@@ -111,25 +111,25 @@ function Facts({ blast: { session } }: { readonly blast: BlastRadius }) {
 }
 
 function CopyId({ id }: { readonly id: string }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   return (
-    <Button onClick={() => copyText(id, st('copied'))}>
+    <Button onClick={() => copyText(id, t('copied'))}>
       <Copy size={14} />
-      {st('copyId')}
+      {t('copyId')}
     </Button>
   );
 }
 
 /** Button that closes a session. For an external ensemble, where that is impossible, shows a note instead. */
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const canClose = useCan('closeSessions');
   const block = useWriteBlock('operate');
-  if (!canClose) return <span className={css.aside}>{st('notOurs')}</span>;
+  if (!canClose) return <span className={css.aside}>{t('notOurs')}</span>;
   return (
     <>
       <Button look="danger" block={block} onClick={onClose}>
-        {st('close')}
+        {t('close')}
       </Button>
       {block === null ? null : <span className={css.aside}>{block}</span>}
     </>

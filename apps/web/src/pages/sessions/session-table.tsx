@@ -28,7 +28,7 @@ export interface SessionTableProps {
 /** Lists all sessions in groups, or only the sessions that match a search. */
 export function SessionTable({ list, isWhole, roles, none, open, chosen, onChoose }: SessionTableProps) {
   const { groups, matches, counts } = list;
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const [box, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const lines = useIsPhone()
     ? PHONE_LINES * groups.length
@@ -41,12 +41,12 @@ export function SessionTable({ list, isWhole, roles, none, open, chosen, onChoos
   return (
     <>
       {isWhole && counts.own === counts.all ? (
-        <p className="note">{st('onlyOwn', { n: counts.all })}</p>
+        <p className="note">{t('onlyOwn', { n: counts.all })}</p>
       ) : null}
-      {listed < total ? <p className="note">{st('cut', { shown: listed, total })}</p> : null}
+      {listed < total ? <p className="note">{t('cut', { shown: listed, total })}</p> : null}
       <div ref={box} className={css.box}>
         <Table
-          label={st('list')}
+          label={t('list')}
           testId="sessions"
           columns={useSessionColumns(list, roles)}
           {...(matches === null ? { groups: grouped } : { rows: matches.sessions })}

@@ -10,13 +10,13 @@ export interface SessionsHeadingProps {
 
 /** Page heading that says whether any session is about to expire. */
 export function SessionsHeading({ list }: SessionsHeadingProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   if (list?.owners?.state === 'current' && isOfOwners(list)) {
     const [n, { isPartial }] = [list.counts.all, list.owners];
     if (isPartial && n === 0) return <PageHeading />;
     return (
       <PageHeading
-        answer={<strong>{st(isPartial ? 'heading.ownersAtLeast' : 'heading.owners', { n })}</strong>}
+        answer={<strong>{t(isPartial ? 'heading.ownersAtLeast' : 'heading.owners', { n })}</strong>}
       />
     );
   }
@@ -31,20 +31,20 @@ export function SessionsHeading({ list }: SessionsHeadingProps) {
       answer={
         late > 0 ? (
           <>
-            <strong>{st('heading.late', { n: late })}</strong>
-            {others === 0 ? null : st('heading.others', { n: others })}
+            <strong>{t('heading.late', { n: late })}</strong>
+            {others === 0 ? null : t('heading.others', { n: others })}
           </>
         ) : (
           <>
-            <strong>{st(isComplete ? 'heading.clients' : 'heading.atLeast', { n: clients })}</strong>
-            {isComplete && withExpiry > 0 ? st('heading.fine') : null}
+            <strong>{t(isComplete ? 'heading.clients' : 'heading.atLeast', { n: clients })}</strong>
+            {isComplete && withExpiry > 0 ? t('heading.fine') : null}
           </>
         )
       }
       caption={
         <span className="caption">
-          {hosts === 0 ? st('caption', { n: all }) : st('heading.hosts', { n: all, hosts })}
-          {ownCount === 0 ? null : st('heading.own', { n: ownCount })}
+          {hosts === 0 ? t('caption', { n: all }) : t('heading.hosts', { n: all, hosts })}
+          {ownCount === 0 ? null : t('heading.own', { n: ownCount })}
         </span>
       }
     />

@@ -41,8 +41,8 @@ const grouping = keptChoice('vivarium.sessions.by', GROUPINGS);
 
 /** Lists the client sessions and shows what would happen if a session ended. */
 export function SessionsPage() {
-  const st = useSessionTexts();
-  usePageTitle(st('title'));
+  const t = useSessionTexts();
+  usePageTitle(t('title'));
   const search: SessionsSearch = useSearch({ from: '/c/$conn/sessions', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/sessions' });
   const go = (next: SessionsSearch, replace: boolean) =>
@@ -79,7 +79,7 @@ export function SessionsPage() {
       <SessionsHeading list={list === undefined || list.isLastKnown ? null : list} />
       <ListPage current={search.id} onClose={back} search={field}>
         <Pane
-          title={st('title')}
+          title={t('title')}
           caption={<BlockedLink blind={list?.blind ?? []} />}
           end={<ReadAt atMs={list?.readAtMs} onAgain={() => void sessions.refetch()} />}
         >
@@ -90,9 +90,9 @@ export function SessionsPage() {
             <SearchField
               ref={field}
               className={css.filter}
-              label={st('filter')}
-              placeholder={st('filterHint')}
-              title={st('filterHint')}
+              label={t('filter')}
+              placeholder={t('filterHint')}
+              title={t('filterHint')}
               value={text}
               onText={type}
               onKeyDown={(event) => {
@@ -103,12 +103,12 @@ export function SessionsPage() {
             {isOfOwners(list) ? null : (
               <>
                 <span className={`label ${css.by}`} aria-hidden="true">
-                  {st('by')}
+                  {t('by')}
                 </span>
                 <Choice
-                  label={st('by')}
+                  label={t('by')}
                   value={by}
-                  options={GROUPINGS.map((value) => ({ value, text: st(`by.${value}`) }))}
+                  options={GROUPINGS.map((value) => ({ value, text: t(`by.${value}`) }))}
                   onChoose={(next) => {
                     grouping.set(next);
                     go({ by: next }, true);
@@ -120,14 +120,14 @@ export function SessionsPage() {
           {list === undefined ? null : <Notes list={list} />}
           <ErrorNote error={sessions.error} />
           {isUntold ? null : list === undefined ? (
-            sessions.error === null && <Loading>{st('reading')}</Loading>
+            sessions.error === null && <Loading>{t('reading')}</Loading>
           ) : (
             <SessionTable
               list={list}
               open={open}
               isWhole={isWhole(list)}
               roles={roles}
-              none={isSearching ? st('searching') : noMatchText(query, list, st)}
+              none={isSearching ? t('searching') : noMatchText(query, list, t)}
               chosen={search.id ?? null}
               onChoose={choose}
             />
@@ -167,16 +167,16 @@ export function SessionsPage() {
 
 function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly onAgain: () => void }) {
   const t = useTranslate();
-  const st = useSessionTexts();
+  const tSession = useSessionTexts();
   const nowMs = useServerNowMs();
   return (
     <>
       {atMs === undefined ? null : (
-        <span className={`label ${css.age}`}>{st('readAt', { age: formatAge(nowMs - atMs, t) })}</span>
+        <span className={`label ${css.age}`}>{tSession('readAt', { age: formatAge(nowMs - atMs, t) })}</span>
       )}
       <Button look="quiet" onClick={onAgain}>
         <RefreshCw size={14} />
-        {st('again')}
+        {tSession('again')}
       </Button>
     </>
   );
@@ -186,16 +186,16 @@ function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly
 function noMatchText(
   { isWholeId, digits, path }: SessionSearch,
   list: SessionPage,
-  st: SessionTranslate,
+  t: SessionTranslate,
 ): string {
-  if (isWholeId) return st(provesEnd(list) ? 'noId' : 'idUnlisted');
-  if (digits !== null && !list.hasIds) return st('wholeId');
-  return st(path !== null && isWhole(list) ? 'noOwner' : 'noMatch');
+  if (isWholeId) return t(provesEnd(list) ? 'noId' : 'idUnlisted');
+  if (digits !== null && !list.hasIds) return t('wholeId');
+  return t(path !== null && isWhole(list) ? 'noOwner' : 'noMatch');
 }
 
 /** Says how old or incomplete the list is. */
 function Notes({ list }: { readonly list: SessionPage }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const hasNoLeader = useLive(isLeaderless);
   const { owners, isLastKnown, readAtMs, blind } = list;
   const knownAtMs = isLastKnown ? readAtMs : owners?.state === 'stale' ? owners.readAtMs : null;
@@ -204,24 +204,24 @@ function Notes({ list }: { readonly list: SessionPage }) {
       {/* Only the leader tracks timeouts. The outage also explains the members that do not answer. */}
       {hasNoLeader ? (
         <p className="note" role="status" data-testid="no-timeouts">
-          {st('noTimeouts')}
+          {t('noTimeouts')}
         </p>
       ) : (
         <BlindList blind={blind} isBrief />
       )}
       {knownAtMs === null ? null : (
         <p className="note" data-testid="last-known">
-          {st('lastKnown', { time: formatTime(knownAtMs) })}
+          {t('lastKnown', { time: formatTime(knownAtMs) })}
         </p>
       )}
       {owners?.isPartial === true ? (
-        <p className="note">{st(owners.state === 'unread' ? 'owners.unread' : 'owners.partial')}</p>
+        <p className="note">{t(owners.state === 'unread' ? 'owners.unread' : 'owners.partial')}</p>
       ) : null}
       {isOfOwners(list) && owners !== undefined && owners.state !== 'unread' ? (
-        <p className="note">{st('owners.only')}</p>
+        <p className="note">{t('owners.only')}</p>
       ) : null}
       {owners === undefined && !list.hasSource && !isLastKnown ? (
-        <p className="note">{st('unlisted')}</p>
+        <p className="note">{t('unlisted')}</p>
       ) : null}
     </>
   );

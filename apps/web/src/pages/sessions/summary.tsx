@@ -23,7 +23,7 @@ export interface SummaryProps {
  * the hosts near their limit, and the rankings of a long list.
  */
 export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const { counts, limits = [], ended } = list;
   const isLong = counts.all > FEW_SESSIONS;
   const holders = isLong ? list.holders : [];
@@ -40,7 +40,7 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
     <div className={`${answersCss} ${css.summary}`} data-testid="answers">
       {needsMembers ? <MemberConnections /> : null}
       <AnswerList
-        title={st('most.title')}
+        title={t('most.title')}
         rows={holders.map((session) => ({
           name: shownId(session),
           role: nameOf(session)?.text,
@@ -51,12 +51,12 @@ export function Summary({ list, roles, onChoose, onSearch }: SummaryProps) {
         }))}
       />
       <AnswerList
-        title={st('hosts.title')}
-        caption={limitText(limits, st) ?? st('hosts.caption', { n: connections })}
+        title={t('hosts.title')}
+        caption={limitText(limits, t) ?? t('hosts.caption', { n: connections })}
         rows={hosts.map((each) => ({
           name: each.host,
           share: each.used ?? each.count / connections,
-          problem: each.isNearLimit ? st('hosts.near') : null,
+          problem: each.isNearLimit ? t('hosts.near') : null,
           onPick: () => onSearch(each.host),
           figure: formatCount(each.count),
         }))}
@@ -71,9 +71,9 @@ function placeOf({ address }: SessionView): string | null {
 }
 
 /** Says how many connections each member accepts from a host; null if no member has a limit. */
-function limitText(limits: readonly ConnectionLimit[], st: SessionTranslate): string | null {
+function limitText(limits: readonly ConnectionLimit[], t: SessionTranslate): string | null {
   const counts = limits.map(({ connections }) => connections);
   if (counts.length === 0) return null;
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
-  return st('hosts.limit', { n: least === most ? least : `${least}–${most}` });
+  return t('hosts.limit', { n: least === most ? least : `${least}–${most}` });
 }

@@ -43,7 +43,7 @@ export function useTableGroups(
   lines: number | null,
   chosen: string | null,
 ): RowGroup<SessionView>[] {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const fitting = shownOf(groups, lines ?? 0);
   const stateOf = (key: string) =>
     open.all.find((each) => each.key === key) ?? { isOpen: false, rows: PAGE_ROWS };
@@ -67,15 +67,15 @@ export function useTableGroups(
     let foot: BannerRow | undefined;
     if (more > 0)
       foot = {
-        content: <span className={css.more}>{st('showMore', { n: more })}</span>,
+        content: <span className={css.more}>{t('showMore', { n: more })}</span>,
         run: () => open.set(key, { isOpen, rows: rows + PAGE_ROWS }),
       };
     else if (!isOpen && hasRest(fit, count))
       foot = {
         content: (
           <span>
-            <span className={css.more}>{st('rest', { n: count - fit })}</span>
-            {heardS === null ? null : ` ${st('heard', { s: heardS })}`}
+            <span className={css.more}>{t('rest', { n: count - fit })}</span>
+            {heardS === null ? null : ` ${t('heard', { s: heardS })}`}
           </span>
         ),
         run: expand,
@@ -87,7 +87,7 @@ export function useTableGroups(
         content: (
           <>
             <Title title={title} />
-            <span className={css.count}>{st('caption', { n: count })}</span>
+            <span className={css.count}>{t('caption', { n: count })}</span>
           </>
         ),
         isOpen: isOpen || fit >= count,
@@ -100,12 +100,12 @@ export function useTableGroups(
 }
 
 function Title({ title }: { readonly title: SessionGroup['title'] }) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const shorten = useShorten();
   if (title.of === 'application') return <ApplicationTitle {...title} />;
-  if (title.of === 'own' || title.of === 'others') return <strong>{st(`group.${title.of}`)}</strong>;
+  if (title.of === 'own' || title.of === 'others') return <strong>{t(`group.${title.of}`)}</strong>;
   return title.name === null ? (
-    <strong>{st(`group.${title.of}.unknown`)}</strong>
+    <strong>{t(`group.${title.of}.unknown`)}</strong>
   ) : (
     <strong className="mono">{title.of === 'member' ? shorten(title.name) : title.name}</strong>
   );

@@ -18,29 +18,29 @@ interface ZnodeNoteProps {
 
 /** Shows the owner of a znode and the sessions that watch it. */
 export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
-  const st = useSessionTexts();
+  const t = useSessionTexts();
   const { data, error } = useQuery(freshNodeSessionsQuery(path));
   return (
-    <section className={css.znode} aria-label={st('of', { path: visible(path) })} data-testid="znode-note">
+    <section className={css.znode} aria-label={t('of', { path: visible(path) })} data-testid="znode-note">
       <PathLink path={path} />
       <ErrorNote error={error} />
       {data === undefined ? null : (
         <>
           <span>
             {data.owner === null ? (
-              st('of.noOwner')
+              t('of.noOwner')
             ) : (
               <>
-                {st('of.owner')} <SessionName session={data.owner} />
+                {t('of.owner')} <SessionName session={data.owner} />
               </>
             )}
           </span>
           <span className={css.watchers}>
             {data.watchedBy === null
-              ? st('of.watchesUnknown')
+              ? t('of.watchesUnknown')
               : data.watchedBy.length === 0
-                ? st(knowsAllWatches(data.blind) ? 'of.unwatched' : 'of.noneListed')
-                : st('of.watched')}
+                ? t(knowsAllWatches(data.blind) ? 'of.unwatched' : 'of.noneListed')
+                : t('of.watched')}
             {data.watchedBy?.map((alias) => (
               <SessionName key={alias} session={alias} />
             ))}
@@ -48,7 +48,7 @@ export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
           <WatchGaps of={data} hasLink={hasLink} />
         </>
       )}
-      <IconButton icon={X} label={st('of.close')} look="quiet" onClick={onClose} />
+      <IconButton icon={X} label={t('of.close')} look="quiet" onClick={onClose} />
     </section>
   );
 }

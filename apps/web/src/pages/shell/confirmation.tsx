@@ -102,8 +102,8 @@ function Choice({ entry, text, look, onRun, children }: ChoiceProps) {
 }
 
 function Cancel({ entry }: EntryProps) {
-  const tt = useTranslate();
-  return <Button onClick={() => decline(entry)}>{tt('action.cancel')}</Button>;
+  const t = useTranslate();
+  return <Button onClick={() => decline(entry)}>{t('action.cancel')}</Button>;
 }
 
 function Permit({ entry, fault }: EntryProps & { readonly fault: Fault }) {

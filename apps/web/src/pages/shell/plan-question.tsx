@@ -20,7 +20,7 @@ interface PlanQuestionProps {
 /** Shows the plan of `deleteall` or `setAcl -R`, and asks what Tree asks before it starts the job. */
 export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const t = useShellTexts();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const guard = useGuardDraft(path);
   const job = useJob(id);
   const again = (): void => confirm(entry);
@@ -45,7 +45,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
       danger
       of={{ preview, guard, again, fault: null, isSending: false }}
       summary={isDelete ? <DeleteSummary n={n} counts={plan?.counts} /> : null}
-      action={plan === undefined ? null : isDelete ? jt('delete.start', { n }) : t('acl.start', { n })}
+      action={plan === undefined ? null : isDelete ? tJob('delete.start', { n }) : t('acl.start', { n })}
       isConfirmed={consent.isGiven}
       onStart={() => confirm(entry, guard.guard, { ...chosen, ...(isDelete && consent.answers) })}
       onClose={cancel}

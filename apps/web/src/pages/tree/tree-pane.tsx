@@ -35,7 +35,7 @@ const FoundTree = lazyPart(async () => (await import('./search/found-tree.tsx'))
 
 /** Shows the live znode tree, or the part of it that matches the search above it. */
 export function TreePane() {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const tree = useTree();
   const { search } = usePlace();
   useLayoutEffect(() => {
@@ -55,14 +55,14 @@ export function TreePane() {
   const text = search.q?.trim() ?? '';
   const head = (
     <header className={css.head}>
-      <h2 className="unseen">{nt('pane.tree')}</h2>
+      <h2 className="unseen">{t('pane.tree')}</h2>
       <TreeSearchField onFocus={FoundTree.preload} />
       {useIsPhone() ? <BookmarkMenu /> : null}
       <TreeMenu />
     </header>
   );
   return (
-    <Pane title={nt('pane.tree')} className={css.pane} head={head}>
+    <Pane title={t('pane.tree')} className={css.pane} head={head}>
       <AgedNote readAtMs={readAtMs} />
       {text === '' ? (
         <WholeTree />
@@ -76,7 +76,7 @@ export function TreePane() {
 }
 
 function WholeTree() {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const tree = useTree();
   const { path } = usePlace();
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
@@ -86,13 +86,13 @@ function WholeTree() {
   const isBare = rows.length === 2 && rows[1]?.path === systemPath;
   return (
     <>
-      {isUnsorted ? <p className="caution">{nt('tree.unsorted')}</p> : null}
+      {isUnsorted ? <p className="caution">{t('tree.unsorted')}</p> : null}
       <TreeRows rows={rows} cursor={path} onAct={act} onShow={(paths) => tree.show(paths)} keepsTop />
       {isBare ? (
         <div className={css.hint}>
-          <p>{nt('tree.empty', { path: systemPath })}</p>
+          <p>{t('tree.empty', { path: systemPath })}</p>
           {sourceHas('writes') ? (
-            <Button onClick={() => act({ act: 'create', path: '/' })}>{nt('tree.emptyHint')}</Button>
+            <Button onClick={() => act({ act: 'create', path: '/' })}>{t('tree.emptyHint')}</Button>
           ) : null}
         </div>
       ) : null}
@@ -101,7 +101,7 @@ function WholeTree() {
 }
 
 function TreeMenu() {
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const tree = useTree();
   const { search, path, go } = usePlace();
   const collapse = (): void => {
@@ -121,15 +121,15 @@ function TreeMenu() {
   const expand = useExpandItems(path);
   const items = [
     ...expand,
-    { id: 'collapse', text: nt('tree.collapse'), run: collapse },
+    { id: 'collapse', text: tNode('tree.collapse'), run: collapse },
     ...(sourceHas('changes')
-      ? [{ id: 'refresh', text: nt('tree.refresh'), run: () => changes.tell({ kind: 'reread' }) }]
+      ? [{ id: 'refresh', text: tNode('tree.refresh'), run: () => changes.tell({ kind: 'reread' }) }]
       : []),
     ...SORTS.map((sort) => ({
       id: sort,
       group: 'sort',
       isChecked: sort === (search.sort ?? 'name'),
-      text: nt(`tree.sort.${sort}`),
+      text: tNode(`tree.sort.${sort}`),
       run: () => void go({ sort }, true),
     })),
     page('nav.search', '/c/$conn/search'),
@@ -137,6 +137,6 @@ function TreeMenu() {
     ...(sourceHas('writes') ? [page('nav.compare', '/c/$conn/compare')] : []),
   ];
   return (
-    <Menu look="quiet" label={nt('tree.menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
+    <Menu look="quiet" label={tNode('tree.menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
   );
 }

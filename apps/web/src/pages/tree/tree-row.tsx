@@ -36,7 +36,7 @@ export const TreeRow = memo(function TreeRow({ row, isCursor, onAct }: TreeRowPr
 });
 
 function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct: (act: TreeAct) => void }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const isParent = (row.stat?.numChildren ?? 0) > 0 || row.hit === null || !!row.hitsBelow;
   const isEphemeral = row.stat !== null && ownerKind(row.stat.ephemeralOwner) === 'session';
   const isTicked = useStore(selected, (now) => hasPath(now, row.path));
@@ -92,7 +92,7 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
         <span
           className={css.box}
           aria-hidden="true"
-          title={nt('tree.tick')}
+          title={t('tree.tick')}
           data-box
           onDoubleClick={(event) => event.stopPropagation()}
           onClick={(event) => {
@@ -111,11 +111,11 @@ function Node({ row, isCursor, onAct }: { row: NodeRow; isCursor: boolean; onAct
         </span>
       )}
       <RowName row={row} />
-      {isTicked ? <span className="unseen">{nt('tree.ticked')}</span> : null}
-      {isEphemeral ? <span className="unseen">{nt('tree.ephemeral')}</span> : null}
-      {hasDraft ? <Mark icon={PencilLine} text={nt('tree.draft')} className={css.draft} /> : null}
-      {isBookmarked ? <Mark icon={Star} text={nt('tree.bookmarked')} /> : null}
-      {isClosed(row) ? <Mark icon={Lock} text={nt('tree.closed')} /> : null}
+      {isTicked ? <span className="unseen">{t('tree.ticked')}</span> : null}
+      {isEphemeral ? <span className="unseen">{t('tree.ephemeral')}</span> : null}
+      {hasDraft ? <Mark icon={PencilLine} text={t('tree.draft')} className={css.draft} /> : null}
+      {isBookmarked ? <Mark icon={Star} text={t('tree.bookmarked')} /> : null}
+      {isClosed(row) ? <Mark icon={Lock} text={t('tree.closed')} /> : null}
       {row.since === undefined ? (
         <Count row={row} />
       ) : (
@@ -206,14 +206,14 @@ interface SinceCellsProps {
 /** Cells for a row of a past tree: the data size at that time, and what has changed since. */
 function SinceCells({ since: { what, below }, bytes }: SinceCellsProps) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const size = bytes === null ? '' : shortSize(bytes, t);
   const isSame = what === 'same';
   return (
     <>
-      <span className={`mono ${css.then}`}>{what === 'added' ? nt('since.none') : size}</span>
+      <span className={`mono ${css.then}`}>{what === 'added' ? tNode('since.none') : size}</span>
       <span className={css.since}>
-        {isSame && below > 0 ? nt('since.below', { n: formatCount(below) }) : nt(`since.${what}`)}
+        {isSame && below > 0 ? tNode('since.below', { n: formatCount(below) }) : tNode(`since.${what}`)}
       </span>
     </>
   );
@@ -234,7 +234,7 @@ function shortSize(bytes: number, t: Parameters<typeof formatBytes>[1]): string 
 
 /** A folder for a znode with children, a leaf for an ephemeral one, and otherwise a dot. */
 function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolean }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   if (isParent) return <Folder size={13} className={css.folder} aria-hidden />;
   return (
     <svg
@@ -247,7 +247,7 @@ function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolea
     >
       {isEphemeral ? (
         <path d="M6 14C10.5 10.5 9.5 5 6 2 2.5 5 1.5 10.5 6 14Z" pointerEvents="all">
-          <title>{nt('tree.ephemeral')}</title>
+          <title>{t('tree.ephemeral')}</title>
         </path>
       ) : (
         <circle cx="6" cy="8" r="2" />
@@ -259,7 +259,7 @@ function Bud({ isEphemeral, isParent }: { isEphemeral: boolean; isParent: boolea
 const SKELETONS = [62, 41, 74, 53, 38, 66, 47, 58];
 
 function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const style = { paddingLeft: 40 + (row.depth - 1) * 14 };
   if (row.kind === 'fault' && row.fault !== null) {
     return (
@@ -272,7 +272,7 @@ function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
     return (
       <div role="presentation" className={css.row} style={style}>
         <button type="button" className={css.more} onClick={() => onAct({ act: 'more', path: row.path })}>
-          {nt('tree.more', { n: row.left })}
+          {t('tree.more', { n: row.left })}
         </button>
       </div>
     );
@@ -280,7 +280,7 @@ function Note({ row, onAct }: { row: NoteRow; onAct: (act: TreeAct) => void }) {
   const bars = SKELETONS.slice(0, Math.max(1, Math.min(SKELETONS.length, row.left || 3)));
   return (
     <div role="presentation" className={css.loading} style={style}>
-      <span className="unseen">{nt('tree.loading')}</span>
+      <span className="unseen">{t('tree.loading')}</span>
       {bars.map((width) => (
         <span key={width} className={css.skeleton} style={{ width: `${width}%` }} aria-hidden="true" />
       ))}

@@ -41,7 +41,7 @@ export interface TreeRowsProps {
 
 /** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
 export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }: TreeRowsProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const onAct = useSteady(act);
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
   const typed = useRef({ text: '', atMs: 0 });
@@ -117,7 +117,7 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
     <div className={css.body}>
       {unseen > 0 ? (
         <button type="button" className={css.pill} onClick={toTop}>
-          {nt('tree.above', { n: unseen })}
+          {t('tree.above', { n: unseen })}
         </button>
       ) : null}
       <div
@@ -125,9 +125,9 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
         role="tree"
         tabIndex={0}
         id="tree"
-        aria-label={nt('tree.label')}
+        aria-label={t('tree.label')}
         aria-activedescendant={isListed ? rowId(cursor) : undefined}
-        title={nt('tree.keys')}
+        title={t('tree.keys')}
         className={css.list}
         data-selecting={hasTicks}
         data-cursor-idle={isCursorIdle}

@@ -8,7 +8,7 @@ import { useNodeTexts } from './en.ts';
 
 /** Returns the menu item that expands everything below a znode; none for a znode without children. */
 export function useExpandItems(path: string): MenuItem[] {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const tree = useTree();
   const { go } = usePlace();
   if (statOf(tree.model.node(path))?.numChildren === 0) return [];
@@ -16,7 +16,7 @@ export function useExpandItems(path: string): MenuItem[] {
     // A search hides the branches, and a row of the table may have none yet.
     await go({ ...NO_SEARCH, path }, true);
     await tree.reveal(path);
-    if (!(await tree.openAll(path))) say(nt('tree.expandedPartly'));
+    if (!(await tree.openAll(path))) say(t('tree.expandedPartly'));
   };
-  return [{ id: 'expand', text: nt('tree.expandAll'), run: () => void run() }];
+  return [{ id: 'expand', text: t('tree.expandAll'), run: () => void run() }];
 }

@@ -11,7 +11,7 @@ import { mostWatched, mostWatching } from './most.ts';
 
 /** Shows the sessions with the most watches and the most watched paths. */
 export function WatchAnswers({ list }: { readonly list: WatchList }) {
-  const wt = useWatchTexts();
+  const t = useWatchTexts();
   const roles = useSessionRoles();
   const idOf = useSessionId();
   const navigate = useNavigate();
@@ -26,17 +26,17 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
   return (
     <div className={answersCss} data-testid="watch-answers">
       <AnswerList
-        title={wt('most.sessions')}
-        caption={wt('most.sessions.caption')}
-        none={wt('none')}
+        title={t('most.sessions')}
+        caption={t('most.sessions.caption')}
+        none={t('none')}
         rows={rows(mostWatching(list), (id) => {
           void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id } });
         })}
       />
       <AnswerList
-        title={wt('most.paths')}
-        caption={wt('most.paths.caption')}
-        none={wt('none')}
+        title={t('most.paths')}
+        caption={t('most.paths.caption')}
+        none={t('none')}
         rows={rows(mostWatched(list), (path) => {
           void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
         })}

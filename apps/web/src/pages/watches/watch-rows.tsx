@@ -20,7 +20,7 @@ interface Line {
 
 /** Lists watches by path or by session, those with the most watches first. */
 export function WatchRows({ list, by }: { readonly list: WatchList; readonly by: 'path' | 'session' }) {
-  const wt = useWatchTexts();
+  const t = useWatchTexts();
   const roles = useSessionRoles();
   const namesMax = useIsPhone() ? PHONE_NAMES_MAX : NAMES_MAX;
   const isByPath = by === 'path';
@@ -33,36 +33,36 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   return (
     <>
       {isByPath ? <ThunderingHerds list={list} /> : null}
-      {list.more ? <p className="note">{wt('more')}</p> : null}
+      {list.more ? <p className="note">{t('more')}</p> : null}
       <LongTable
-        label={wt(`by.${by}`)}
+        label={t(`by.${by}`)}
         testId="watch-rows"
         rows={lines}
         rowKey={({ key }) => key}
         rowData={({ key }) => ({ 'data-key': key })}
         question={by}
         sort={{ by: 'count', isDescending: true }}
-        filterLabel={wt('filter')}
+        filterLabel={t('filter')}
         manual="lists"
-        empty={wt('empty')}
+        empty={t('empty')}
         isStacked
         columns={[
           {
-            head: wt(isByPath ? 'path' : 'session'),
+            head: t(isByPath ? 'path' : 'session'),
             fit: 'wrap',
             value: ({ key }) => roles.get(key)?.text ?? key,
             words: ({ key }) => wordsOf(key),
             cell: ({ key }) => link(key, isByPath),
           },
-          { id: 'count', head: wt('count'), look: 'number', width: 90, value: ({ names }) => names.length },
+          { id: 'count', head: t('count'), look: 'number', width: 90, value: ({ names }) => names.length },
           {
-            head: wt(isByPath ? 'sessions' : 'path'),
+            head: t(isByPath ? 'sessions' : 'path'),
             fit: 'wrap',
             words: ({ names }) => names.map(wordsOf).join(' '),
             cell: ({ names }) => (
               <span className={css.names}>
                 {names.slice(0, namesMax).map((name) => link(name, !isByPath))}
-                {names.length > namesMax ? <span>{wt('and', { n: names.length - namesMax })}</span> : null}
+                {names.length > namesMax ? <span>{t('and', { n: names.length - namesMax })}</span> : null}
               </span>
             ),
           },
@@ -83,7 +83,7 @@ function Watcher({ session }: { readonly session: string }) {
 }
 
 function ThunderingHerds({ list }: { readonly list: WatchList }) {
-  const wt = useWatchTexts();
+  const t = useWatchTexts();
   const roles = useSessionRoles();
   const crowded = thunderingHerdsOf(
     list.byPath,
@@ -96,7 +96,7 @@ function ThunderingHerds({ list }: { readonly list: WatchList }) {
         <li key={path}>
           <TriangleAlert size={15} />
           <span>
-            {wt('thunderingHerd', { n: sessions.length, path: readable(path) })} {wt('thunderingHerdAdvice')}
+            {t('thunderingHerd', { n: sessions.length, path: readable(path) })} {t('thunderingHerdAdvice')}
           </span>
         </li>
       ))}

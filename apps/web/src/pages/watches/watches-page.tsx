@@ -30,8 +30,8 @@ const LISTED_AT_ONCE = 2_000;
 /** Shows which sessions are notified when a node changes. */
 export function WatchesPage() {
   const t = useTranslate();
-  const wt = useWatchTexts();
-  usePageTitle(wt('title'));
+  const tWatch = useWatchTexts();
+  usePageTitle(tWatch('title'));
   const search: WatchesSearch = useSearch({ from: '/c/$conn/watches', shouldThrow: false }) ?? {};
   const navigate = useNavigate({ from: '/c/$conn/watches' });
   const go = (next: WatchesSearch) => void navigate({ search: next, replace: true });
@@ -51,17 +51,17 @@ export function WatchesPage() {
       <Heading list={data} />
       <ListPage>
         <Pane
-          title={wt('title')}
+          title={tWatch('title')}
           caption={<BlockedLink blind={blind} />}
           className={`${css.pane} ${by === null || isUnlisted ? css.short : ''}`}
           end={
             <>
               <span className={`label ${css.age}`}>
-                {data === undefined ? null : wt('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
+                {data === undefined ? null : tWatch('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
               </span>
               <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
                 <RefreshCw size={14} />
-                {wt('again')}
+                {tWatch('again')}
               </Button>
             </>
           }
@@ -69,18 +69,18 @@ export function WatchesPage() {
           <Totals list={data} isFiltered={path !== undefined} />
           <ErrorNote error={error} />
           <BlindList blind={blind} isBrief />
-          {isWithheld(blind, 'wchc') ? <p className="note">{wt('unlisted')}</p> : null}
+          {isWithheld(blind, 'wchc') ? <p className="note">{tWatch('unlisted')}</p> : null}
           {isUnlisted ? null : (
             <div className={css.ask}>
-              {by === null ? <p>{wt('unasked')}</p> : null}
+              {by === null ? <p>{tWatch('unasked')}</p> : null}
               <div className={css.tools}>
                 <Choice
-                  label={wt('list')}
+                  label={tWatch('list')}
                   value={by}
                   onChoose={(next) => go({ by: next, ...(path === undefined ? {} : { path }) })}
                   options={[
-                    { value: 'path', text: wt('by.path') },
-                    { value: 'session', text: wt('by.session') },
+                    { value: 'path', text: tWatch('by.path') },
+                    { value: 'session', text: tWatch('by.session') },
                   ]}
                 />
                 <PathForm
@@ -93,13 +93,13 @@ export function WatchesPage() {
                   }
                 />
               </div>
-              {by === null ? <p className="soft">{wt('costly')}</p> : null}
+              {by === null ? <p className="soft">{tWatch('costly')}</p> : null}
             </div>
           )}
           {isUnlisted ? null : by !== null && rows.data !== undefined ? (
             <WatchRows list={rows.data} by={by} />
           ) : by !== null && error === null ? (
-            <Loading>{wt('reading')}</Loading>
+            <Loading>{tWatch('reading')}</Loading>
           ) : null}
         </Pane>
         {rows.data === undefined || isUnlisted ? null : <WatchAnswers list={rows.data} />}
@@ -109,15 +109,15 @@ export function WatchesPage() {
 }
 
 function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (path: string) => void }) {
-  const wt = useWatchTexts();
+  const t = useWatchTexts();
   const [text, setText] = useState(path);
   useEffect(() => setText(path), [path]);
   return (
     <Form className={css.form} onSubmit={() => onAsk(text.trim())}>
       <input
         className={`mono ${css.field}`}
-        aria-label={wt('onlyPath')}
-        placeholder={`${wt('onlyPath')}: /a/b`}
+        aria-label={t('onlyPath')}
+        placeholder={`${t('onlyPath')}: /a/b`}
         value={text}
         spellCheck={false}
         autoComplete="off"
@@ -125,7 +125,7 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
         onChange={(event) => setText(event.target.value)}
       />
       <Button type="submit" disabled={text.trim() === path}>
-        {wt('ask')}
+        {t('ask')}
       </Button>
     </Form>
   );
@@ -133,11 +133,11 @@ function PathForm({ path, onAsk }: { readonly path: string; readonly onAsk: (pat
 
 /** Page heading that says how many sessions have watches. */
 function Heading({ list }: { readonly list: WatchList | undefined }) {
-  const wt = useWatchTexts();
+  const t = useWatchTexts();
   const totals = list?.totals ?? null;
   if (totals === null) return <PageHeading />;
   return (
-    <PageHeading answer={<strong>{wt('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
+    <PageHeading answer={<strong>{t('heading', { n: totals.sessions, watches: totals.watches })}</strong>} />
   );
 }
 
@@ -149,17 +149,17 @@ function Totals({
   readonly list: WatchList | undefined;
   readonly isFiltered: boolean;
 }) {
-  const wt = useWatchTexts();
-  if (list === undefined) return <p className="note">{wt('reading')}</p>;
+  const t = useWatchTexts();
+  if (list === undefined) return <p className="note">{t('reading')}</p>;
   const { totals } = list;
-  if (totals === null) return <p className="note">{wt('noTotals')}</p>;
+  if (totals === null) return <p className="note">{t('noTotals')}</p>;
   const paths = exactPathCount(list, isFiltered);
   const figures = { ...totals, paths: paths ?? totals.paths };
   return (
     <dl className={css.totals} data-testid="watch-totals">
       {(['watches', 'paths', 'sessions'] as const).map((each) => (
         <div key={each}>
-          <dt className="label">{wt(`total.${each}`)}</dt>
+          <dt className="label">{t(`total.${each}`)}</dt>
           <dd className="mono" data-figure={each}>
             {each === 'paths' && paths === null ? '≤' : null}
             {formatCount(figures[each])}
@@ -167,7 +167,7 @@ function Totals({
         </div>
       ))}
       <div>
-        <dd className="label">{wt('fromWchs')}</dd>
+        <dd className="label">{t('fromWchs')}</dd>
       </div>
     </dl>
   );

@@ -9,9 +9,9 @@ const isKey = (key: string): key is keyof typeof en => Object.hasOwn(en, key);
  * Describes an action taken in Vivarium, with `\0` in the place of its target if the sentence names one. Only a record
  * of a newer Vivarium can have an operation without a sentence.
  */
-export function actionSentence(action: Action, at: ActionTranslate, isJob = false): string {
+export function actionSentence(action: Action, t: ActionTranslate, isJob = false): string {
   const { op } = action;
-  if (isJob && op === 'delete') return at('deleteTree');
+  if (isJob && op === 'delete') return t('deleteTree');
   const variant = action.what === 'controlled' ? action.about : action.effect;
-  return at([`${op}:${variant}`, op].find(isKey) ?? 'unknown', { op });
+  return t([`${op}:${variant}`, op].find(isKey) ?? 'unknown', { op });
 }

@@ -102,9 +102,9 @@ export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
 export const bareWriteLine = (write: ActivityWrite, texts: EntryTexts): EntryLine =>
   writeLine({ kind: 'write', write, reason: 'filter', more: 0, lastAtMs: write.atMs }, texts);
 
-function writeText({ op, removed, unasked }: ActivityWrite, at: ActivityTranslate): string {
-  if (op === 'delete' && removed > 0) return at('op.deleteTree', { n: removed });
-  return op === 'closeSession' && unasked ? at('op.expired') : at(`op.${op}`);
+function writeText({ op, removed, unasked }: ActivityWrite, t: ActivityTranslate): string {
+  if (op === 'delete' && removed > 0) return t('op.deleteTree', { n: removed });
+  return op === 'closeSession' && unasked ? t('op.expired') : t(`op.${op}`);
 }
 
 /**
@@ -120,8 +120,8 @@ export function clientName(
 }
 
 /** Returns the address and the session id of a client. Users who may not see ids get its alias. */
-export function clientFrom({ address, session }: ActivityClient, at: ActivityTranslate): string {
-  return sourceHas('sessions') ? `${address ?? at('noAddress')} · ${session}` : session;
+export function clientFrom({ address, session }: ActivityClient, t: ActivityTranslate): string {
+  return sourceHas('sessions') ? `${address ?? t('noAddress')} · ${session}` : session;
 }
 
 /** Returns the display texts for one write, event or alert. */
@@ -148,37 +148,37 @@ function singleLine(entry: SingleEntry, texts: EntryTexts): EntryLine {
   return entry.kind === 'write' ? writeLine(entry, texts) : withShortNames(eventLine(entry, texts), texts);
 }
 
-function znodeLine({ op, path, isBelow, count: n }: ZnodeEntry, at: ActivityTranslate): EntryLine {
+function znodeLine({ op, path, isBelow, count: n }: ZnodeEntry, t: ActivityTranslate): EntryLine {
   const text =
     path === null
-      ? at('seen.rest', { n })
+      ? t('seen.rest', { n })
       : isBelow || op === null
-        ? at(`seen.${op ?? 'mixed'}`, { n })
-        : at(`op.${op}`);
-  return { ...plainLine(text, '', at('otherClient')), name: shortened(path ?? ''), look: 'path' };
+        ? t(`seen.${op ?? 'mixed'}`, { n })
+        : t(`op.${op}`);
+  return { ...plainLine(text, '', t('otherClient')), name: shortened(path ?? ''), look: 'path' };
 }
 
 /** Returns the line for an event of a recipe, or for a deleted subtree. */
 function treeLine(
   facts: Exclude<Extract<NoticeFacts, { path: string }>, { what: 'written' }>,
-  at: ActivityTranslate,
+  t: ActivityTranslate,
 ): EntryLine {
   const line = (text: string, detail = ''): EntryLine => ({
-    ...plainLine(text, detail, at('otherClient')),
+    ...plainLine(text, detail, t('otherClient')),
     ...{ name: shortened(facts.path), look: 'path' },
   });
-  if (facts.what === 'configured') return line(at('op.setData'), at('version', { n: facts.version }));
-  if (facts.what === 'subtreeDeleted') return line(at('subtreeDeleted', { n: facts.descendants }));
+  if (facts.what === 'configured') return line(t('op.setData'), t('version', { n: facts.version }));
+  if (facts.what === 'subtreeDeleted') return line(t('subtreeDeleted', { n: facts.descendants }));
   // Kafka's broker ids are bare numbers.
   const name = `${facts.path.endsWith('/brokers/ids') ? 'Kafka broker ' : ''}${shortPath(readable(facts.name), NAME_CHARS)}`;
-  if (facts.what === 'joined') return line(at('joined', { name }));
+  if (facts.what === 'joined') return line(t('joined', { name }));
   if (facts.what === 'roleTaken')
     return line(
-      at(facts.isMasked ? 'roleTaken.masked' : 'roleTaken', { name }),
-      facts.how === null ? '' : at(`roleTaken.${facts.how}`),
+      t(facts.isMasked ? 'roleTaken.masked' : 'roleTaken', { name }),
+      facts.how === null ? '' : t(`roleTaken.${facts.how}`),
     );
-  const details = [facts.host ?? [], facts.how === undefined ? [] : at(`left.${facts.how}`)].flat();
-  return line(at('left', { name }), details.join(' · '));
+  const details = [facts.host ?? [], facts.how === undefined ? [] : t(`left.${facts.how}`)].flat();
+  return line(t('left', { name }), details.join(' · '));
 }
 
 const shortened = (path: string): string => shortPath(readable(path), PATH_CHARS);

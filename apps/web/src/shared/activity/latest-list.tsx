@@ -23,7 +23,7 @@ export const LatestList = memo(function LatestList({
   ...query
 }: LatestQuery & { readonly label: string }) {
   const { at } = useEntryTexts();
-  const tt = useTableTexts();
+  const t = useTableTexts();
   const { data, error } = useLatest(query);
   const isWhole = useLive(({ ensemble }) => ensemble?.treeMeans === 'recursive watch');
   const none = query.level === 'important' ? 'none.important' : isWhole ? 'none.any' : 'none.open';
@@ -39,13 +39,13 @@ export const LatestList = memo(function LatestList({
       }
       columns={[
         {
-          head: tt('time'),
+          head: t('time'),
           look: 'mono',
           className: css.time,
           title: (entry) => formatStamp(timeOf(entry)),
           cell: (entry) => (isRecent(timeOf(entry)) ? formatTime : formatMonthDay)(timeOf(entry)),
         },
-        { head: tt('event'), fit: 'wrap', cell: (entry) => <Happening entry={entry} hasLink /> },
+        { head: t('event'), fit: 'wrap', cell: (entry) => <Happening entry={entry} hasLink /> },
       ]}
     />
   );

@@ -16,10 +16,10 @@ import { quietStateOf } from './quiet-state.ts';
 
 /** Shows the alert rules, which of them are firing, and the notifications sent. */
 export function AlertsPane() {
-  const at = useAlertTexts();
+  const t = useAlertTexts();
   const { data, error } = useQuery(alertsQuery);
   return (
-    <Pane title={at('title')} caption={at('caption')}>
+    <Pane title={t('title')} caption={t('caption')}>
       <ErrorNote error={error} />
       {data === undefined ? null : (
         <div className={css.parts}>
@@ -35,15 +35,15 @@ export function AlertsPane() {
 }
 
 function Rules({ view }: { readonly view: AlertsView }) {
-  const at = useAlertTexts();
+  const t = useAlertTexts();
   const { data, isError } = useQuery(healthQuery);
   const checks = isError ? undefined : data;
   const problem = ({ rule, firing }: (typeof rows)[number]) => (
     <>
-      {ruleSentence(rule, at)}
+      {ruleSentence(rule, t)}
       {firing.map((alert) => (
         <p key={alert.about}>
-          <strong>{alertSentence(alert, at)}</strong> {at('since', { time: formatStamp(alert.sinceMs) })}
+          <strong>{alertSentence(alert, t)}</strong> {t('since', { time: formatStamp(alert.sinceMs) })}
         </p>
       ))}
     </>
@@ -53,10 +53,10 @@ function Rules({ view }: { readonly view: AlertsView }) {
     firing: view.firing.filter((alert) => alert.rule === rule.rule),
   }));
   return (
-    <section className={css.section} aria-label={at('rules')}>
-      <h3 className="label">{at('rules')}</h3>
+    <section className={css.section} aria-label={t('rules')}>
+      <h3 className="label">{t('rules')}</h3>
       <Table
-        label={at('rules')}
+        label={t('rules')}
         rows={rows}
         rowData={({ rule, firing }) => ({
           'data-testid': `alert-${rule.rule}`,
@@ -65,16 +65,16 @@ function Rules({ view }: { readonly view: AlertsView }) {
         className={css.rules}
         isFlush
         columns={[
-          { head: at('column.rule'), cell: problem, fit: 'wrap' },
+          { head: t('column.rule'), cell: problem, fit: 'wrap' },
           {
-            head: at('column.state'),
+            head: t('column.state'),
             value: ({ firing }) => -firing.length,
             cell: ({ rule, firing }) =>
               firing.length === 0 ? (
-                <span className="soft">{at(quietStateOf(rule, checks))}</span>
+                <span className="soft">{t(quietStateOf(rule, checks))}</span>
               ) : (
                 <span>
-                  <CircleAlert size={15} /> {at('firing')}
+                  <CircleAlert size={15} /> {t('firing')}
                 </span>
               ),
           },

@@ -8,8 +8,8 @@ import type { useAlertTexts } from './en.ts';
 export function deliveryCauseText(
   cause: string,
   reason: DeliveryReason | undefined,
-  at: ReturnType<typeof useAlertTexts>,
+  t: ReturnType<typeof useAlertTexts>,
 ): string {
   if (reason === undefined) return cause;
-  return reason.code === 'quoted' ? reason.text : at(`cause.${reason.code}`, reason);
+  return reason.code === 'quoted' ? reason.text : t(`cause.${reason.code}`, reason);
 }

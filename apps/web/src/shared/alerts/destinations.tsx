@@ -11,25 +11,25 @@ import { useAlertTexts } from './en.ts';
 
 /** Lists the destinations of alert notifications, with a button to test each. */
 export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>) {
-  const at = useAlertTexts();
+  const t = useAlertTexts();
   return (
-    <section aria-label={at('destinations')} className={css.section}>
-      <h3 className="label">{at('destinations')}</h3>
+    <section aria-label={t('destinations')} className={css.section}>
+      <h3 className="label">{t('destinations')}</h3>
       <Table
-        label={at('destinations')}
+        label={t('destinations')}
         rows={destinations.map((destination, to) => ({ destination, to }))}
         isFlush
         isStacked
         manual="alerts"
         empty={
           <p>
-            {at('noDestinations')} <code className="mono">vivarium up --alerts FILE</code>
+            {t('noDestinations')} <code className="mono">vivarium up --alerts FILE</code>
           </p>
         }
         columns={[
-          { head: at('column.kind'), cell: ({ destination }) => at(`kind.${destination.kind}`) },
-          { head: at('column.host'), cell: ({ destination }) => destination.host, look: 'mono' },
-          { head: at('column.delivery'), cell: (row) => <Test {...row} />, fit: 'wrap' },
+          { head: t('column.kind'), cell: ({ destination }) => t(`kind.${destination.kind}`) },
+          { head: t('column.host'), cell: ({ destination }) => destination.host, look: 'mono' },
+          { head: t('column.delivery'), cell: (row) => <Test {...row} />, fit: 'wrap' },
         ]}
       />
     </section>
@@ -42,19 +42,19 @@ interface DestinationProps {
 }
 
 function Test({ to, destination: { fault, reason } }: DestinationProps) {
-  const at = useAlertTexts();
+  const t = useAlertTexts();
   const faultText = useFaultText();
   const block = useRightBlock('operate');
   const test = useSubmit(testAlertMutation);
-  const sent = test.data?.cause === null ? at('testSent') : null;
+  const sent = test.data?.cause === null ? t('testSent') : null;
   const result = test.fault === null ? sent : faultText(test.fault).meaning;
   return (
     <div className="row">
       <Button block={block} disabled={test.isPending} onClick={() => void test.submit(to)}>
-        {at(test.isPending ? 'testing' : 'test')}
+        {t(test.isPending ? 'testing' : 'test')}
       </Button>
       <span role="status" className={css.result} data-failed={fault !== null}>
-        {fault === null ? result : at('fault', { cause: deliveryCauseText(fault, reason, at) })}
+        {fault === null ? result : t('fault', { cause: deliveryCauseText(fault, reason, t) })}
       </span>
     </div>
   );

@@ -10,28 +10,28 @@ const SHOWN = 10;
 
 /** Lists recent alert notifications and whether they were delivered. */
 export function Messages({ messages, destinations }: Pick<AlertsView, 'messages' | 'destinations'>) {
-  const at = useAlertTexts();
+  const t = useAlertTexts();
   const deliveryText = ({ to, state, cause, reason }: AlertDelivery): string => {
     const destination = destinations[to];
-    const kind = destination === undefined ? `${to + 1}` : at(`kind.${destination.kind}`);
+    const kind = destination === undefined ? `${to + 1}` : t(`kind.${destination.kind}`);
     const what = state === 'waiting' && cause !== null ? 'retrying' : state;
-    return at(`delivery.${what}`, { kind, cause: deliveryCauseText(cause ?? '', reason, at) });
+    return t(`delivery.${what}`, { kind, cause: deliveryCauseText(cause ?? '', reason, t) });
   };
   return (
-    <section aria-label={at('messages')} className={css.section}>
-      <h3 className="label">{at('messages')}</h3>
+    <section aria-label={t('messages')} className={css.section}>
+      <h3 className="label">{t('messages')}</h3>
       <Table
-        label={at('messages')}
+        label={t('messages')}
         rows={messages.slice(0, SHOWN)}
         rowKey={({ id }) => id}
-        empty={at('noMessages')}
+        empty={t('noMessages')}
         isFlush
         isStacked
         columns={[
-          { head: at('column.time'), cell: ({ atMs }) => formatStamp(atMs), look: 'mono' },
-          { head: at('column.alert'), cell: ({ alert }) => alertSentence(alert, at), fit: 'wrap' },
+          { head: t('column.time'), cell: ({ atMs }) => formatStamp(atMs), look: 'mono' },
+          { head: t('column.alert'), cell: ({ alert }) => alertSentence(alert, t), fit: 'wrap' },
           {
-            head: at('column.delivery'),
+            head: t('column.delivery'),
             fit: 'wrap',
             cell: ({ deliveries }) =>
               deliveries.map((delivery) => (

@@ -11,7 +11,7 @@ import { useSavedHere } from './use-saved.ts';
 
 /** Note on every page while the only known address does not serve. It hands the other members to the Connect form. */
 export function OtherMembersNote() {
-  const st = useSharedTexts();
+  const t = useSharedTexts();
   const name = useLive(({ ensemble }) => ensemble?.members[0]?.address ?? '');
   const label = useLive(({ ensemble }) => ensemble?.label ?? '');
   const canAdd = useQuery(ensemblesQuery).data?.canAdd === true;
@@ -27,13 +27,13 @@ export function OtherMembersNote() {
   };
   return (
     <div className={`${css.banner} ${css.line}`} data-testid="other-members">
-      <strong role="alert">{st('others.title')}</strong>
-      <span>{st('others.why', { name })}</span>
+      <strong role="alert">{t('others.title')}</strong>
+      <span>{t('others.why', { name })}</span>
       {canAdd ? (
         <Form className={css.form} onSubmit={openForm}>
           <input
             className="mono"
-            aria-label={st('others.field')}
+            aria-label={t('others.field')}
             placeholder="host2:2181,host3:2181"
             spellCheck={false}
             autoComplete="off"
@@ -41,7 +41,7 @@ export function OtherMembersNote() {
             onChange={({ target }) => setOthers(target.value)}
           />
           <Button type="submit" disabled={others.trim() === ''}>
-            {st('others.add')}
+            {t('others.add')}
           </Button>
         </Form>
       ) : null}

@@ -21,7 +21,7 @@ import { WithheldLogin } from './withheld-login.tsx';
 
 /** Note on every page while the ensemble cannot be reached or read. It says why, and what to do. */
 export function ProblemNote() {
-  const pt = useProblemTexts();
+  const t = useProblemTexts();
   const problem = useLive((now) => now.ensemble?.client.problem);
   const shorten = useShorten();
   if (problem === undefined) return null;
@@ -36,7 +36,7 @@ export function ProblemNote() {
           <RetryTunnel server={problem.server} />
         )}
         <Link to="/c/$conn/connections" params={{ conn: here }} hash={TEST_HASH}>
-          {pt('details')}
+          {t('details')}
         </Link>
         <ManualLink topic="connecting" />
       </div>
@@ -54,21 +54,21 @@ export function ProblemText({
   readonly server: string;
   readonly problem: NonNullable<ReachStep['problem']>;
 }) {
-  const pt = useProblemTexts();
+  const t = useProblemTexts();
   if (reason?.code === 'notForwarded')
     return (
       <>
         <strong>
           <TunnelProblem cause={about ?? ''} reason={reason} />
         </strong>{' '}
-        <span>{pt('fix.jumpHost')}</span>
+        <span>{t('fix.jumpHost')}</span>
       </>
     );
   return (
     <>
-      <strong>{pt(kind, { server, about: about ?? '', asked })}</strong>{' '}
+      <strong>{t(kind, { server, about: about ?? '', asked })}</strong>{' '}
       {reason === undefined ? (
-        <span>{pt(`fix.${kind}`, { about: about ?? '' })}</span>
+        <span>{t(`fix.${kind}`, { about: about ?? '' })}</span>
       ) : (
         <TunnelProblem cause={about ?? ''} reason={reason} />
       )}
@@ -78,21 +78,21 @@ export function ProblemText({
 
 /** Says why `ssh` or `kubectl` opens no route, and what to do. */
 export function TunnelProblem(failure: Caused) {
-  const pt = useProblemTexts();
+  const t = useProblemTexts();
   const textOf = useExplain();
-  return <span>{pt('fix.tunnel', { about: textOf(failure) })}</span>;
+  return <span>{t('fix.tunnel', { about: textOf(failure) })}</span>;
 }
 
 /** A test of the connection starts its tunnel again, even after a refused login. A team's server does not allow that. */
 function RetryTunnel({ server }: { readonly server: string }) {
-  const pt = useProblemTexts();
+  const t = useProblemTexts();
   const canStart = useQuery(ensemblesQuery).data?.canAdd === true;
   const { submit, isPending, fault } = useSubmit(reachMutation);
   if (!canStart) return null;
   return (
     <>
       <Button disabled={isPending} onClick={() => void submit(server)}>
-        {pt('retry')}
+        {t('retry')}
       </Button>
       <FaultNote fault={fault} />
     </>

@@ -27,21 +27,21 @@ function Step({
   readonly host: string;
   readonly step: ReachStep;
 }) {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const Icon = ok ? Check : X;
   // For srvr show only the version and the mode.
   const told = text === null ? null : step === 'srvr' ? versionAndMode(text) : text;
   return (
     <li data-ok={ok} data-step={step}>
       <Icon size={14} strokeWidth={2} aria-hidden="true" />
-      <span>{ct(`step.${step}`)}</span>
-      <span className={`mono ${css.took}`}>{ct('took', { ms: tookMs })}</span>
+      <span>{t(`step.${step}`)}</span>
+      <span className={`mono ${css.took}`}>{t('took', { ms: tookMs })}</span>
       {ok ? (
         <span className={`mono ${css.told}`}>{told}</span>
       ) : (
         <span className={css.told}>
           {problem === undefined ? (
-            ct(step === 'resolve' ? 'fix.resolve' : 'fix.srvr')
+            t(step === 'resolve' ? 'fix.resolve' : 'fix.srvr')
           ) : (
             <ProblemText server={host} problem={problem} />
           )}

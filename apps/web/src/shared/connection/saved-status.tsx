@@ -6,9 +6,9 @@ import { useSavedTexts } from './saved-en.ts';
 
 /** Says whether a saved connection works, and why not. */
 export function SavedStatus({ status }: Pick<SavedConnection, 'status'>) {
-  const st = useSavedTexts();
-  if (status.kind === 'failed') return <p>{st('status.failed', { fault: status.fault })}</p>;
-  if (status.kind !== 'problem') return <p className="soft">{st(`status.${status.kind}`)}</p>;
+  const t = useSavedTexts();
+  if (status.kind === 'failed') return <p>{t('status.failed', { fault: status.fault })}</p>;
+  if (status.kind !== 'problem') return <p className="soft">{t(`status.${status.kind}`)}</p>;
   return (
     <>
       <p>

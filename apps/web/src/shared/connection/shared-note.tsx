@@ -9,7 +9,7 @@ export const useSharedTexts = createTexts(en, async () => (await import('./share
 
 /** Note on every page while several servers answer at one address. It says what is unknown then, and what to do. */
 export function SharedNote() {
-  const st = useSharedTexts();
+  const t = useSharedTexts();
   const between = useTranslate()('between.items');
   const names = useLive(({ ensemble }) =>
     (ensemble?.members ?? []).flatMap(({ name, isShared }) => (isShared ? [name] : [])).join(between),
@@ -21,16 +21,16 @@ export function SharedNote() {
     return (
       <div role="alert" className={`${css.banner} ${css.line}`} data-testid="shared-address">
         <TriangleAlert size={16} />
-        <strong>{st('title', { names })}</strong>
-        <span>{st('standalone')}</span>
-        <span>{st('fix')}</span>
+        <strong>{t('title', { names })}</strong>
+        <span>{t('standalone')}</span>
+        <span>{t('fix')}</span>
       </div>
     );
   return (
     <div role="status" className={css.note} data-testid="shared-address">
-      <strong>{st('title', { names })}</strong>
-      <span>{st('effect')}</span>
-      <span>{st('fix')}</span>
+      <strong>{t('title', { names })}</strong>
+      <span>{t('effect')}</span>
+      <span>{t('fix')}</span>
     </div>
   );
 }

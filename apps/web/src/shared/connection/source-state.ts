@@ -7,7 +7,7 @@ export function secondsBehind({ reason }: DataSourceView): number | null {
 }
 
 /** Returns the state of a data source in a few words. */
-export function stateName(source: DataSourceView, ct: ReturnType<typeof useConnectionTexts>): string {
+export function stateName(source: DataSourceView, t: ReturnType<typeof useConnectionTexts>): string {
   const seconds = secondsBehind(source);
-  return seconds === null ? ct(`state.${source.state}`) : ct('state.behind', { seconds });
+  return seconds === null ? t(`state.${source.state}`) : t('state.behind', { seconds });
 }

@@ -13,17 +13,17 @@ interface SourceSwitchProps {
 
 /** Turns the probe or the tap on and off. If the user cannot change the connection here, says where it is set. */
 export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
-  const st = useSavedTexts();
+  const t = useSavedTexts();
   const saved = useSavedHere();
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   if (saved === undefined) return null;
   if (saved === null)
     return isOff ? (
       <p>
-        {st('byFlag', { source })} {st(`cost.${source}`)}
+        {t('byFlag', { source })} {t(`cost.${source}`)}
       </p>
     ) : null;
-  if (source === 'tap' && saved.connect.includes('/')) return <p>{st('noTapInChroot')}</p>;
+  if (source === 'tap' && saved.connect.includes('/')) return <p>{t('noTapInChroot')}</p>;
   const isOn = saved.options[source] === true;
   // The server restarts this ensemble's dashboard, with other capabilities.
   const toggle = () =>
@@ -32,11 +32,11 @@ export function SourceSwitch({ source, isOff = true }: SourceSwitchProps) {
     <div className="row">
       {isOn ? null : (
         <p>
-          {st(`cost.${source}`)} <span className="soft">{st('reconnects')}</span>
+          {t(`cost.${source}`)} <span className="soft">{t('reconnects')}</span>
         </p>
       )}
-      <Button disabled={isPending} title={st('reconnects')} onClick={() => void toggle()}>
-        {st(isOn ? `off.${source}` : `on.${source}`)}
+      <Button disabled={isPending} title={t('reconnects')} onClick={() => void toggle()}>
+        {t(isOn ? `off.${source}` : `on.${source}`)}
       </Button>
       <FaultNote fault={fault} />
     </div>

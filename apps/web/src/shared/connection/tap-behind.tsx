@@ -4,14 +4,14 @@ import { useConnection } from './use-connection.ts';
 
 /** Warns that the newest transactions are missing from a page, while the tap is behind the leader. */
 export function TapBehindNote() {
-  const ct = useConnectionTexts();
+  const t = useConnectionTexts();
   const seconds = useConnection()
     .data?.means.map(secondsBehind)
     .find((each) => each !== null);
   if (seconds === undefined) return null;
   return (
     <p className="note" data-testid="tap-behind">
-      {ct('behind.note', { seconds })}
+      {t('behind.note', { seconds })}
     </p>
   );
 }

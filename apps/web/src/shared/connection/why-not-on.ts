@@ -23,10 +23,10 @@ const SENTENCES: Partial<Record<ReasonCode, Parameters<ConnectionTranslate>[0]>>
 /** Explains why a data source is off, waits or has failed. */
 export function whyNotOn(
   { cause, reason }: DataSourceView,
-  ct: ConnectionTranslate,
+  t: ConnectionTranslate,
   explain: Explain,
 ): string {
   const sentence = reason === null ? undefined : SENTENCES[reason.code];
   if (sentence === undefined) return explain({ cause, reason });
-  return ct(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});
+  return t(sentence, reason !== null && 'minutes' in reason ? { minutes: reason.minutes } : {});
 }

@@ -11,7 +11,7 @@ import { useSavedHere } from './use-saved.ts';
 
 /** Names the found members that could take over the session, and asks whether they may get the login. */
 export function WithheldLogin({ addresses }: { readonly addresses: string }) {
-  const st = useSavedTexts();
+  const t = useSavedTexts();
   const saved = useSavedHere();
   const shorten = useShorten();
   const [isAsking, setAsking] = useState(false);
@@ -24,20 +24,20 @@ export function WithheldLogin({ addresses }: { readonly addresses: string }) {
     <>
       <div className={css.line} data-testid="withheld-login">
         <span>
-          {st('withheld', { addresses: shorten(addresses) })} {saved === null ? st('withheld.byFlag') : null}
+          {t('withheld', { addresses: shorten(addresses) })} {saved === null ? t('withheld.byFlag') : null}
         </span>
-        {saved ? <Button onClick={() => setAsking(true)}>{st('withheld.use')}</Button> : null}
+        {saved ? <Button onClick={() => setAsking(true)}>{t('withheld.use')}</Button> : null}
       </div>
       {saved && isAsking ? (
-        <Dialog title={st('withheld.title')} onClose={close}>
-          <p className={dialogCss.note}>{st('withheld.note', { addresses })}</p>
+        <Dialog title={t('withheld.title')} onClose={close}>
+          <p className={dialogCss.note}>{t('withheld.note', { addresses })}</p>
           <p className={dialogCss.note}>
-            {st('cost.trustFoundMembers')} {st('reconnects')}
+            {t('cost.trustFoundMembers')} {t('reconnects')}
           </p>
           <FaultNote fault={fault} />
           <DialogActions onCancel={close}>
             <Button look="danger" disabled={isPending} onClick={() => send(saved.name)}>
-              {st('withheld.send')}
+              {t('withheld.send')}
             </Button>
           </DialogActions>
         </Dialog>

@@ -17,20 +17,20 @@ export interface ControlDialogProps {
 
 /** Confirmation dialog for actions on members or links. The predicted effect is updated while it is open. */
 export function ControlDialog({ ensemble, controls, onClose }: ControlDialogProps) {
-  const ct = useControlTexts();
+  const t = useControlTexts();
   const { send, isPending, fault } = useSendControls();
   const [isSure, setSure] = useState(false);
-  const { text, stopsWrites } = effectOf(ensemble, controls, ct);
-  const act = controlText('act', ensemble, controls, ct);
+  const { text, stopsWrites } = effectOf(ensemble, controls, t);
+  const act = controlText('act', ensemble, controls, t);
   const confirm = async () => {
     if (await send(ensemble, controls)) onClose();
   };
   return (
-    <Dialog title={ct('question', { act })} danger onClose={onClose}>
+    <Dialog title={t('question', { act })} danger onClose={onClose}>
       <p data-testid="control-effect">{text}</p>
       {stopsWrites ? (
         <Checkbox className={css.sure} checked={isSure} onCheck={setSure}>
-          <span>{ct('stopWrites')}</span>
+          <span>{t('stopWrites')}</span>
         </Checkbox>
       ) : null}
       <FaultNote fault={fault} />

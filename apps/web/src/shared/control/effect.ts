@@ -28,7 +28,7 @@ const GRAVITY: readonly Outcome[] = [
 export function effectOf(
   ensemble: EnsembleView,
   controls: readonly ControlBody[],
-  ct: ControlTranslate,
+  t: ControlTranslate,
 ): ControlEffect {
   const ids = ensemble.members.map(({ id }) => id);
   let cuts: readonly CutLink[] = ensemble.standing.cuts;
@@ -42,14 +42,14 @@ export function effectOf(
   if (last === null) return { text: '', stopsWrites: false };
   const { after, voters, needed, cutOff, clientsMove } = last;
   const told = [
-    controlText('does', ensemble, controls, ct),
-    ct(`outcome.${gravest}`, { after, voters, needed }),
+    controlText('does', ensemble, controls, t),
+    t(`outcome.${gravest}`, { after, voters, needed }),
   ];
   if (cutOff.length > 0 && gravest === 'quorumKept') {
-    told.push(ct('cutOff', { names: cutOff.map((id) => nameOfMember(ensemble, id)).join(', ') }));
+    told.push(t('cutOff', { names: cutOff.map((id) => nameOfMember(ensemble, id)).join(', ') }));
   }
-  if (clientsMove > 0) told.push(ct('clientsMove', { n: clientsMove }));
-  return { text: told.join(ct('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
+  if (clientsMove > 0) told.push(t('clientsMove', { n: clientsMove }));
+  return { text: told.join(t('gap')), stopsWrites: gravest === 'quorumLost' || gravest === 'notInSync' };
 }
 
 function judge(ensemble: EnsembleView, cuts: readonly CutLink[], control: ControlBody): ResolvedConsequence {
@@ -81,12 +81,12 @@ export function controlText(
   tense: 'act' | 'does' | 'did',
   ensemble: EnsembleView,
   controls: readonly ControlBody[],
-  ct: ControlTranslate,
+  t: ControlTranslate,
   ms = 0,
 ): string {
   const [first] = controls;
   if (first === undefined) return '';
-  return ct(`${tense}.${wordOf(ensemble, first)}`, { ...fillOf(ensemble, controls), ms });
+  return t(`${tense}.${wordOf(ensemble, first)}`, { ...fillOf(ensemble, controls), ms });
 }
 
 /** Returns the verb to display for an action: `start` instead of `restart` if the member is stopped. */

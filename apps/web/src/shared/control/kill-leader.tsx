@@ -9,24 +9,24 @@ import { useControl } from './use-control.ts';
 
 /** Opens the live page Failover, asks for confirmation there, and kills the leader. */
 export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const ct = useControlTexts();
+  const t = useControlTexts();
   const { act, block } = useControl(ensemble);
   const navigate = useNavigate();
   const { standing } = ensemble;
   if (!can(ensemble, 'controls') || ensemble.members.length < 2) return null;
-  if (standing.verdict.kind !== 'led') return <Button disabled>{ct('killLeader')}</Button>;
+  if (standing.verdict.kind !== 'led') return <Button disabled>{t('killLeader')}</Button>;
   const control = { action: 'kill', member: standing.verdict.leader } as const;
   return (
     <Button
       look="danger"
       block={block}
-      title={effectOf(ensemble, [control], ct).text}
+      title={effectOf(ensemble, [control], t).text}
       onClick={() => {
         act(control);
         void navigate({ to: '/c/$conn/failover', params: { conn: here } });
       }}
     >
-      {ct('killLeader')}
+      {t('killLeader')}
     </Button>
   );
 }

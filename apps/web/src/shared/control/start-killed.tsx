@@ -8,7 +8,7 @@ import { useControl } from './use-control.ts';
 
 /** Offers to start each member that was killed. */
 export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
-  const ct = useControlTexts();
+  const t = useControlTexts();
   const { act, block, fault } = useControl(ensemble);
   if (!can(ensemble, 'controls')) return null;
   const controls = ensemble.members
@@ -18,7 +18,7 @@ export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
     <>
       {controls.map((control) => (
         <Button key={control.member} look="primary" block={block} onClick={() => act(control)}>
-          {controlText('act', ensemble, [control], ct)}
+          {controlText('act', ensemble, [control], t)}
         </Button>
       ))}
       <FaultNote fault={fault} />

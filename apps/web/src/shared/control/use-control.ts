@@ -23,16 +23,16 @@ export type SendControls = (
 
 /** Provides `send`, which asks for no confirmation, and the state of its last request. */
 export function useSendControls() {
-  const ct = useControlTexts();
+  const t = useControlTexts();
   const { submit, ...state } = useSubmit(controlMutation, { isConcurrent: true });
   const send = useCallback<SendControls>(
     (ensemble, controls, onError) =>
       submit(controls, {
         // Build the success message from the state that the members had before the actions.
-        onSuccess: (gapMs) => say(controlText('did', ensemble, controls, ct, Math.ceil(gapMs))),
+        onSuccess: (gapMs) => say(controlText('did', ensemble, controls, t, Math.ceil(gapMs))),
         onError: (fault) => onError?.(fault),
       }),
-    [submit, ct],
+    [submit, t],
   );
   return { send, ...state };
 }

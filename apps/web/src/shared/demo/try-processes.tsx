@@ -19,24 +19,24 @@ export function useStoppable(root: string) {
 
 /** Buttons that stop and start the processes of the demo's application at `root`. Renders nothing for any other. */
 export function TryProcesses({ root }: { readonly root: string }) {
-  const dt = useDemoTexts();
+  const t = useDemoTexts();
   const switchDemo = useSwitchDemo();
   const actor = useStoppable(root);
   if (actor === null || !actor.roots.includes(root)) return null;
   return (
     <div className={css.row}>
-      <strong>{dt('try')}</strong>
+      <strong>{t('try')}</strong>
       {actor.clients.map(({ id, isOn }) => (
         <Button
           key={id}
           disabled={actor.isPaused}
           onClick={() => void switchDemo({ actor: actor.id, client: id, isOn: !isOn })}
         >
-          {dt(isOn ? 'try.stop' : 'try.start', { client: id })}
+          {t(isOn ? 'try.stop' : 'try.start', { client: id })}
         </Button>
       ))}
       <span className="label">
-        {actor.isPaused ? dt('try.paused') : dt('try.returns', { n: actor.minutes })}
+        {actor.isPaused ? t('try.paused') : t('try.returns', { n: actor.minutes })}
       </span>
     </div>
   );

@@ -6,29 +6,29 @@ import type { EnsemblesTranslate } from './en.ts';
 type Localize = (text: LocalText) => string;
 
 /** Formats a duration. Seconds are omitted from ten minutes on, or from one minute on if `isRough` is true. */
-export function lasted(ms: number, et: EnsemblesTranslate, isRough = false): string {
+export function lasted(ms: number, t: EnsemblesTranslate, isRough = false): string {
   const s = Math.max(0, Math.floor(ms / 1_000));
   const min = Math.floor(s / 60);
-  if (min < 1) return et('for.s', { s });
-  if (min < 10 && !isRough) return et('for.minS', { min, s: s % 60 });
-  if (min < 60) return et('for.min', { min });
+  if (min < 1) return t('for.s', { s });
+  if (min < 10 && !isRough) return t('for.minS', { min, s: s % 60 });
+  if (min < 60) return t('for.min', { min });
   const h = Math.floor(min / 60);
-  return h < 48 ? et('for.h', { h }) : et('for.d', { d: Math.floor(h / 24) });
+  return h < 48 ? t('for.h', { h }) : t('for.d', { d: Math.floor(h / 24) });
 }
 
 /** Formats `sinceMs` as a time of day if it is today or less than an hour ago, and otherwise as a date. */
-export function sinceWhen(sinceMs: number, nowMs: number, et: EnsemblesTranslate): string {
+export function sinceWhen(sinceMs: number, nowMs: number, t: EnsemblesTranslate): string {
   const isToday = new Date(sinceMs).toDateString() === new Date(nowMs).toDateString();
   const isFresh = nowMs - sinceMs < 3_600_000;
   const form: Intl.DateTimeFormatOptions =
     isToday || isFresh
       ? { hour: '2-digit', minute: '2-digit', ...(isFresh ? { second: '2-digit' } : {}), hourCycle: 'h23' }
       : { day: 'numeric', month: 'short' };
-  return new Intl.DateTimeFormat(et('locale') === 'en' ? 'en-GB' : 'zh-CN', form).format(sinceMs);
+  return new Intl.DateTimeFormat(t('locale') === 'en' ? 'en-GB' : 'zh-CN', form).format(sinceMs);
 }
 
-const namesOf = (names: readonly string[], et: EnsemblesTranslate): string =>
-  new Intl.ListFormat(et('locale'), { type: 'conjunction' }).format(names);
+const namesOf = (names: readonly string[], t: EnsemblesTranslate): string =>
+  new Intl.ListFormat(t('locale'), { type: 'conjunction' }).format(names);
 
 function namesIn(
   { members }: EnsembleCard,
@@ -41,94 +41,94 @@ function namesIn(
 const silentIn = (card: EnsembleCard): string[] => namesIn(card, ({ isDown }) => isDown === true);
 
 /** Returns the state of an ensemble in a few words. If much could not be checked, it says so first. */
-export function stateText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
+export function stateText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, health } = card;
-  const text = standingText(card, et, local);
+  const text = standingText(card, t, local);
   if (state !== 'well' || health?.state !== 'healthy' || health.isPartial !== true) return text;
-  return et('state.partial', {
+  return t('state.partial', {
     text,
     n: health.passed,
     all: health.passed + health.unchecked + health.pending,
   });
 }
 
-function standingText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
+function standingText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, verdict, members } = card;
-  if (state === 'unknown') return et('state.unknown');
+  if (state === 'unknown') return t('state.unknown');
   switch (verdict.kind) {
     case 'unknown':
-      return et('state.connecting');
+      return t('state.connecting');
     case 'unreachable':
-      return et('state.unknown');
+      return t('state.unknown');
     case 'noQuorum':
     case 'electing':
-      if (isPartlySeen(verdict)) return et('state.uncertain');
-      return et(`state.${verdict.kind}`, { n: verdict.answering, all: verdict.voters });
+      if (isPartlySeen(verdict)) return t('state.uncertain');
+      return t(`state.${verdict.kind}`, { n: verdict.answering, all: verdict.voters });
     case 'split':
-      return et('state.split');
+      return t('state.split');
     default: {
       const silent = silentIn(card);
-      if (silent.length > 0) return et('state.silent', { names: namesOf(silent, et) });
+      if (silent.length > 0) return t('state.silent', { names: namesOf(silent, t) });
       const [finding] = card.findings ?? [];
       if (finding !== undefined) return shortenerOf(members.map(({ name }) => name))(local(finding.text));
-      if ('isUncertain' in verdict) return et('state.leaderUnobserved');
-      if (verdict.kind === 'standalone') return et('state.standalone');
+      if ('isUncertain' in verdict) return t('state.leaderUnobserved');
+      if (verdict.kind === 'standalone') return t('state.standalone');
       const { unobserved = 0, voters: all } = verdict;
-      if (unobserved > 0) return et('state.partly', { n: unobserved, all });
-      if (verdict.kind === 'leaderUnseen') return et('state.leaderUnseen');
-      if (all === 1 && marginOf(verdict) === null) return et('state.unlisted');
+      if (unobserved > 0) return t('state.partly', { n: unobserved, all });
+      if (verdict.kind === 'leaderUnseen') return t('state.leaderUnseen');
+      if (all === 1 && marginOf(verdict) === null) return t('state.unlisted');
       const observers = members.filter(({ mode }) => mode === 'observer').length;
-      const text = et('state.led', { n: verdict.inStep, all: verdict.voters });
-      return observers === 0 ? text : et('state.observers', { text, n: observers });
+      const text = t('state.led', { n: verdict.inStep, all: verdict.voters });
+      return observers === 0 ? text : t('state.observers', { text, n: observers });
     }
   }
 }
 
 /** Returns why an ensemble needs attention, and what that means for its clients. */
-export function whyText(card: EnsembleCard, et: EnsemblesTranslate, local: Localize): string {
+export function whyText(card: EnsembleCard, t: EnsemblesTranslate, local: Localize): string {
   const { state, verdict, connections } = card;
-  if (state === 'unknown' || verdict.kind === 'unreachable') return et('why.unknown');
+  if (state === 'unknown' || verdict.kind === 'unreachable') return t('why.unknown');
   const parts: string[] = [];
   const silent = silentIn(card);
   if (verdict.kind === 'noQuorum' || verdict.kind === 'electing') {
     const electing = namesIn(card, ({ mode }) => mode === 'looking');
-    if (silent.length > 0) parts.push(et('why.silent', { names: namesOf(silent, et), n: silent.length }));
+    if (silent.length > 0) parts.push(t('why.silent', { names: namesOf(silent, t), n: silent.length }));
     if (electing.length > 0 && verdict.voters > 1)
-      parts.push(et('why.electing', { names: namesOf(electing, et), n: electing.length }));
-    if (connections > 0 && !isPartlySeen(verdict)) parts.push(et('why.clients', { n: connections }));
-    return joined(parts, et);
+      parts.push(t('why.electing', { names: namesOf(electing, t), n: electing.length }));
+    if (connections > 0 && !isPartlySeen(verdict)) parts.push(t('why.clients', { n: connections }));
+    return joined(parts, t);
   }
-  if (verdict.kind === 'split') return et('why.split');
+  if (verdict.kind === 'split') return t('why.split');
   // Do not repeat the headline from `stateText`, which names the silent members, or else the first finding.
   const findings = (card.findings ?? []).filter(
     ({ rule }) => rule !== 'member-silent' || silent.length === 0,
   );
   for (const [at, { text, consequence }] of findings.entries())
     parts.push(
-      at === 0 && silent.length === 0 ? local(consequence) : et('why.sentence', { text: local(text) }),
+      at === 0 && silent.length === 0 ? local(consequence) : t('why.sentence', { text: local(text) }),
     );
   if ((verdict.kind === 'led' || verdict.kind === 'leaderUnseen') && state === 'attention') {
     if (verdict.kind === 'led' && verdict.unobserved === undefined && verdict.doubt === undefined)
-      parts.push(et('why.quorum', { n: verdict.inStep, all: verdict.voters }));
-    if (marginOf(verdict) === 0) parts.push(et('why.fragile'));
+      parts.push(t('why.quorum', { n: verdict.inStep, all: verdict.voters }));
+    if (marginOf(verdict) === 0) parts.push(t('why.fragile'));
   }
-  return joined(parts, et);
+  return joined(parts, t);
 }
 
-const joined = (parts: readonly string[], et: EnsemblesTranslate): string =>
-  [...new Set(parts)].filter((part) => part !== '').join(et('locale') === 'en' ? ' ' : '');
+const joined = (parts: readonly string[], t: EnsemblesTranslate): string =>
+  [...new Set(parts)].filter((part) => part !== '').join(t('locale') === 'en' ? ' ' : '');
 
 /** Returns an ensemble's problem in two or three words; empty if it is healthy. */
-export function shortText(card: EnsembleCard, nowMs: number, et: EnsemblesTranslate): string {
+export function shortText(card: EnsembleCard, nowMs: number, t: EnsemblesTranslate): string {
   const { state, verdict, sinceMs } = card;
-  const time = lasted(nowMs - (sinceMs ?? nowMs), et);
-  if (state === 'unknown') return et('short.unknown', { time });
-  if (state === 'noQuorum') return et('short.noQuorum', { time });
-  if (verdict.kind === 'split') return et('short.split');
+  const time = lasted(nowMs - (sinceMs ?? nowMs), t);
+  if (state === 'unknown') return t('short.unknown', { time });
+  if (state === 'noQuorum') return t('short.noQuorum', { time });
+  if (verdict.kind === 'split') return t('short.split');
   const silent = silentIn(card).length;
-  if (silent > 0) return et('short.silent', { n: silent });
+  if (silent > 0) return t('short.silent', { n: silent });
   const n = (card.health?.now ?? 0) + (card.health?.soon ?? 0);
-  if (n > 0) return et('short.findings', { n });
-  if (card.health?.state === 'checking') return et('short.checking');
-  return verdict.kind === 'standalone' ? et('short.standalone') : '';
+  if (n > 0) return t('short.findings', { n });
+  if (card.health?.state === 'checking') return t('short.checking');
+  return verdict.kind === 'standalone' ? t('short.standalone') : '';
 }

@@ -16,7 +16,7 @@ interface BlindListProps {
 
 /** Lists the four-letter commands that members did not answer. Only failures are warnings; a whitelist is a choice. */
 export function BlindList({ blind, isBrief = false }: BlindListProps) {
-  const wt = useWordTexts();
+  const t = useWordTexts();
   const explain = useExplain();
   const shorten = useShorten();
   const nameOf = useMemberName();
@@ -26,12 +26,12 @@ export function BlindList({ blind, isBrief = false }: BlindListProps) {
   const sentenceOf = (code: string, facts: { member: string; word: string; cause: string }): string => {
     // These two limit an answer that the member gave.
     if (code === 'watchesIncomplete' || code === 'membersUnknown') return facts.cause;
-    return wt(code === 'memberNotPolled' ? 'unasked' : 'silent', facts);
+    return t(code === 'memberNotPolled' ? 'unasked' : 'silent', facts);
   };
   const joined = joinBlind(shown);
   const linked = isBrief ? undefined : joined.findLast((each) => each.isBlocked);
   return (
-    <ul className={css.blind} aria-label={wt('blind')} data-testid="blind">
+    <ul className={css.blind} aria-label={t('blind')} data-testid="blind">
       {joined.map((each) => {
         const { cause, reason } = each;
         const member = each.ids.map(nameOf).join(', ');
@@ -40,7 +40,7 @@ export function BlindList({ blind, isBrief = false }: BlindListProps) {
         if (each.isBlocked)
           return (
             <li key={key} className="soft">
-              {wt('refused', { member, word })} {each === linked ? <SightLink /> : null}
+              {t('refused', { member, word })} {each === linked ? <SightLink /> : null}
             </li>
           );
         const sentence = sentenceOf(reason.code, {

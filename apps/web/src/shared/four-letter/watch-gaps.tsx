@@ -19,12 +19,12 @@ interface WatchGapsProps {
 
 /** Shows who else may watch a znode: the sessions that watch a parent, and what the members did not report. */
 export function WatchGaps({ of: { possiblyWatchedBy = [], blind }, hasLink = true }: WatchGapsProps) {
-  const wt = useWordTexts();
+  const t = useWordTexts();
   return (
     <>
       {possiblyWatchedBy.length === 0 ? null : (
         <p className={css.possible} data-testid="possible-watchers">
-          {wt('possibleWatchers', { n: possiblyWatchedBy.length })}
+          {t('possibleWatchers', { n: possiblyWatchedBy.length })}
           {possiblyWatchedBy.map((alias) => (
             <SessionName key={alias} session={alias} />
           ))}

@@ -21,7 +21,7 @@ const MODES: readonly SafeMode[] = ['open', 'review', 'locked'];
 /** Dialog for setting an ensemble's write protection mode and protected prefixes, and for unlocking it temporarily. */
 export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; readonly onClose: () => void }) {
   const t = useGuardTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const nowMs = useServerNowMs();
   const [name, setName] = useState('');
   const [path, setPath] = useState('');
@@ -45,7 +45,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       </div>
       <p className="soft">
         {isLocked && block !== null
-          ? tt('write.lockedForRole', { way: tt('fault.withoutUnlock') })
+          ? tCommon('write.lockedForRole', { way: tCommon('fault.withoutUnlock') })
           : t(`says.${mode}`)}
       </p>
       {block === null ? null : <p className="soft">{t('onlyOperators')}</p>}

@@ -27,19 +27,19 @@ export function useShortText(): (text: LocalText) => string {
 }
 
 export function Level({ level }: { readonly level: FindingLevel }) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const Icon = ICONS[level];
   return (
     <span className={css.level} data-level={level}>
       <Icon size={15} />
-      {ft(`level.${level}`)}
+      {t(`level.${level}`)}
     </span>
   );
 }
 
 /** Names the subject of a finding, as a link to the page that shows it. A session is named by its role. */
 export function Subject({ finding: { subject, link } }: { readonly finding: Finding }) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const shorten = useShorten();
   if (link?.page === 'sessions' && link.search.id !== undefined)
     return <SessionName session={link.search.id} />;
@@ -47,7 +47,7 @@ export function Subject({ finding: { subject, link } }: { readonly finding: Find
     subject.kind === 'znode' ? (
       <WrappingPath path={subject.name} charsMax={60} />
     ) : (
-      ft(`subject.${subject.kind}`, { name: shorten(visible(subject.label ?? subject.name)) })
+      t(`subject.${subject.kind}`, { name: shorten(visible(subject.label ?? subject.name)) })
     );
   const title = visible(subject.name);
   if (link === null) return <span title={title}>{name}</span>;
@@ -62,12 +62,12 @@ export function Subject({ finding: { subject, link } }: { readonly finding: Find
 
 /** A command or lines of configuration, with a button that copies them. */
 export function Copyable({ text }: { readonly text: string }) {
-  const ft = useFindingTexts();
-  const copy = () => copyText(text, ft('copied'));
+  const t = useFindingTexts();
+  const copy = () => copyText(text, t('copied'));
   return (
     <div className={css.copyable}>
       <code className="mono">{text}</code>
-      <IconButton icon={Copy} label={ft('copy')} look="quiet" onClick={() => void copy()} />
+      <IconButton icon={Copy} label={t('copy')} look="quiet" onClick={() => void copy()} />
     </div>
   );
 }

@@ -22,13 +22,13 @@ export function Fix({
 }
 
 export function ProcedureLink({ procedure }: { readonly procedure: Procedure }) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const href = manualAddress(procedure, useLanguage());
   return (
     <span className={css.note}>
-      {ft('procedure')}
+      {t('procedure')}
       <a href={href} target="_blank" rel="noreferrer">
-        {ft(`procedure.${procedure}`)}
+        {t(`procedure.${procedure}`)}
       </a>
     </span>
   );
@@ -36,13 +36,13 @@ export function ProcedureLink({ procedure }: { readonly procedure: Procedure }) 
 
 /** A step of a change of the members, with its command and its check. */
 export function Step({ step: { text, copy, check } }: { readonly step: FixStep }) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const local = useLocalText();
   return (
     <>
       {local(text)}
       {copy === null ? null : <Copyable text={copy} />}
-      {check === null ? null : <span className={css.note}>{ft('step.check', { check: local(check) })}</span>}
+      {check === null ? null : <span className={css.note}>{t('step.check', { check: local(check) })}</span>}
     </>
   );
 }

@@ -27,7 +27,7 @@ interface MuteDialogProps {
 
 /** Asks for the reason and the period of a mute. */
 export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogProps) {
-  const mt = useMuteTexts();
+  const t = useMuteTexts();
   const local = useLocalText();
   const [reason, setReason] = useState('');
   const [hours, setHours] = useState(24);
@@ -35,7 +35,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
   const units = alike.length === 0 ? (finding.units ?? []) : [];
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
-    say(unit === '' ? mt('mute.done') : mt('mute.unitDone', { unit: visible(unit) }));
+    say(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: visible(unit) }));
     onClose();
   };
   const onSubmit = (): void => {
@@ -44,28 +44,28 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
     void submit(bodies, { onSuccess });
   };
   return (
-    <Dialog title={mt('mute.title')} onClose={onClose}>
+    <Dialog title={t('mute.title')} onClose={onClose}>
       <Form className={dialogCss.form} onSubmit={onSubmit}>
         <p className={dialogCss.op}>{text ?? local(finding.text)}</p>
-        <p className={dialogCss.note}>{mt('mute.effect')}</p>
+        <p className={dialogCss.note}>{t('mute.effect')}</p>
         <Field
-          label={mt('mute.reason')}
+          label={t('mute.reason')}
           isMono={false}
           value={reason}
           maxLength={REASON_CHARS_MAX}
           onText={setReason}
           required
         />
-        <Select label={mt('mute.period')} value={hours} onChoose={(chosen) => setHours(Number(chosen))}>
+        <Select label={t('mute.period')} value={hours} onChoose={(chosen) => setHours(Number(chosen))}>
           {PERIODS_H.map((n) => (
             <option key={n} value={n}>
-              {n < 24 ? mt('mute.hours', { n }) : mt('mute.days', { n: n / 24 })}
+              {n < 24 ? t('mute.hours', { n }) : t('mute.days', { n: n / 24 })}
             </option>
           ))}
         </Select>
         {units.length < 2 ? null : (
-          <Select label={mt('mute.units')} value={unit} onChoose={setUnit}>
-            <option value="">{mt('mute.allUnits')}</option>
+          <Select label={t('mute.units')} value={unit} onChoose={setUnit}>
+            <option value="">{t('mute.allUnits')}</option>
             {units.map((name) => (
               <option key={name} value={name}>
                 {name}
@@ -76,7 +76,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
         <FaultNote fault={fault} />
         <DialogActions onCancel={onClose}>
           <Button type="submit" look="primary" disabled={isPending || reason.trim() === ''}>
-            {mt('mute.submit')}
+            {t('mute.submit')}
           </Button>
         </DialogActions>
       </Form>

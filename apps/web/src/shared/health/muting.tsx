@@ -14,13 +14,13 @@ const UNITS_SHOWN = 3;
 
 /** Returns the actions that mute and unmute a finding, and the failure of the last attempt to unmute one. */
 export function useMuting(onMute: (finding: Finding) => void) {
-  const mt = useMuteTexts();
+  const t = useMuteTexts();
   const block = useRightBlock('operate');
   const unmute = useSubmit(unmuteMutation);
   const muting = (finding: Finding): MenuItem[] => {
-    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => say(mt('unmute.done')) });
-    const muteItem = { id: 'mute', text: mt('mute'), block, run: () => onMute(finding) };
-    const unmuteItem = { id: 'unmute', text: mt('unmute'), block, run: end };
+    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => say(t('unmute.done')) });
+    const muteItem = { id: 'mute', text: t('mute'), block, run: () => onMute(finding) };
+    const unmuteItem = { id: 'unmute', text: t('unmute'), block, run: end };
     if (finding.mute !== null) return [unmuteItem];
     return finding.partialMutes === undefined ? [muteItem] : [muteItem, unmuteItem];
   };
@@ -42,15 +42,15 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
 
 /** Says who muted a finding or some of its units, until when and why. */
 export function MutedBy({ finding }: { readonly finding: Finding }) {
-  const mt = useMuteTexts();
+  const t = useMuteTexts();
   const by = ({ who, untilMs, reason }: MuteView): string =>
-    mt('mute.by', { who, time: formatShortStamp(untilMs), reason: visible(reason) });
+    t('mute.by', { who, time: formatShortStamp(untilMs), reason: visible(reason) });
   if (finding.mute !== null) return by(finding.mute);
   return finding.partialMutes?.map(({ mute, units, count }) => {
     const names = visible(units.slice(0, UNITS_SHOWN).join(', '));
     return (
       <p key={names} className="soft">
-        {mt(count > UNITS_SHOWN ? 'mute.many' : 'mute.some', { names, n: count - UNITS_SHOWN, by: by(mute) })}
+        {t(count > UNITS_SHOWN ? 'mute.many' : 'mute.some', { names, n: count - UNITS_SHOWN, by: by(mute) })}
       </p>
     );
   });

@@ -21,13 +21,13 @@ interface ReportMenuProps {
 
 /** Downloads a report of findings as Markdown or JSON. */
 export function ReportMenu({ name, mutation }: ReportMenuProps) {
-  const ft = useFindingTexts();
+  const t = useFindingTexts();
   const language = useLanguage();
   const faultText = useFaultText();
   const { submit } = useSubmit(mutation);
   const items = FORMATS.map(({ format, ending, type }) => ({
     id: format,
-    text: ft(`report.${format}`),
+    text: t(`report.${format}`),
     run: () =>
       void submit(
         { format, language },
@@ -40,12 +40,12 @@ export function ReportMenu({ name, mutation }: ReportMenuProps) {
   return (
     <Menu
       id={`${name}-report`}
-      label={ft('report')}
+      label={t('report')}
       items={items}
       face={
         <>
           <Download size={14} />
-          <span className="unseen-on-phone">{ft('report')}</span>
+          <span className="unseen-on-phone">{t('report')}</span>
         </>
       }
     />

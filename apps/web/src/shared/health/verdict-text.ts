@@ -9,13 +9,13 @@ const isPartial = ({ state, isPartial }: HealthVerdict): boolean => state === 'h
 export function stateText(
   state: ShownState,
   verdict: HealthVerdict | undefined,
-  ft: FindingTranslate,
+  t: FindingTranslate,
 ): string {
   if (state === 'healthy' && verdict !== undefined && isPartial(verdict))
-    return ft('state.partial', {
+    return t('state.partial', {
       n: verdict.passed,
       all: verdict.passed + verdict.unchecked + verdict.pending,
     });
-  if (state === 'checking' && verdict?.pending === 0) return ft('state.unconfirmed');
-  return ft(`state.${state}`, { n: (state === 'now' ? verdict?.now : verdict?.soon) ?? 0 });
+  if (state === 'checking' && verdict?.pending === 0) return t('state.unconfirmed');
+  return t(`state.${state}`, { n: (state === 'now' ? verdict?.now : verdict?.soon) ?? 0 });
 }

@@ -29,7 +29,7 @@ export interface ItemListProps {
 /** Lists the results of a job. */
 export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const t = useJobTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const transfer = useTransferTexts();
   const idOf = useSessionId();
   const List = job.items > SHORT_ROWS_MAX ? LongTable : Table;
@@ -48,8 +48,8 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     );
   };
   const sizeOf = ({ what, bytes, nodes }: JobItem): string => {
-    if (what === 'children' && nodes !== null) return tt('tree.children', { n: nodes });
-    const size = bytes === null ? [] : [formatBytes(bytes, tt)];
+    if (what === 'children' && nodes !== null) return tCommon('tree.children', { n: nodes });
+    const size = bytes === null ? [] : [formatBytes(bytes, tCommon)];
     if (nodes === null || what === 'node') return size.join('');
     return [`${formatCount(nodes)} ${countName('nodes', t, nodes)}`, ...size].join(' · ');
   };

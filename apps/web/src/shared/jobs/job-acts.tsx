@@ -31,7 +31,7 @@ export interface JobActsProps {
 /** Action buttons of a job. Undo and resume write to the tree, so both ask for confirmation. */
 export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   const t = useJobTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const [asked, setAsked] = useState<'resume' | { readonly undo: string } | null>(null);
   const { undo } = job;
   const exportBlock = useRightBlock('export');
@@ -64,7 +64,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
         <Button look="primary" block={exportBlock} onClick={download}>
-          {t('download', { size: formatBytes(job.fileBytes, tt) })}
+          {t('download', { size: formatBytes(job.fileBytes, tCommon) })}
         </Button>
       )}
       {undo === null || undone === 'undone' || undone === 'undoing' ? null : (

@@ -13,7 +13,7 @@ import { useJob } from './use-job.ts';
 /** Shows what a job that waits for approval will do, who asked for it, and why. */
 export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan: JobPlan }) {
   const t = useJobTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const preview = useJob(plan.preview ?? null);
   const { acl, pastMs, reason, ticket } = plan;
   const counts = toldCounts(shownCounts(plan.counts)).map(
@@ -52,7 +52,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
       )}
       <Fact name={t('plan.nodes')}>
         <strong>{t('plan.count', { n: plan.nodes })}</strong>
-        {counts.length === 0 ? null : `\n${counts.join(tt('between.items'))}`}
+        {counts.length === 0 ? null : `\n${counts.join(tCommon('between.items'))}`}
       </Fact>
       {preview === undefined ? null : (
         <Fact name={t('plan.preview')}>{t('plan.local', { time: formatStamp(preview.startedAtMs) })}</Fact>

@@ -27,14 +27,14 @@ import { useJob, useJobEnd } from './use-job.ts';
  * stays open if the undo leaves something.
  */
 export function UndoDialog({ id, onClose }: UndoDialogProps) {
-  const ut = useUndoTexts();
-  const jt = useJobTexts();
+  const t = useUndoTexts();
+  const tJob = useJobTexts();
   const { data, error } = useQuery(undoQuery(id));
   const draft = useGuardDraft(...(data?.steps.map(({ path }) => path) ?? []));
   const { submit, isPending, fault, data: sent } = useSubmit(undoMutation);
   const job = useJob(sent?.job ?? null);
   const finish = (): void => {
-    say(ut('undone'));
+    say(t('undone'));
     onClose();
   };
   useJobEnd(job, (ended) => {
@@ -43,7 +43,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const undo = () => submit({ id, guard: draft.guard }, { onSuccess: ({ job }) => job === null && finish() });
   if (job !== undefined) {
     return (
-      <Dialog title={ut('undo')} onClose={onClose}>
+      <Dialog title={t('undo')} onClose={onClose}>
         <ReportBody job={job} UndoDialog={UndoDialog} />
         <DialogActions onClose={onClose} autoFocus />
       </Dialog>
@@ -52,51 +52,51 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const only = data?.writes === 1 ? data.steps[0] : undefined;
   const shown = fault ?? (error === null ? null : faultOf(error));
   return (
-    <Dialog title={ut('title')} onClose={onClose}>
+    <Dialog title={t('title')} onClose={onClose}>
       {data === undefined ? null : (
         <>
           {data.wider === undefined ? null : (
             <p className={css.widens} data-warning="wider">
-              {ut('wider', { n: data.wider })}
+              {t('wider', { n: data.wider })}
             </p>
           )}
           {data.lost === undefined ? null : (
-            <p className={css.warn}>{jt('says.undoLost', { n: data.lost })}</p>
+            <p className={css.warn}>{tJob('says.undoLost', { n: data.lost })}</p>
           )}
-          {data.isFinal ? <p className={css.warn}>{ut('final')}</p> : null}
+          {data.isFinal ? <p className={css.warn}>{t('final')}</p> : null}
           {data.missingParents === undefined ? null : (
             <p className={css.warn}>
-              {ut(data.lost === undefined ? 'missingParents' : 'lostParents')}{' '}
+              {t(data.lost === undefined ? 'missingParents' : 'lostParents')}{' '}
               <span className={`mono ${css.paths}`}>{data.missingParents.map(visible).join(', ')}</span>
             </p>
           )}
           {data.restoredParents === undefined ? null : (
             <p>
-              {ut('restoredParents')}{' '}
+              {t('restoredParents')}{' '}
               <span className={`mono ${css.paths}`}>{data.restoredParents.map(visible).join(', ')}</span>
             </p>
           )}
-          <p>{ut('writes', { n: data.writes })}</p>
+          <p>{t('writes', { n: data.writes })}</p>
           <Table
-            label={ut('steps')}
+            label={t('steps')}
             testId="undo-steps"
             className={css.steps}
             rows={data.steps}
-            end={data.writes > data.steps.length && ut('more', { n: data.steps.length })}
+            end={data.writes > data.steps.length && t('more', { n: data.steps.length })}
             columns={[
-              { head: ut('op'), look: 'mono', cell: ({ op }) => op },
+              { head: t('op'), look: 'mono', cell: ({ op }) => op },
               {
-                head: ut('path'),
+                head: t('path'),
                 look: 'mono',
                 fit: 'wrap',
                 cell: ({ path, isWider }) => (
                   <>
-                    <Name of={path} /> {isWider && <strong className={css.wider}>{ut('step.wider')}</strong>}
+                    <Name of={path} /> {isWider && <strong className={css.wider}>{t('step.wider')}</strong>}
                   </>
                 ),
               },
               data.steps.some(({ expectsVersion }) => expectsVersion !== null) && {
-                head: ut('expects'),
+                head: t('expects'),
                 look: 'number',
                 cell: ({ expectsVersion }) => expectsVersion,
               },
@@ -111,14 +111,14 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       )}
       {only?.op === 'setData' && (fault?.code === 'BADVERSION' || fault?.code === 'RECREATED') ? (
         <p className={css.warn} role="alert">
-          {ut('overtaken', { code: fault.code })}{' '}
+          {t('overtaken', { code: fault.code })}{' '}
           <Link
             to="/c/$conn/tree"
             params={{ conn: here }}
             search={{ path: only.path, tab: 'history' }}
             onClick={onClose}
           >
-            {ut('openHistory')}
+            {t('openHistory')}
           </Link>
         </p>
       ) : (
@@ -130,7 +130,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
           onClick={() => void undo()}
         >
-          {ut('undo')}
+          {t('undo')}
         </Button>
       </DialogActions>
     </Dialog>

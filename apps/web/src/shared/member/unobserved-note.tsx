@@ -8,7 +8,7 @@ import css from './unobserved-note.module.css';
 /** Names the configured members that Vivarium does not observe, and says what the leader knows of them. */
 export function UnobservedNote() {
   const t = useTranslate();
-  const mt = useMemberTexts();
+  const tMember = useMemberTexts();
   const ensemble = useLive((now) => now.ensemble);
   if (ensemble === null) return null;
   const { members, standing } = ensemble;
@@ -18,8 +18,8 @@ export function UnobservedNote() {
   const n = members.find(({ id }) => id === leader)?.figures?.followersInSync;
   return (
     <p className={css.note} data-testid="unobserved">
-      <strong>{mt('which', { names: names.join(t('between.items')) })}</strong>{' '}
-      {verdict.kind === 'led' && n !== undefined ? mt('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
+      <strong>{tMember('which', { names: names.join(t('between.items')) })}</strong>{' '}
+      {verdict.kind === 'led' && n !== undefined ? tMember('inSync', { n, all: verdict.voters - 1 }) : null}{' '}
       <SightLink />
     </p>
   );

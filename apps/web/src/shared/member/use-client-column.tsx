@@ -18,17 +18,17 @@ type ClientColumn = Column<MemberView> & { readonly cell: (member: MemberView) =
 
 /** Returns the column with each member's sessions, or with its connections if the sessions cannot be counted. */
 export function useClientColumn(members: readonly MemberView[]): ClientColumn {
-  const mt = useMemberTexts();
+  const t = useMemberTexts();
   const counts = useClientCounts(members);
   return counts === null
     ? {
-        head: mt('connections'),
-        hint: mt('connections.hint'),
+        head: t('connections'),
+        hint: t('connections.hint'),
         cell: (member) => clientCell(member),
         look: 'number',
       }
     : {
-        head: mt('sessions'),
+        head: t('sessions'),
         cell: (member) => clientCell(member, counts.get(member.id) ?? null),
         look: 'number',
       };

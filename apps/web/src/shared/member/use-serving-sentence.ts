@@ -10,7 +10,7 @@ import { verdictSentence } from './verdict.ts';
 /** Returns a heading such as "3 members serve, zk2 leads."; null while no member answers, which the top bar says. */
 export function useServingSentence(): string | null {
   const t = useTranslate();
-  const mt = useMemberTexts();
+  const tMember = useMemberTexts();
   const sentenceOf = (ensemble: EnsembleView): string | null => {
     const { members, standing } = ensemble;
     const { verdict } = standing;
@@ -22,12 +22,12 @@ export function useServingSentence(): string | null {
     const [n, all] = [members.filter(serves).length, members.length];
     const isPartial =
       all === 1 || members.some((each) => isInDoubt(each) && each !== silentLeaderOf(ensemble));
-    const count = mt(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
+    const count = tMember(isPartial ? 'serve.observed' : n === all ? 'serve.all' : 'serve.some', { n, all });
     if (isLeaderSilent || members.some((each) => each.id === standing.leader && !serves(each)))
       return t('failover.heading', { what: count });
     return verdict.kind === 'led'
-      ? mt('serve.led', { count, name: nameOfMember(ensemble, verdict.leader) })
-      : mt('serve.leaderUnseen', { count });
+      ? tMember('serve.led', { count, name: nameOfMember(ensemble, verdict.leader) })
+      : tMember('serve.leaderUnseen', { count });
   };
   return useLive(({ ensemble, link }) => {
     const sentence = ensemble && sentenceOf(ensemble);

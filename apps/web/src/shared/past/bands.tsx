@@ -54,7 +54,7 @@ export interface PastBandProps {
 /** Banner with the past time being viewed, and buttons for the previous and next change in the selected subtree. */
 export function PastBand({ moment, isFuzzy, isLeaving, onLive }: PastBandProps) {
   const t = usePastTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const language = useLanguage();
   const nowMs = useServerNowMs();
   const { zxid, atMs, backup } = moment;
@@ -78,7 +78,7 @@ export function PastBand({ moment, isFuzzy, isLeaving, onLive }: PastBandProps) 
               ? t('readOnly')
               : t(backup?.isExact === false ? 'backup.inexact' : 'facts', {
                   day: formatDay(atMs, language),
-                  age: formatAge(nowMs - atMs, tt),
+                  age: formatAge(nowMs - atMs, tCommon),
                 })}
         </span>
       }

@@ -13,13 +13,13 @@ import css from './past.module.css';
 /** Shows the members and their roles at a past point in time, if they were recorded. */
 export function PastMembers({ moment }: { readonly moment: PastMoment }) {
   const t = useTranslate();
-  const pt = usePastTexts();
+  const tPast = usePastTexts();
   const { data } = useQuery(pastMembersQuery(moment.at));
   const epoch = data?.epoch ?? null;
   return (
     <Pane
       title={t('ensemble.title')}
-      caption={epoch === null ? undefined : pt('members.epoch', { epoch })}
+      caption={epoch === null ? undefined : tPast('members.epoch', { epoch })}
       className={css.members}
     >
       <div data-testid="past-members">{data === undefined ? null : <Roles members={data.members} />}</div>
@@ -30,8 +30,8 @@ export function PastMembers({ moment }: { readonly moment: PastMoment }) {
 function Roles({ members }: { readonly members: Members['members'] }) {
   const t = useTranslate();
   const shorten = useShorten();
-  const pt = usePastTexts();
-  if (members.length === 0) return <p className="note">{pt('members.unknown')}</p>;
+  const tPast = usePastTexts();
+  if (members.length === 0) return <p className="note">{tPast('members.unknown')}</p>;
   return (
     <ul>
       {members.map(({ name, role, condition }) => {

@@ -26,27 +26,27 @@ interface ChangeDiffProps {
 
 /** Shows a znode's data and ACL before and after a change that was made through Vivarium. */
 export function ChangeDiff({ id, path, isReversed = false, children }: ChangeDiffProps) {
-  const ut = useUndoTexts();
+  const t = useUndoTexts();
   const block = useRightBlock('reveal');
   const { data: stored, error } = useQuery(changedValuesQuery(id, path));
   const { submit: reveal, data: revealed, fault } = useSubmit(revealValuesMutation);
   const values = revealed ?? stored;
   if (error !== null) return <ErrorNote error={error} />;
-  if (values === undefined) return <p className="soft">{ut('values.reading')}</p>;
+  if (values === undefined) return <p className="soft">{t('values.reading')}</p>;
   const { data, acl } = values;
   const sides = (before: string, after: string) =>
     isReversed
-      ? { before: after, after: before, beforeLabel: ut('values.written'), afterLabel: ut('values.undone') }
-      : { before, after, beforeLabel: ut('values.before'), afterLabel: ut('values.after') };
+      ? { before: after, after: before, beforeLabel: t('values.written'), afterLabel: t('values.undone') }
+      : { before, after, beforeLabel: t('values.before'), afterLabel: t('values.after') };
   const note = noteOn(values);
   return (
     <div className={css.change} data-testid="change-diff">
       {note === null ? null : (
         <p className="soft">
-          {ut(`values.${note}`)}{' '}
+          {t(`values.${note}`)}{' '}
           {note === 'masked' ? (
             <Button block={block} onClick={() => void reveal({ id, path })}>
-              {ut('values.reveal')}
+              {t('values.reveal')}
             </Button>
           ) : null}
         </p>

@@ -12,7 +12,7 @@ interface DataDiffProps extends Pick<DiffProps, 'beforeLabel' | 'afterLabel'> {
 
 /** Shows the difference of two values: unpacked and formatted, or in hex. */
 export function DataDiff({ before, after, beforeLabel, afterLabel }: DataDiffProps) {
-  const vt = useDataTexts();
+  const t = useDataTexts();
   const { steps, same, from, to, ...texts } = useMemo(() => {
     const [a, b] = [bytesOf(before), bytesOf(after)];
     return { ...compareValues(a, b), from: integersOf(a)?.bigEndian, to: integersOf(b)?.bigEndian };
@@ -20,12 +20,12 @@ export function DataDiff({ before, after, beforeLabel, afterLabel }: DataDiffPro
   const labelOf = (label: string, own: readonly Step[]): string =>
     own.length === 0
       ? label
-      : vt('diff.steps', { label, steps: own.map((each) => vt(`name.${each}`)).join(' → ') });
+      : t('diff.steps', { label, steps: own.map((each) => t(`name.${each}`)).join(' → ') });
   const isNumber = texts.isHex && from !== undefined && to !== undefined;
   return (
     <>
-      {same === null ? null : <p>{vt(`diff.same.${same}`)}</p>}
-      {isNumber ? <p>{vt('diff.number', { from: String(from), to: String(to) })}</p> : null}
+      {same === null ? null : <p>{t(`diff.same.${same}`)}</p>}
+      {isNumber ? <p>{t('diff.number', { from: String(from), to: String(to) })}</p> : null}
       <Diff
         {...texts}
         beforeLabel={labelOf(beforeLabel, steps[0])}

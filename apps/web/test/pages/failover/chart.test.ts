@@ -128,7 +128,7 @@ describe('the lanes of an election', () => {
 
 describe('the sentences about an election', () => {
   const told = (shown: FailoverView, isStuck = false): string[] =>
-    explain(shown, { t: english, ft: translate(en), isStuck }).map(({ text }) => text);
+    explain(shown, { t: english, tFailover: translate(en), isStuck }).map(({ text }) => text);
 
   it('say who went, who noticed, who won and why, and when writes worked', () => {
     expect(told(whole)).toEqual([

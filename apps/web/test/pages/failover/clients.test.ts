@@ -6,12 +6,12 @@ import { fittingText, spreadLabels } from '../../../src/pages/failover/fit-label
 import { english } from '../../english.ts';
 import { summary, whole } from './failovers.ts';
 
-const ft: FailoverTranslate = (key, values = {}) => {
+const t: FailoverTranslate = (key, values = {}) => {
   const message = en[key];
   return typeof message === 'string' ? message : message(values);
 };
 const sentenceOf = (facts: Partial<FailoverSummary>): string[] =>
-  explain({ ...whole, summary: { ...summary, ...facts } }, { t: english, ft, isStuck: false }).map(
+  explain({ ...whole, summary: { ...summary, ...facts } }, { t: english, tFailover: t, isStuck: false }).map(
     ({ text }) => text,
   );
 

@@ -20,24 +20,24 @@ interface ChangeFormProps {
 
 /** Form for choosing which member leaves and which one joins. Its values are stored in the URL. */
 export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const { change, old = '', id = '', server = '', client = '' } = search;
   const { servers } = configuration;
   const joins = change === 'add' || change === 'replace';
   const takesId = isByHand(configuration) && change === 'replace';
   const known = takesId ? undefined : servers.find((each) => id === `${each.id}`);
   return (
-    <Pane title={mt('plan')}>
+    <Pane title={t('plan')}>
       <div className={`fields ${css.form}`}>
         <Choice
-          label={mt('plan')}
+          label={t('plan')}
           value={change ?? null}
-          options={MEMBER_CHANGES.map((value) => ({ value, text: mt(`change.${value}`) }))}
+          options={MEMBER_CHANGES.map((value) => ({ value, text: t(`change.${value}`) }))}
           onChoose={(value) => onGo({ change: value })}
         />
         {change === undefined || change === 'add' ? null : (
-          <Select label={mt('old')} value={old} onChoose={(chosen) => onGo({ old: chosen })}>
-            <option value="">{mt('choose')}</option>
+          <Select label={t('old')} value={old} onChoose={(chosen) => onGo({ old: chosen })}>
+            <option value="">{t('choose')}</option>
             {/* Keep the selected member as an option after it has left the ensemble. */}
             {old === '' || servers.some((each) => old === `${each.id}`) ? null : (
               <option value={old}>{old}</option>
@@ -50,19 +50,19 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
           </Select>
         )}
         {joins && !takesId ? (
-          <Typed label={mt('newId')} value={id} inputMode="numeric" onText={(text) => onGo({ id: text })} />
+          <Typed label={t('newId')} value={id} inputMode="numeric" onText={(text) => onGo({ id: text })} />
         ) : null}
         {joins && known === undefined ? (
           <>
             <Typed
-              label={mt('newAt')}
+              label={t('newAt')}
               value={server}
               placeholder="zk4:2888:3888"
               onText={(text) => onGo({ server: text })}
             />
             {isByHand(configuration) ? null : (
               <Typed
-                label={mt('newClient')}
+                label={t('newClient')}
                 value={client}
                 placeholder="2181"
                 onText={(text) => onGo({ client: text })}
@@ -71,7 +71,7 @@ export function ChangeForm({ search, configuration, onGo }: ChangeFormProps) {
           </>
         ) : null}
         {joins && known !== undefined ? (
-          <p className={css.known}>{mt(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
+          <p className={css.known}>{t(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
         ) : null}
       </div>
     </Pane>

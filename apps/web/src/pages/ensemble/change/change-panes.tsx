@@ -32,7 +32,7 @@ interface ChangePanesProps {
 
 /** Plans a membership change step by step, with how many voters may fail at each step. */
 export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const isFixed = !can(ensemble, 'reconfig');
   const isConnected = ensemble.client.state === 'connected';
   const isPlanning = search.change !== undefined && !isFixed;
@@ -56,10 +56,10 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
     states.configuration.isWeighted
   )
     return (
-      <Pane title={mt('plan')}>
+      <Pane title={t('plan')}>
         <p className={css.note}>
-          {mt(isFixed ? 'embedded' : states?.configuration.isWeighted ? 'weighted' : 'noConfiguration')}{' '}
-          {isFixed ? <Link to="/add">{mt('addEnsemble')}</Link> : null}
+          {t(isFixed ? 'embedded' : states?.configuration.isWeighted ? 'weighted' : 'noConfiguration')}{' '}
+          {isFixed ? <Link to="/add">{t('addEnsemble')}</Link> : null}
         </p>
       </Pane>
     );
@@ -69,9 +69,9 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
     <>
       <ChangeForm search={search} configuration={configuration} onGo={go} />
       {isPlanning ? (
-        <Pane title={mt('steps')}>
+        <Pane title={t('steps')}>
           {change === null ? (
-            <p className={css.note}>{mt('fill')}</p>
+            <p className={css.note}>{t('fill')}</p>
           ) : (
             <>
               <EvenVoters configuration={configuration} change={change} />
@@ -101,8 +101,8 @@ interface EvenVotersProps {
 
 /** Warns if a change leads to an even number of voters. */
 function EvenVoters({ configuration, change }: EvenVotersProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const voters = votersAfter(configuration.servers, change).length;
   if (voters % 2 === 1 || voters === 0) return null;
-  return <p className={css.warning}>{mt('even', { voters, fewer: voters - 1 })}</p>;
+  return <p className={css.warning}>{t('even', { voters, fewer: voters - 1 })}</p>;
 }

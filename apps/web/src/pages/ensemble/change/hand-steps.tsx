@@ -17,7 +17,7 @@ interface HandStepsProps extends Omit<RestartsProps, 'addresses' | 'extraVoter'>
 
 /** Shows the steps that the server plans for a membership change when `reconfigEnabled` is off. */
 export function HandSteps({ change, ...tracking }: HandStepsProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   // Keep the steps on the page, because following them takes members away and so changes the server's plan.
   const [kept, keep] = useState<MembershipPlan | null>(null);
   const isUnderWay = kept !== null && tracking.since !== undefined;
@@ -26,7 +26,7 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
   const plan = kept ?? latest;
   if (plan === undefined)
     return (
-      <div className={css.note}>{error === null ? mt('hand.planning') : <ErrorNote error={error} />}</div>
+      <div className={css.note}>{error === null ? t('hand.planning') : <ErrorNote error={error} />}</div>
     );
   const { steps, isBlocked, margins } = plan;
   if (isBlocked)
@@ -40,10 +40,10 @@ export function HandSteps({ change, ...tracking }: HandStepsProps) {
     steps.slice(0, at).some(({ action }) => action.kind === 'stop');
   return (
     <>
-      <p className={css.note}>{mt('byHand')}</p>
+      <p className={css.note}>{t('byHand')}</p>
       {isOutdated ? (
         <p role="status" className={css.warning}>
-          {mt('hand.outdated')} <Button onClick={() => keep(null)}>{mt('hand.replan')}</Button>
+          {t('hand.outdated')} <Button onClick={() => keep(null)}>{t('hand.replan')}</Button>
         </p>
       ) : null}
       <ol className={css.steps}>

@@ -12,21 +12,21 @@ interface OutlookProps {
 
 /** Shows that a step of a membership change is done, or else how many voters may fail during and after the step. */
 export function Outlook({ step, isDone, seesAllVoters }: OutlookProps) {
-  const mt = useMembersTexts();
-  if (isDone) return <p className={css.done}>{`✓ ${mt('done')}`}</p>;
+  const t = useMembersTexts();
+  if (isDone) return <p className={css.done}>{`✓ ${t('done')}`}</p>;
   return seesAllVoters ? <Margins {...step} /> : null;
 }
 
 /** Shows how many voters may fail without losing the quorum, during and after one step of a membership change. */
 export function Margins({ during, after, voters }: QuorumMargins) {
   const t = useTranslate();
-  const mt = useMembersTexts();
+  const tMembers = useMembersTexts();
   const fill = (n: number) => ({ n, voters });
   return (
     <p className={css.margins} data-lost={during < 0}>
       {during === after
-        ? mt('throughout', fill(during))
-        : `${mt('during', fill(during))}${t('between.sentences')}${mt('after', fill(after))}`}
+        ? tMembers('throughout', fill(during))
+        : `${tMembers('during', fill(during))}${t('between.sentences')}${tMembers('after', fill(after))}`}
     </p>
   );
 }

@@ -20,7 +20,7 @@ export interface RestartsProps {
 
 /** Tracks a rolling restart: marks the members that have restarted, and the next one once all are in sync. */
 export function Restarts({ addresses, extraVoter, states: { views, inSync }, since, onGo }: RestartsProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const skewMs = useLive((now) => now.skewMs);
   const members = useLive((now) => now.ensemble?.members);
   const shorten = useShorten();
@@ -28,9 +28,9 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
     return (
       <div className={css.act}>
         <Button look="primary" onClick={() => onGo({ since: `${Date.now() + skewMs}` })}>
-          {mt('hand.since')}
+          {t('hand.since')}
         </Button>
-        <span>{mt('hand.begin')}</span>
+        <span>{t('hand.begin')}</span>
       </div>
     );
   const ids = addresses.flatMap((address) => members?.find((each) => each.address === address)?.server ?? []);
@@ -44,20 +44,20 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
   return (
     <div className={css.restarts}>
       {extraVoter === null || inSync.has(extraVoter) ? null : (
-        <p className={css.lost}>{mt('hand.extraVoter', { id: extraVoter })}</p>
+        <p className={css.lost}>{t('hand.extraVoter', { id: extraVoter })}</p>
       )}
       {ids.map((id) => (
         <p key={id} data-testid={`restart-${id}`} data-done={isDone(id)}>
-          {mt('hand.server', { id })} <span className="mono">{nameOf(id)}</span>{' '}
-          {id === next ? <strong>{mt('hand.next')}</strong> : null}
-          {isDone(id) ? <span className={css.done}>{`✓ ${mt('done')}`}</span> : null}
+          {t('hand.server', { id })} <span className="mono">{nameOf(id)}</span>{' '}
+          {id === next ? <strong>{t('hand.next')}</strong> : null}
+          {isDone(id) ? <span className={css.done}>{`✓ ${t('done')}`}</span> : null}
         </p>
       ))}
-      {missing.length === 0 ? null : <p>{mt('waits', { ids: missing.join(', ') })}</p>}
-      {unobserved.length === 0 ? null : <p>{mt('unobserved', { ids: unobserved.join(', ') })}</p>}
+      {missing.length === 0 ? null : <p>{t('waits', { ids: missing.join(', ') })}</p>}
+      {unobserved.length === 0 ? null : <p>{t('unobserved', { ids: unobserved.join(', ') })}</p>}
       {blocked.length === 0 ? null : (
         <p>
-          {mt('hand.blocked', { ids: blocked.join(', ') })} <SightLink />
+          {t('hand.blocked', { ids: blocked.join(', ') })} <SightLink />
         </p>
       )}
     </div>

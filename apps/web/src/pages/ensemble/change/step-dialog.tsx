@@ -18,7 +18,7 @@ interface StepDialogProps {
 
 /** Dialog for one step of a membership change. Shows the `reconfig` request and sends it on confirmation. */
 export function StepDialog({ title, step, version, onClose }: StepDialogProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const draft = useGuardDraftFor('operate', ['/zookeeper/config'], ['/zookeeper/config']);
   const { submit, isPending, fault } = useSubmit(changeMembersMutation);
   const { joining, leaving } = step;
@@ -35,7 +35,7 @@ export function StepDialog({ title, step, version, onClose }: StepDialogProps) {
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
         <IntentButton disabled={isPending || !draft.isReady} onClick={() => void send()}>
-          {mt('send')}
+          {t('send')}
         </IntentButton>
       </DialogActions>
     </Dialog>

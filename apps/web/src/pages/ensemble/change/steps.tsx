@@ -16,7 +16,7 @@ interface StepsProps {
 
 /** Lists the steps of a membership change by `reconfig`. The next step is enabled once all members are in sync. */
 export function Steps({ states, change }: StepsProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const [asked, setAsked] = useState<ReconfigStep['kind'] | null>(null);
   const { configuration, seesAllVoters, inSync, leader } = states;
   const { old, next: joining } = change;
@@ -27,11 +27,11 @@ export function Steps({ states, change }: StepsProps) {
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (
     <>
-      {old !== null && leader === old ? <p className={css.warning}>{mt('leaderLeaves', { old })}</p> : null}
+      {old !== null && leader === old ? <p className={css.warning}>{t('leaderLeaves', { old })}</p> : null}
       <ol className={css.steps}>
         {steps.map((step) => (
           <li key={step.kind} data-testid={`step-${step.kind}`} data-done={step.isDone}>
-            <p>{mt(`step.${step.kind}`, fill)}</p>
+            <p>{t(`step.${step.kind}`, fill)}</p>
             {step.kind === 'start' && !step.isDone ? (
               <Copyable text={startLines(states, change).join('\n')} />
             ) : null}
@@ -44,7 +44,7 @@ export function Steps({ states, change }: StepsProps) {
       </ol>
       {next === undefined || next.kind !== asked ? null : (
         <StepDialog
-          title={mt(`step.${next.kind}`, fill)}
+          title={t(`step.${next.kind}`, fill)}
           step={next}
           version={configuration.version}
           onClose={() => setAsked(null)}
@@ -63,7 +63,7 @@ interface GateProps {
 
 /** Button that starts the next step, with the reason if it is disabled. */
 function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, old, onOpen }: GateProps) {
-  const mt = useMembersTexts();
+  const t = useMembersTexts();
   const missing = configuration.servers.map(({ id }) => id).filter((id) => !inSync.has(id) && id !== old);
   const unobserved = missing.filter((id) => !views.has(id));
   const block = useRightBlock('operate', '/zookeeper/config');
@@ -71,12 +71,12 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   return (
     <div className={css.act}>
       <Button look="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
-        {mt('begin')}
+        {t('begin')}
       </Button>
       {block === null ? null : <span>{block}</span>}
-      {isPossible ? null : <span className={css.lost}>{mt('stopsWrites')}</span>}
-      {missing.length === 0 ? null : <span>{mt('waits', { ids: missing.join(', ') })}</span>}
-      {unobserved.length === 0 ? null : <span>{mt('unobserved', { ids: unobserved.join(', ') })}</span>}
+      {isPossible ? null : <span className={css.lost}>{t('stopsWrites')}</span>}
+      {missing.length === 0 ? null : <span>{t('waits', { ids: missing.join(', ') })}</span>}
+      {unobserved.length === 0 ? null : <span>{t('unobserved', { ids: unobserved.join(', ') })}</span>}
     </div>
   );
 }

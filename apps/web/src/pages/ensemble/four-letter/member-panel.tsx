@@ -23,7 +23,7 @@ export interface MemberPanelProps {
 
 /** Details of a member: answers to four-letter commands, configuration and events. */
 export function MemberPanel({ member, panel, word, isRaw, className, onGo }: MemberPanelProps) {
-  const wt = useWordTexts();
+  const t = useWordTexts();
   const shorten = useShorten();
   const box = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll again when another panel opens.
@@ -38,14 +38,14 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
         end={
           <>
             <Choice
-              label={wt('panels')}
+              label={t('panels')}
               value={panel}
               onChoose={(next) => onGo({ panel: next })}
-              options={PANELS.map((value) => ({ value, text: wt(`panel.${value}`) }))}
+              options={PANELS.map((value) => ({ value, text: t(`panel.${value}`) }))}
             />
             <IconButton
               icon={X}
-              label={wt('close')}
+              label={t('close')}
               look="quiet"
               onClick={() => onGo({ panel: undefined, as: undefined })}
             />
@@ -71,19 +71,19 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
 /** Events of this member. */
 function MemberEvents({ name }: { readonly name: string }) {
   const t = useTranslate();
-  const wt = useWordTexts();
+  const tWord = useWordTexts();
   const explain = useExplain();
   const events = useLive((now) => now.events);
   return (
     <Table
-      label={wt('panel.log')}
+      label={tWord('panel.log')}
       rows={events.filter(({ member }) => member === name)}
       rowKey={({ id }) => id}
-      empty={wt('noEvents')}
+      empty={tWord('noEvents')}
       columns={[
-        { head: wt('time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
+        { head: tWord('time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
         {
-          head: wt('event'),
+          head: tWord('event'),
           fit: 'wrap',
           cell: (event) =>
             t(`event.${event.what}`, {

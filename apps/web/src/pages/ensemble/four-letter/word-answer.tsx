@@ -26,7 +26,7 @@ export interface WordAnswerProps {
 /** The answer to a four-letter command, parsed or raw. */
 export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerProps) {
   const t = useTranslate();
-  const wt = useWordTexts();
+  const tWord = useWordTexts();
   const block = useRightBlock('inspect');
   const [filter, setFilter] = useState('');
   const nowMs = useServerNowMs();
@@ -39,7 +39,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
         {canChoose ? (
           <select
             className="mono"
-            aria-label={wt('word')}
+            aria-label={tWord('word')}
             value={word}
             onChange={(event) => onGo({ word: event.target.value as Word })}
           >
@@ -55,24 +55,26 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
         ) : null}
         {hasPairs ? (
           <Choice
-            label={wt('form')}
+            label={tWord('form')}
             value={isRaw ? 'raw' : 'parsed'}
             onChoose={(next) => onGo({ as: next === 'raw' ? 'raw' : undefined })}
             options={[
-              { value: 'parsed', text: wt('parsed') },
-              { value: 'raw', text: wt('raw') },
+              { value: 'parsed', text: tWord('parsed') },
+              { value: 'raw', text: tWord('raw') },
             ]}
           />
         ) : null}
         {hasPairs && !isRaw ? (
-          <SearchField className={css.filter} label={wt('filter')} value={filter} onText={setFilter} />
+          <SearchField className={css.filter} label={tWord('filter')} value={filter} onText={setFilter} />
         ) : null}
         <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
           <RefreshCw size={14} />
-          {wt('again')}
+          {tWord('again')}
         </Button>
         <span className="label">
-          {data === undefined ? wt('asking') : wt('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
+          {data === undefined
+            ? tWord('asking')
+            : tWord('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
         </span>
       </div>
       <ErrorNote error={error} />
@@ -82,15 +84,15 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
 }
 
 function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filter: string }) {
-  const wt = useWordTexts();
+  const t = useWordTexts();
   const { raw, pairs, member, word, cause, reason, line, url } = view;
   if (cause !== null && reason !== null) return <BlindList blind={[{ member, word, cause, reason, line }]} />;
-  const source = url === undefined ? null : <p className="note">{wt('byAdminServer', { word, url })}</p>;
+  const source = url === undefined ? null : <p className="note">{t('byAdminServer', { word, url })}</p>;
   if (isRaw || pairs.length === 0) {
     return (
       <>
         {source}
-        {pairs.length === 0 && !isRaw ? <p className="unseen">{wt('notParsed')}</p> : null}
+        {pairs.length === 0 && !isRaw ? <p className="unseen">{t('notParsed')}</p> : null}
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
         <pre className={`mono ${css.raw}`} tabIndex={0} data-testid="word-raw">
           {raw}
@@ -107,8 +109,8 @@ function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filte
         filter={filter}
         testId="word-pairs"
         columns={[
-          { head: wt('name'), value: ([name]) => name, look: 'mono', fit: 'wrap' },
-          { head: wt('value'), value: ([, value]) => value, look: 'number', fit: 'wrap' },
+          { head: t('name'), value: ([name]) => name, look: 'mono', fit: 'wrap' },
+          { head: t('value'), value: ([, value]) => value, look: 'number', fit: 'wrap' },
         ]}
       />
     </>

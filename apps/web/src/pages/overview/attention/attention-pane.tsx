@@ -18,15 +18,15 @@ const SHOWN_MAX = 10;
 
 /** Lists each problem with its cause, its consequence and its fix. Renders nothing if there are no problems. */
 export function AttentionPane({ problems }: { readonly problems: readonly Finding[] }) {
-  const at = useAttentionTexts();
+  const t = useAttentionTexts();
   if (problems.length === 0) return null;
   const all = (
     <Link to="/c/$conn/health" params={{ conn: here }}>
-      {at('all', { n: problems.length })}
+      {t('all', { n: problems.length })}
     </Link>
   );
   return (
-    <Pane title={at('title')} end={all} className={css.pane}>
+    <Pane title={t('title')} end={all} className={css.pane}>
       <ul className={`${css.list} ${css.problems}`}>
         {problems.slice(0, SHOWN_MAX).map((finding) => (
           <Problem key={finding.id} finding={finding} />
@@ -38,7 +38,7 @@ export function AttentionPane({ problems }: { readonly problems: readonly Findin
 
 function Problem({ finding }: { readonly finding: Finding }) {
   const t = useTranslate();
-  const ft = useFindingTexts();
+  const tFinding = useFindingTexts();
   const local = useShortText();
   const { rule, level, text, evidence, consequence } = finding;
   return (
@@ -50,7 +50,7 @@ function Problem({ finding }: { readonly finding: Finding }) {
       <strong>{local(text)}</strong>
       <p>{local(evidence) + t('between.sentences') + local(consequence)}</p>
       <div className={css.fix}>
-        <strong>{ft('fix')}</strong>
+        <strong>{tFinding('fix')}</strong>
         <Suspense fallback={null}>
           <Fix finding={finding} />
         </Suspense>

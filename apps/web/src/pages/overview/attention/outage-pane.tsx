@@ -20,35 +20,37 @@ interface OutagePaneProps {
 
 /** Shows the user what to do when the ensemble has no quorum or cannot be reached. */
 export function OutagePane({ ensemble, verdict }: OutagePaneProps) {
-  const at = useAttentionTexts();
+  const tAttention = useAttentionTexts();
   const shorten = useShorten();
   const t = useTranslate();
   const observers = ensemble.members.filter(({ role }) => role === 'observer').map(({ id }) => id);
   const advice =
     verdict.kind === 'noQuorum' && !isPartlySeen(verdict)
       ? verdict.isWeighted
-        ? weightedAdvice(ensemble.members, at, t)
-        : startAdvice(verdict, observers, at, t)
+        ? weightedAdvice(ensemble.members, tAttention, t)
+        : startAdvice(verdict, observers, tAttention, t)
       : null;
   // If enough voters run, the cause is another, which the findings name.
   if (verdict.kind === 'noQuorum' && advice === null) return null;
   const mayServe = verdict.isUncertain && !isDownUnlessRestarted(verdict, ensemble.members);
   return (
-    <Pane title={at('todo')} className={css.pane}>
+    <Pane title={tAttention('todo')} className={css.pane}>
       <ul className={css.list}>
         <li data-tone="bad">
           <TriangleAlert size={15} strokeWidth={1.6} aria-hidden="true" />
           <strong>
-            {advice ? shorten(advice.title) : at(mayServe ? 'outage.uncertain' : 'outage.none')}
+            {advice ? shorten(advice.title) : tAttention(mayServe ? 'outage.uncertain' : 'outage.none')}
           </strong>
-          {advice === null ? null : <p>{advice.text + t('between.sentences') + at('outage.sessions')}</p>}
+          {advice === null ? null : (
+            <p>{advice.text + t('between.sentences') + tAttention('outage.sessions')}</p>
+          )}
           {mayServe || ensemble.embedded ? null : (
             <p>
-              {at('outage.files')} <ManualLink topic="dataLoss" />
+              {tAttention('outage.files')} <ManualLink topic="dataLoss" />
             </p>
           )}{' '}
           <Link to="/c/$conn/ensemble" params={conn}>
-            {at('outage.next')}
+            {tAttention('outage.next')}
           </Link>
         </li>
       </ul>

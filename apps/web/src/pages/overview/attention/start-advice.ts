@@ -25,7 +25,7 @@ interface Voters {
 export function startAdvice(
   { voters, needed, answering, silent }: Voters,
   observers: readonly number[],
-  at: AttentionTranslate,
+  tAttention: AttentionTranslate,
   t: Translate,
 ): { readonly title: string; readonly text: string } | null {
   const names = silent.filter(({ id }) => !observers.includes(id)).map(({ name }) => name);
@@ -34,20 +34,22 @@ export function startAdvice(
   if (last === undefined || n <= 0) return null;
   if (n > 1)
     return {
-      title: at('outage.start.some', { n, names: names.join(t('between.items')) }),
-      text: at('outage.start.more', { n, needed, voters }),
+      title: tAttention('outage.start.some', { n, names: names.join(t('between.items')) }),
+      text: tAttention('outage.start.more', { n, needed, voters }),
     };
   const others = names.slice(0, -1).join(t('between.items'));
   return {
-    title: at('outage.start', { names: others === '' ? last : others + at('outage.or') + last }),
-    text: at('outage.start.one', { needed, voters }),
+    title: tAttention('outage.start', {
+      names: others === '' ? last : others + tAttention('outage.or') + last,
+    }),
+    text: tAttention('outage.start.one', { needed, voters }),
   };
 }
 
 /** Like `startAdvice`, for an ensemble with groups or weights, where it matters which voters are started. */
 export function weightedAdvice(
   members: readonly MemberView[],
-  at: AttentionTranslate,
+  tAttention: AttentionTranslate,
   t: Translate,
 ): ReturnType<typeof startAdvice> {
   const quorum = new Quorum(members);
@@ -56,8 +58,8 @@ export function weightedAdvice(
   if (down.length === 0 || quorum.holds(up)) return null;
   const enough = down.filter((each) => quorum.holds([...up, each]));
   const names = (enough.length > 0 ? enough : down).map(({ name }) => name);
-  const title = at('outage.start', {
-    names: names.join(enough.length > 0 ? at('outage.or') : t('between.items')),
+  const title = tAttention('outage.start', {
+    names: names.join(enough.length > 0 ? tAttention('outage.or') : t('between.items')),
   });
-  return { title, text: at('outage.start.weighted') };
+  return { title, text: tAttention('outage.start.weighted') };
 }

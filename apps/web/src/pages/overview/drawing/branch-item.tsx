@@ -26,7 +26,7 @@ interface BranchItemProps {
 /** A branch at its place. The tree handles its events, so that it renders only when its look changes. */
 export const BranchItem = memo(function BranchItem(props: BranchItemProps) {
   const { branch, card, left, top, width, maxWidth, tone } = props;
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   return (
     <div
       ref={props.isScrolledTo ? scrollTo : undefined}
@@ -35,7 +35,7 @@ export const BranchItem = memo(function BranchItem(props: BranchItemProps) {
       aria-expanded={canOpen(branch) ? branch.isOpen : undefined}
       aria-selected={props.isSelected}
       tabIndex={props.isTabStop ? 0 : -1}
-      title={readable(branch.path) + (branch.isEphemeral ? `\n${ct('key.ephemeral')}` : '')}
+      title={readable(branch.path) + (branch.isEphemeral ? `\n${t('key.ephemeral')}` : '')}
       className={card === undefined ? css.label : css.card}
       style={{ left, top, width, maxWidth }}
       data-id={branch.id}

@@ -19,14 +19,14 @@ export const isSameCard = (a: Card | undefined, b: Card | undefined): boolean =>
 /** Shows a branch's glyph and name, and the number of znodes that it hides. */
 export const BranchLabel = memo(
   function BranchLabel({ branch, isTroubled }: { readonly branch: Branch; readonly isTroubled: boolean }) {
-    const ct = useOverviewTexts();
+    const t = useOverviewTexts();
     const { kind, label, isOpen, isEphemeral } = branch;
-    if (kind === 'more') return <span className={css.aside}>{ct('others', { n: count(branch.count) })}</span>;
-    if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{ct(kind)}</span>;
+    if (kind === 'more') return <span className={css.aside}>{t('others', { n: count(branch.count) })}</span>;
+    if (kind === 'denied' || kind === 'failed') return <span className={css.aside}>{t(kind)}</span>;
     return (
       <>
         {isTroubled ? (
-          <TriangleAlert size={12} role="img" aria-label={ct('key.trouble')} />
+          <TriangleAlert size={12} role="img" aria-label={t('key.trouble')} />
         ) : (
           <i className={isEphemeral ? css.leaf : css.bud} />
         )}

@@ -13,7 +13,7 @@ interface DrawingKeyProps {
 
 /** The line below the drawing: the selected path, and the legend. */
 export function DrawingKey({ selected, waiting, asOfMs }: DrawingKeyProps) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   return (
     <p className={css.key}>
       {selected === null ? null : (
@@ -21,16 +21,16 @@ export function DrawingKey({ selected, waiting, asOfMs }: DrawingKeyProps) {
           <span className="mono cut" data-testid="selected-path">
             <Name of={selected} />
           </span>
-          <ZnodeLink path={selected}>{ct('open')}</ZnodeLink>
+          <ZnodeLink path={selected}>{t('open')}</ZnodeLink>
         </>
       )}
       <span className={css.legend}>
-        {asOfMs === null ? null : <b>{ct('frozen', { time: formatTime(asOfMs) })}</b>}
-        {waiting > 0 ? <b>{ct('waiting', { n: waiting })}</b> : null}
+        {asOfMs === null ? null : <b>{t('frozen', { time: formatTime(asOfMs) })}</b>}
+        {waiting > 0 ? <b>{t('waiting', { n: waiting })}</b> : null}
         <i className={css.leaf} />
-        {ct('key.ephemeral')}
+        {t('key.ephemeral')}
         <i className={css.sap} />
-        {ct('key.fresh')}
+        {t('key.fresh')}
       </span>
     </p>
   );

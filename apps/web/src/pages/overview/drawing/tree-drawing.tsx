@@ -36,7 +36,7 @@ interface TreeDrawingProps {
 /** Draws the znodes from left to right, with as many open branches as fit the pane. */
 export function TreeDrawing(props: TreeDrawingProps) {
   const { outline, cards, troubles, clients, selected, isFrozen, fallback } = props;
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const queries = useQueryClient();
   // A kept drawing is painted before it is fitted again.
   const [isUrgent] = useState(() => !wasDrawn(queries));
@@ -62,7 +62,7 @@ export function TreeDrawing(props: TreeDrawingProps) {
         {isUnread ? (
           fallback
         ) : drawing === null ? (
-          <p className="faint">{ct('reading')}</p>
+          <p className="faint">{t('reading')}</p>
         ) : (
           <Branches
             {...props}
@@ -87,7 +87,7 @@ interface BranchesProps extends TreeDrawingProps {
 }
 
 function Branches({ tree, drawing, cards, troubles, lit, selected, width, height, onSelect }: BranchesProps) {
-  const ct = useOverviewTexts();
+  const t = useOverviewTexts();
   const navigate = useNavigate();
   const [focused, setFocused] = useState(selected);
   const { placed, rows, fittedRows } = drawing;
@@ -126,7 +126,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
     <div
       role="tree"
       data-drawing
-      aria-label={ct('drawing')}
+      aria-label={t('drawing')}
       className={css.tree}
       style={{ height: rows * rowPx, marginTop }}
       onFocus={(event) => setFocused(targetOf(event)?.branch.id ?? null)}

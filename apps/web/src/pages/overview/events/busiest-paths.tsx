@@ -11,17 +11,17 @@ export interface BusiestPathsProps {
 
 /** Shows the number of znode changes in the last minute, and the paths with the most. */
 export function BusiestPaths({ busiest, writes }: BusiestPathsProps) {
-  const et = useEventTexts();
-  const total = et(writes.isPartial ? 'routine.atLeast' : 'routine.changed', { n: writes.total });
+  const t = useEventTexts();
+  const total = t(writes.isPartial ? 'routine.atLeast' : 'routine.changed', { n: writes.total });
   return (
     <Table
-      label={et('routine')}
+      label={t('routine')}
       rows={busiest}
       rowKey={({ path }) => path}
-      empty={`${et('routine')}: ${total}`}
+      empty={`${t('routine')}: ${total}`}
       columns={[
         {
-          head: et('routine'),
+          head: t('routine'),
           look: 'mono',
           fit: 'wrap',
           cell: ({ path }) => <ZnodeLink path={path}>{readable(path)}</ZnodeLink>,
@@ -30,8 +30,8 @@ export function BusiestPaths({ busiest, writes }: BusiestPathsProps) {
           head: total,
           cell: ({ created, deleted, changed }) =>
             changed === 0
-              ? et('routine.created', { created, deleted })
-              : et('routine.changed', { n: created + deleted + changed }),
+              ? t('routine.created', { created, deleted })
+              : t('routine.changed', { n: created + deleted + changed }),
         },
       ]}
     />

@@ -14,13 +14,13 @@ const BusiestPaths = lazyPart(async () => (await import('./busiest-paths.tsx')).
 /** Lists the important events, all of them, or the busiest paths. */
 export function EventsPane({ outline }: { readonly outline: OutlineView | null }) {
   const t = useTranslate();
-  const et = useEventTexts();
+  const tEvent = useEventTexts();
   const [shown, setShown] = useState('important');
   const counts = outline?.busiest && outline.writes && { busiest: outline.busiest, writes: outline.writes };
   const options = [
     { value: 'important', text: t('events.important') },
     { value: 'all', text: t('events.all') },
-    ...(counts ? [{ value: 'busiest', text: et('busiest') }] : []),
+    ...(counts ? [{ value: 'busiest', text: tEvent('busiest') }] : []),
   ];
   return (
     <Pane
@@ -31,7 +31,7 @@ export function EventsPane({ outline }: { readonly outline: OutlineView | null }
     >
       <Part key={shown} fallback={null}>
         {shown === 'important' ? (
-          <LatestList level="important" label={et('list')} />
+          <LatestList level="important" label={tEvent('list')} />
         ) : shown === 'busiest' && counts ? (
           <BusiestPaths {...counts} />
         ) : (

@@ -13,11 +13,11 @@ import { asked } from './pending-action.ts';
 /** Returns a function that copies paths, one on each line. */
 export function useCopyPaths(): (paths: readonly string[]) => void {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   return (paths) =>
     void copyText(
       paths.join('\n'),
-      paths.length === 1 ? t('path.copied') : nt('more.pathsCopied', { n: paths.length }),
+      paths.length === 1 ? t('path.copied') : tNode('more.pathsCopied', { n: paths.length }),
     );
 }
 
@@ -26,7 +26,7 @@ export function useCopyPaths(): (paths: readonly string[]) => void {
  * @param where the znodes on which the person's right to write is checked
  */
 export function useActionKeys(...where: readonly string[]): (action: KeyAction, path: string) => void {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const undoLabel = useGuardTexts()('undo');
   const block = useRightBlock('edit', ...where);
   const copyPaths = useCopyPaths();
@@ -36,12 +36,12 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     if (offer?.text === undoLabel) {
       toast.set(null);
       offer.run();
-    } else if (!offer) say(nt('tree.noUndo'));
+    } else if (!offer) say(t('tree.noUndo'));
   };
   return (what, path) => {
     const selection = isInCharge(selected.get(), path) ? selected.get() : NOTHING;
     const paths = [...selection.picked.keys()];
-    if (what === 'copy' && selection.all) return say(nt('selection.inTable'));
+    if (what === 'copy' && selection.all) return say(t('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;
     if (what === 'undo') undo();

@@ -81,7 +81,7 @@ interface PartProps extends ZnodeMenuProps {
 }
 
 function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection: Selection }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const act = useDialogItems(scopeOfSelection(selection), false);
   const copyPaths = useCopyPaths();
   const paths = selection.all ? [] : [...selection.picked.keys()];
@@ -90,14 +90,14 @@ function MenuOfSeveral({ selection, ...menu }: PartProps & { readonly selection:
     other: [
       paths.length > 0 && {
         id: 'path',
-        text: nt('more.copyPaths'),
+        text: t('more.copyPaths'),
         keys: 'Ctrl C',
         run: () => copyPaths(paths),
       },
     ],
     delete: [act('delete')],
   });
-  return <ContextMenu {...menu} label={nt('selection.menu')} items={items} />;
+  return <ContextMenu {...menu} label={t('selection.menu')} items={items} />;
 }
 
 function MenuOfOne({
@@ -106,7 +106,7 @@ function MenuOfOne({
   selection,
   ...menu
 }: PartProps & { readonly selection?: Selection }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data: node, error } = useNode(path);
   const exists = error === null || faultOf(error).code !== 'NONODE';
   const facts = node === undefined ? ofRow : factsOf(node.stat);
@@ -129,18 +129,18 @@ function MenuOfOne({
       ? [isMovable && act('rename'), act('copy'), isMovable && act('move'), act('export')]
       : [],
     other: [
-      { id: 'path', text: nt('more.copyPath'), keys: 'Ctrl C', run: () => copyPaths([path]) },
+      { id: 'path', text: t('more.copyPath'), keys: 'Ctrl C', run: () => copyPaths([path]) },
       isKey && copyValue,
-      { id: 'more', text: nt('more.more'), items: rare },
+      { id: 'more', text: t('more.more'), items: rare },
     ],
     delete: [isMovable && act('delete')],
   });
-  return <ContextMenu {...menu} label={nt('more.label')} items={items} />;
+  return <ContextMenu {...menu} label={t('more.label')} items={items} />;
 }
 
 /** Returns a function that makes the item of a dialog; false if the source has no such action. */
 function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => MenuItem | false {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { path: open } = usePlace();
   const paths = scope.paths ?? [scope.path];
   const writeBlock = useWriteBlock('edit', ...paths);
@@ -154,7 +154,7 @@ function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => Men
     const run = (): void => asked.set({ what, scope });
     // Only Delete's key acts on the selection.
     const keys = what === 'delete' || scope.path === open ? KEYS[what] : undefined;
-    const item = { id: what, text: nt(`more.${what}`), ...(keys && { keys }), run };
+    const item = { id: what, text: t(`more.${what}`), ...(keys && { keys }), run };
     if (what === 'export') return { ...item, block: exportBlock };
     if (!sourceHas('writes')) return false;
     // A copy writes only to its target, which may be in another ensemble. The dialog asks to unlock that.
@@ -169,7 +169,7 @@ function useRareItems(
   { exists, isFolder }: { readonly exists: boolean; readonly isFolder: boolean },
   spare: MenuItem | false,
 ): MenuItem[] {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const navigate = useNavigate();
   const { go } = usePlace();
   const expand = useExpandItems(path);
@@ -177,7 +177,7 @@ function useRareItems(
   const isLive = exists && sourceHas('writes');
   const decoded = decodedName(nameOf(path));
   const under = path === '/' ? undefined : path;
-  const item = (id: Parameters<typeof nt>[0], run: () => unknown): MenuItem => ({ id, text: nt(id), run });
+  const item = (id: Parameters<typeof t>[0], run: () => unknown): MenuItem => ({ id, text: t(id), run });
   const open = (place: TreeSearch) => () => go({ path, ...place });
   const search = async (): Promise<void> => {
     await go({ ...NO_SEARCH, within: under, pane: 'tree' });
@@ -187,7 +187,7 @@ function useRareItems(
     own: [
       path !== '/' &&
         item(decoded === null ? 'more.copyName' : 'more.copyDecoded', () =>
-          copyText(decoded ?? nameOf(path), nt('more.nameCopied')),
+          copyText(decoded ?? nameOf(path), t('more.nameCopied')),
         ),
       spare,
       useBookmarkItem(path),

@@ -164,8 +164,8 @@ function Tools({
   readonly isAged: boolean;
 }) {
   const t = useChildrenTexts();
-  const tt = useTranslate();
-  const age = useOfNow((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tt));
+  const tCommon = useTranslate();
+  const age = useOfNow((nowMs) => isAged && formatAge(nowMs - (latest?.readAtMs ?? 0), tCommon));
   if (!sourceHas('changes') || (!isAged && error === null)) return null;
   return (
     <div className={css.tools}>

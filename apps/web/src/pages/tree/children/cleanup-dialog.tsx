@@ -21,11 +21,11 @@ export interface CleanupDialogProps {
 
 /** Asks for a rule, and deletes the znodes that match it. */
 export function CleanupDialog({ path, onEnd, onClose }: CleanupDialogProps) {
-  const jt = useJobTexts();
+  const t = useJobTexts();
   const [rule, setRule] = useState<CleanupRule | null>(null);
   return (
     <DeletePlan
-      title={jt('kind.cleanup', { path: titlePath(path) })}
+      title={t('kind.cleanup', { path: titlePath(path) })}
       scope={{ path }}
       rule={rule}
       form={(again) => (

@@ -31,7 +31,7 @@ interface DifferenceListProps {
 /** Lists the differences, each with a check box if it can be applied. */
 export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: DifferenceListProps) {
   const t = useCompareTexts();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   // Sort only the complete list, so that no row moves while results arrive.
   const isComplete = job.endedAtMs !== null && items.length === job.items;
   const rows = useMemo(
@@ -88,7 +88,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
             width: 110,
             cell: ({ what }) => (
               <>
-                <span aria-hidden="true">{SIGNS[what] ?? '?'}</span> {whatName(what, jt)}
+                <span aria-hidden="true">{SIGNS[what] ?? '?'}</span> {whatName(what, tJob)}
               </>
             ),
           },
@@ -96,7 +96,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
         ]}
       />
       {job.itemsFound > job.items ? (
-        <p>{jt('items.cut', { shown: job.items, all: job.itemsFound })}</p>
+        <p>{tJob('items.cut', { shown: job.items, all: job.itemsFound })}</p>
       ) : null}
     </>
   );

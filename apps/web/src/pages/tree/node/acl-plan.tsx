@@ -29,25 +29,25 @@ interface AclPlanProps {
 
 /** Previews an ACL for a whole subtree, then sets it on the ticked znodes. */
 export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
+  const t = useNodeTexts();
+  const tJob = useJobTexts();
   const queries = useQueryClient();
   const [lockOut, setLockOut] = useState(false);
   const meaning = useMeaningGuard(path, 'aclBelow');
   const request = { path, acl: [...acl] };
   const setting = usePlanJob(usePreview(planTreeAcl, request), setTreeAclMutation, {
     paths: [path],
-    doneText: (job) => jt('done.acl', { n: countOf(job, 'set') }),
+    doneText: (job) => tJob('done.acl', { n: countOf(job, 'set') }),
     onDone,
   });
   useJobEnd(setting.job, () => void invalidateNode(queries, path));
   return (
     <PlanDialog
-      title={jt('kind.acl', { path: titlePath(path) })}
+      title={tJob('kind.acl', { path: titlePath(path) })}
       isWide
       of={setting}
       form={<MeaningNote check={meaning} />}
-      action={nt('editor.send')}
+      action={t('editor.send')}
       isConfirmed={meaning.isReady && (lockOut || !isLockOut(setting.fault))}
       onStart={() => setting.start({ ...request, ...(lockOut && { guard: { lockOut } }) })}
       onClose={onClose}
@@ -55,7 +55,7 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
       <MeaningField guard={meaning} />
       {isLockOut(setting.fault) ? (
         <Checkbox className="check" checked={lockOut} onCheck={setLockOut}>
-          {nt('acl.lockOut')}
+          {t('acl.lockOut')}
         </Checkbox>
       ) : null}
     </PlanDialog>

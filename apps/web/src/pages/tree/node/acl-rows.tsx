@@ -25,7 +25,7 @@ export interface AclRowsProps {
 
 /** Edits an ACL in rows: scheme, id, and a checkbox for each permission. */
 export function AclRows({ acl, onChange }: AclRowsProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const stored = storedAcl(acl, useKeeperRelease());
   // Only the first entry is for anyone, because adding one must not open a restricted znode by default.
   const added = acl.length === 0 ? { scheme: 'world', id: 'anyone' } : { scheme: 'digest', id: '' };
@@ -37,7 +37,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: rows are identified by position; two can be equal.
         <div key={at} className={css.aclRow}>
           <select
-            aria-label={nt('acl.scheme')}
+            aria-label={t('acl.scheme')}
             value={entry.scheme}
             onChange={(event) => {
               const scheme = event.target.value;
@@ -50,7 +50,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
           </select>
           <input
             className="mono"
-            aria-label={nt('acl.id')}
+            aria-label={t('acl.id')}
             value={entry.id}
             placeholder={HINTS[entry.scheme] ?? ''}
             disabled={entry.scheme === 'world' || entry.scheme === 'auth'}
@@ -60,10 +60,10 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
           />
           <span className={css.bits}>
             {PERMS.map(({ bit, letter, key }) => (
-              <label key={bit} title={nt(key)}>
+              <label key={bit} title={t(key)}>
                 <input
                   type="checkbox"
-                  aria-label={nt(key)}
+                  aria-label={t(key)}
                   checked={(entry.perms & bit) !== 0}
                   onChange={() => change(at, { perms: entry.perms ^ bit })}
                 />
@@ -75,7 +75,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
           </span>
           <IconButton
             icon={X}
-            label={nt('acl.remove')}
+            label={t('acl.remove')}
             look="quiet"
             onClick={() => onChange(acl.filter((_, index) => index !== at))}
           />
@@ -84,17 +84,17 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
       <div>
         <Button onClick={() => onChange([...acl, { ...added, perms: ALL_PERMS }])}>
           <Plus size={14} />
-          {nt('acl.add')}
+          {t('acl.add')}
         </Button>
       </div>
       {stored.dropped.length === 0 ? null : (
         <p className="caution">
-          {nt('acl.keeper', { dropped: aclText(stored.dropped), stored: aclText(stored.acl) })}
+          {t('acl.keeper', { dropped: aclText(stored.dropped), stored: aclText(stored.acl) })}
         </p>
       )}
-      {acl.some(({ scheme }) => scheme === 'ip') ? <p className="caution">{nt('acl.ip')}</p> : null}
-      {acl.some(hasPassword) ? <p className="soft">{nt('acl.hashed')}</p> : null}
-      {acl.some(({ scheme }) => scheme === 'auth') ? <p className="soft">{nt('acl.auth')}</p> : null}
+      {acl.some(({ scheme }) => scheme === 'ip') ? <p className="caution">{t('acl.ip')}</p> : null}
+      {acl.some(hasPassword) ? <p className="soft">{t('acl.hashed')}</p> : null}
+      {acl.some(({ scheme }) => scheme === 'auth') ? <p className="soft">{t('acl.auth')}</p> : null}
     </div>
   );
 }

@@ -9,32 +9,32 @@ import css from './node.module.css';
 
 export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclFault'> }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   if (node.aclFault !== null) {
     return (
       <p className={css.notice}>
-        <Lock size={14} /> {nt('acl.hidden', { code: node.aclFault })}
+        <Lock size={14} /> {tNode('acl.hidden', { code: node.aclFault })}
       </p>
     );
   }
   return (
     <Table
-      label={nt('tab.acl')}
+      label={tNode('tab.acl')}
       rows={node.acl}
-      end={nt('acl.note')}
+      end={tNode('acl.note')}
       columns={[
-        { head: nt('acl.scheme'), cell: ({ scheme }) => visible(scheme), look: 'mono' },
-        { head: nt('acl.id'), cell: ({ id }) => visible(id), look: 'mono', fit: 'wrap' },
+        { head: tNode('acl.scheme'), cell: ({ scheme }) => visible(scheme), look: 'mono' },
+        { head: tNode('acl.id'), cell: ({ id }) => visible(id), look: 'mono', fit: 'wrap' },
         {
-          head: nt('acl.perms'),
+          head: tNode('acl.perms'),
           fit: 'wrap',
           cell: ({ perms }) =>
             PERMS.filter(({ bit }) => (perms & bit) !== 0)
-              .map(({ key }) => nt(key))
+              .map(({ key }) => tNode(key))
               .join(t('between.items')) || '—',
         },
         {
-          head: nt('stat.raw'),
+          head: tNode('stat.raw'),
           cell: ({ perms }) => <span data-testid="acl-perms">{lettersOf(perms)}</span>,
           look: 'number',
         },

@@ -11,7 +11,7 @@ const AuthDialog = lazyPart(async () => (await import('./auth-dialog.tsx')).Auth
 
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
 export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const block = useRightBlock('edit');
   const [isOpen, setOpen] = useState(false);
   const user = acl.find(({ scheme }) => scheme === 'digest')?.id.split(':', 1)[0] ?? '';
@@ -19,7 +19,7 @@ export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
     <>
       <Button block={block} onClick={() => setOpen(true)}>
         <KeyRound size={14} />
-        {nt('auth.open')}
+        {t('auth.open')}
       </Button>
       <Part fallback={null}>{isOpen ? <AuthDialog user={user} onClose={() => setOpen(false)} /> : null}</Part>
     </>

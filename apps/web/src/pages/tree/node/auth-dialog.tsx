@@ -18,7 +18,7 @@ export interface AuthDialogProps {
 
 /** Dialog that adds credentials to the dashboard's ZooKeeper session and then reads the node again. */
 export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const [scheme, setScheme] = useState('digest');
   const [user, setUser] = useState(named);
   const [secret, setSecret] = useState('');
@@ -33,7 +33,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
         onSuccess: ({ identities }) => {
           changes.tell({ kind: 'reread' });
           const who = identities?.map(({ scheme: by, id }) => `${by}:${id}`).join(', ') ?? scheme;
-          say(nt('auth.done', { who }));
+          say(t('auth.done', { who }));
           onClose();
         },
       },
@@ -43,22 +43,22 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
     <Field label={label} type={type} value={value} autoCapitalize="off" onText={set} />
   );
   return (
-    <Dialog title={nt('auth.title')} onClose={onClose}>
+    <Dialog title={t('auth.title')} onClose={onClose}>
       <Form className={css.form} onSubmit={submit}>
-        <p className={css.note}>{nt('auth.note')}</p>
+        <p className={css.note}>{t('auth.note')}</p>
         {isDigest ? (
           <div className={css.pair}>
-            {field(nt('auth.user'), user, setUser)}
-            {field(nt('auth.password'), secret, setSecret, 'password')}
+            {field(t('auth.user'), user, setUser)}
+            {field(t('auth.password'), secret, setSecret, 'password')}
           </div>
         ) : (
-          field(nt('auth.credentials'), secret, setSecret, 'password')
+          field(t('auth.credentials'), secret, setSecret, 'password')
         )}
-        {field(nt('auth.scheme'), scheme, setScheme)}
+        {field(t('auth.scheme'), scheme, setScheme)}
         <FaultNote fault={fault} />
         <DialogActions onClose={onClose}>
           <Button type="submit" look="primary" disabled={!isReady}>
-            {nt('auth.submit')}
+            {t('auth.submit')}
           </Button>
         </DialogActions>
       </Form>

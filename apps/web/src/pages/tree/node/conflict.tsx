@@ -23,7 +23,7 @@ export interface ConflictProps {
 /** Shows an edit conflict: the original text, the user's change and the concurrent one, with ways to resolve it. */
 export function Conflict(props: ConflictProps) {
   const { draft, node, theirs, isRecreated, formats, isHex, onDiscard, onKeep } = props;
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { version } = node.stat;
   const { merged, ...texts } = useMemo(
     () => mergeVersions([draft.baseText, draft.text, theirs], formats),
@@ -33,29 +33,29 @@ export function Conflict(props: ConflictProps) {
     <div className={css.conflict} role="alert" data-testid="conflict">
       <p>
         {isRecreated
-          ? nt('editor.recreated')
-          : nt('editor.changedMeanwhile', { mine: draft.baseVersion, theirs: version })}
+          ? t('editor.recreated')
+          : t('editor.changedMeanwhile', { mine: draft.baseVersion, theirs: version })}
       </p>
       <div className={css.sides}>
         {(['theirs', 'mine'] as const).map((side) => (
-          <section key={side} aria-label={nt(`conflict.${side}`)} data-testid={side}>
-            <h3 className="label">{nt(`conflict.${side}`)}</h3>
+          <section key={side} aria-label={t(`conflict.${side}`)} data-testid={side}>
+            <h3 className="label">{t(`conflict.${side}`)}</h3>
             <Diff
               before={texts.base}
               after={texts[side]}
               isHex={isHex}
-              beforeLabel={nt('conflict.base')}
-              afterLabel={nt(`editor.${side}`)}
+              beforeLabel={t('conflict.base')}
+              afterLabel={t(`editor.${side}`)}
             />
           </section>
         ))}
       </div>
       <div className={css.actions}>
-        <Button onClick={onDiscard}>{nt('editor.takeTheirs')}</Button>
-        <Button onClick={() => onKeep()}>{nt('editor.rebase', { version })}</Button>
+        <Button onClick={onDiscard}>{t('editor.takeTheirs')}</Button>
+        <Button onClick={() => onKeep()}>{t('editor.rebase', { version })}</Button>
         {/* The main button is the only one that loses neither change. */}
         <Button look="primary" onClick={() => onKeep(merged.text)}>
-          {merged.overlaps === 0 ? nt('conflict.merge') : nt('conflict.overlaps', { n: merged.overlaps })}
+          {merged.overlaps === 0 ? t('conflict.merge') : t('conflict.overlaps', { n: merged.overlaps })}
         </Button>
       </div>
     </div>

@@ -33,8 +33,8 @@ export interface CopyDialogProps extends Scope {
  * delete.
  */
 export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDialogProps) {
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
+  const t = useNodeTexts();
+  const tJob = useJobTexts();
   const { path } = scope;
   const isSelected = isSelection(scope);
   const [ensemble, setEnsemble] = useState('');
@@ -59,8 +59,8 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const copying = usePlanJob(preview, copyTreeMutation, {
     paths: kind === 'move' ? [target, path] : [target],
     doneText(job) {
-      if (job.isSubset) return jt(`done.${kind}`, places);
-      return nt(`${way}.done`, { ...places, name: shortPath(readable(name), RENAMED_CHARS) });
+      if (job.isSubset) return tJob(`done.${kind}`, places);
+      return t(`${way}.done`, { ...places, name: shortPath(readable(name), RENAMED_CHARS) });
     },
     onDone: () => onDone(target),
   });
@@ -84,7 +84,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const form = (
     <>
       <Field
-        label={isSelected ? jt('copy.folder') : nt(`${way}.target`)}
+        label={isSelected ? tJob('copy.folder') : t(`${way}.target`)}
         value={typed}
         autoFocus
         onText={type}
@@ -98,17 +98,17 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
         <EnsembleChoice value={ensemble} onChoose={setEnsemble} />
       ) : null}
       {way === 'copy' && !isSelected ? (
-        <p className="soft">{nt(isElsewhere ? 'copy.there' : path === '/' ? 'copy.whole' : 'copy.note')}</p>
+        <p className="soft">{t(isElsewhere ? 'copy.there' : path === '/' ? 'copy.whole' : 'copy.note')}</p>
       ) : null}
       {scope.paths?.some((each) => parentOf(each) !== path) ? (
-        <p className="soft">{jt('copy.keepsFolders', places)}</p>
+        <p className="soft">{tJob('copy.keepsFolders', places)}</p>
       ) : null}
-      {isPath || typed === '' ? null : <p role="status">{nt('copy.badName')}</p>}
+      {isPath || typed === '' ? null : <p role="status">{t('copy.badName')}</p>}
       <UnsavedNote paths={unsaved} onClose={onClose} />
       <MeaningNote check={meaning} />
     </>
   );
-  const title = jt(way === 'rename' ? 'title.rename' : isSelected ? `subset.${way}` : `kind.${way}`, {
+  const title = tJob(way === 'rename' ? 'title.rename' : isSelected ? `subset.${way}` : `kind.${way}`, {
     path: places.path,
     target: isValid ? places.target : '…',
   });
@@ -123,23 +123,23 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       acts={
         isElsewhere ? (
           <Button look="primary" disabled={!isValid} onClick={send}>
-            {nt('copy.continue')}
+            {t('copy.continue')}
           </Button>
         ) : null
       }
-      action={isElsewhere ? null : nt(`${way}.submit`)}
+      action={isElsewhere ? null : t(`${way}.submit`)}
       isConfirmed={isConfirmed}
       onStart={send}
       onClose={onClose}
     >
       {isTaken && mayMeanParent ? (
         <div>
-          <Button onClick={() => type(joinPath(target, nameOf(path)))}>{nt('copy.below')}</Button>
+          <Button onClick={() => type(joinPath(target, nameOf(path)))}>{t('copy.below')}</Button>
         </div>
       ) : null}
       {isTaken && kind === 'copy' ? <CompareInstead path={target} other={path} {...source} /> : null}
-      {isBlocked ? <p className="caution">{nt('move.blocked')}</p> : null}
-      {countOf(plan, 'quotasLeft') > 0 ? <p className="caution">{nt('move.quota')}</p> : null}
+      {isBlocked ? <p className="caution">{t('move.blocked')}</p> : null}
+      {countOf(plan, 'quotasLeft') > 0 ? <p className="caution">{t('move.quota')}</p> : null}
       <MeaningField guard={meaning} />
     </PlanDialog>
   );

@@ -37,21 +37,21 @@ interface EnsembleChoiceProps {
 
 /** Chooses the ensemble that gets a copy. If there is no other, says how to add one. */
 export function EnsembleChoice({ value, onChoose }: EnsembleChoiceProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data } = useEnsembles();
   if (data === undefined) return null;
   if (data.ensembles.length < 2)
     return (
       <p className={css.note}>
-        {data.canAdd ? <a href={pageAddress('/add')}>{nt('copy.add')}</a> : nt('copy.askAdmin')}
+        {data.canAdd ? <a href={pageAddress('/add')}>{t('copy.add')}</a> : t('copy.askAdmin')}
       </p>
     );
   const own = ownCard(data.ensembles)?.name;
   return (
-    <Select label={nt('copy.ensemble')} value={value} onChoose={onChoose}>
+    <Select label={t('copy.ensemble')} value={value} onChoose={onChoose}>
       {data.ensembles.map(({ name, title, tag }) => (
         <option key={name} value={name === own ? '' : name}>
-          {name === own ? nt('copy.here', { title }) : tag === null ? title : `${title} · ${tag}`}
+          {name === own ? t('copy.here', { title }) : tag === null ? title : `${title} · ${tag}`}
         </option>
       ))}
     </Select>

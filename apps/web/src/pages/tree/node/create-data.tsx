@@ -13,13 +13,13 @@ interface DataProps {
 
 /** The data of a new znode. Tab indents only in a text of several lines, so that it leaves a short value as it is. */
 export function DataField({ data, onData }: DataProps) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const t = useNodeTexts();
+  const tValue = useValueTexts();
   /** Whether the next Tab leaves the field: after Esc, and until a key is typed in it. */
   const mayLeave = useRef(true);
   const isEscaped = useRef(false);
   if (typeof data !== 'string')
-    return <p>{vt('file.chosen', { name: visible(data.name), size: data.bytes.length })}</p>;
+    return <p>{tValue('file.chosen', { name: visible(data.name), size: data.bytes.length })}</p>;
   const indents = data.includes('\n');
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const { key } = event;
@@ -33,7 +33,7 @@ export function DataField({ data, onData }: DataProps) {
   return (
     <div>
       <label className="field">
-        <span className="label">{nt('create.data')}</span>
+        <span className="label">{t('create.data')}</span>
         <textarea
           className="mono"
           rows={5}
@@ -46,14 +46,14 @@ export function DataField({ data, onData }: DataProps) {
           onChange={(event) => onData(event.target.value)}
         />
       </label>
-      {indents ? <p className="label unseen-on-phone">{nt('create.tab')}</p> : null}
+      {indents ? <p className="label unseen-on-phone">{t('create.tab')}</p> : null}
     </div>
   );
 }
 
 /** Takes the data of a new znode from a file. */
 export function DataFile({ path, data, onData }: DataProps & { readonly path: string }) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const [refusal, onRefuse] = useState<string | null>(null);
   const onFile = (file: LoadedFile): void => {
     onRefuse(null);
@@ -63,11 +63,11 @@ export function DataFile({ path, data, onData }: DataProps & { readonly path: st
     <div>
       <LoadButton
         {...{ path, onFile, onRefuse }}
-        block={typeof data === 'string' && data !== '' ? vt('file.typed') : null}
+        block={typeof data === 'string' && data !== '' ? t('file.typed') : null}
       />
       {typeof data === 'string' ? null : (
         <Button look="quiet" onClick={() => onData('')}>
-          {vt('file.remove')}
+          {t('file.remove')}
         </Button>
       )}
       {refusal === null ? null : <p role="alert">{refusal}</p>}

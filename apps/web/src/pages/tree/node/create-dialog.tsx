@@ -50,7 +50,7 @@ export function CreateDialog({
   onAdded,
 }: CreateDialogProps) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const offerUndo = useOfferUndo();
   const [typed, setName] = useState(proposed);
   const [kind, setKind] = useState<CreateKind>('persistent');
@@ -72,7 +72,7 @@ export function CreateDialog({
   const path = joinPath(parent, name);
   const guard = useGuardDraft(path);
   const isTtlWrong = isTtl(kind) && !(Number.isInteger(ttlMs) && ttlMs >= 1 && ttlMs <= TTL_MS_MAX);
-  const complaint = name === '' && !isSequential(kind) ? nt('create.needsName') : null;
+  const complaint = name === '' && !isSequential(kind) ? tNode('create.needsName') : null;
   const isRepeat = isSequential(kind) && typed === usedName && data === '';
   const isComplete = complaint === null && !isTtlWrong && guard.isReady && acl?.length !== 0;
   const isReady = isComplete && !isPending;
@@ -99,7 +99,7 @@ export function CreateDialog({
       },
       {
         onSuccess: (made) => {
-          offerUndo(nt('create.made', { path: visible(made.path) }), made.undo, guard.guard);
+          offerUndo(tNode('create.made', { path: visible(made.path) }), made.undo, guard.guard);
           if (!addsAnother) return onMade(made.path);
           onAdded(made.path);
           setAdded(made.path);
@@ -111,12 +111,12 @@ export function CreateDialog({
     );
   };
   return (
-    <Dialog title={nt('create.title')} onClose={onClose}>
+    <Dialog title={tNode('create.title')} onClose={onClose}>
       <Form className={css.form} data-grows="true" onSubmit={() => submit(false)}>
-        <p className={`mono ${css.note}`}>{nt('create.under', { path: visible(parent) })}</p>
+        <p className={`mono ${css.note}`}>{tNode('create.under', { path: visible(parent) })}</p>
         <Field
           id={nameId}
-          label={nt('create.name')}
+          label={tNode('create.name')}
           value={typed}
           autoFocus
           autoCapitalize="off"
@@ -124,7 +124,11 @@ export function CreateDialog({
         />
         <DataField data={data} onData={setData} />
         <div className={`${css.pair} ${nodeCss.kindRow}`}>
-          <Select label={nt('create.kind')} value={kind} onChoose={(chosen) => setKind(chosen as CreateKind)}>
+          <Select
+            label={tNode('create.kind')}
+            value={kind}
+            onChoose={(chosen) => setKind(chosen as CreateKind)}
+          >
             {CREATE_KINDS.map((value) => (
               <option key={value} value={value}>
                 {t(`kind.${value}`)}
@@ -135,7 +139,7 @@ export function CreateDialog({
         </div>
         {isTtl(kind) ? (
           <Field
-            label={nt('create.ttl')}
+            label={tNode('create.ttl')}
             type="number"
             min={1}
             max={TTL_MS_MAX}
@@ -145,23 +149,25 @@ export function CreateDialog({
         ) : null}
         {acl === null ? (
           <div>
-            <Button look="quiet" title={nt('create.aclHint')} onClick={() => setAcl(ANYONE)}>
-              {nt('create.acl')}
+            <Button look="quiet" title={tNode('create.aclHint')} onClick={() => setAcl(ANYONE)}>
+              {tNode('create.acl')}
             </Button>
           </div>
         ) : (
           <AclRows acl={acl} onChange={setAcl} />
         )}
-        {kind.startsWith('ephemeral') ? <p className={css.note}>{nt('create.ownEphemeral')}</p> : null}
-        {name.includes('/') && complaint === null ? <p className={css.note}>{nt('create.parents')}</p> : null}
-        {/(^|\/)\s|\s($|\/)/.test(name) ? <p role="status">{nt('create.blank')}</p> : null}
-        {hasUrlName(typed) ? <p className={css.note}>{nt('create.url')}</p> : null}
+        {kind.startsWith('ephemeral') ? <p className={css.note}>{tNode('create.ownEphemeral')}</p> : null}
+        {name.includes('/') && complaint === null ? (
+          <p className={css.note}>{tNode('create.parents')}</p>
+        ) : null}
+        {/(^|\/)\s|\s($|\/)/.test(name) ? <p role="status">{tNode('create.blank')}</p> : null}
+        {hasUrlName(typed) ? <p className={css.note}>{tNode('create.url')}</p> : null}
         {added !== null && typed === '' && !isSequential(kind) ? null : (
           <p className={`mono ${css.op}`}>{operation(path, kind, ttlMs, acl)}</p>
         )}
         {added !== null && (typed === '' || isRepeat) ? (
           <p role="status" className={`${css.op} ${nodeCss.added}`}>
-            {nt('create.made', { path: visible(added) })}
+            {tNode('create.made', { path: visible(added) })}
           </p>
         ) : null}
         <SizeWarnings
@@ -172,7 +178,7 @@ export function CreateDialog({
         {name.includes('/') ? null : <UndoWarning op="create" path={joinPath(parent, 'child')} />}
         <GuardFields draft={guard} />
         {complaint !== null && typed !== '' ? <p className={css.note}>{complaint}</p> : null}
-        {isRepeat ? <p className={css.note}>{nt('create.repeat')}</p> : null}
+        {isRepeat ? <p className={css.note}>{tNode('create.repeat')}</p> : null}
         <FaultNote fault={fault} />
         <DialogActions {...(added === null ? { onCancel: onClose } : { onClose })}>
           <Button
@@ -181,10 +187,10 @@ export function CreateDialog({
             disabled={!isReady}
             onClick={({ detail }) => detail < 2 && submit(true)}
           >
-            {nt('create.another')}
+            {tNode('create.another')}
           </Button>
           <Button type="submit" look="primary" title="Ctrl+Enter" disabled={!isReady || isRepeat}>
-            {nt('create.submit')}
+            {tNode('create.submit')}
           </Button>
         </DialogActions>
       </Form>

@@ -35,8 +35,8 @@ export interface DataPartProps {
 
 /** Shows a znode's data after a chain of decoding steps. Text and bytes can be edited if all steps can be reversed. */
 export function DataPart({ node, canWrite, isPast = false, isRevealed = false }: DataPartProps) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const t = useNodeTexts();
+  const tValue = useValueTexts();
   const { search, go } = usePlace();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const draft = useStore(edited, () => (isPast ? undefined : drafts.get(node.path)));
@@ -77,7 +77,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
             {...{ onFile, onRefuse, shows }}
             path={node.path}
             canLoad={canWrite && !isPast}
-            block={draft === undefined ? null : vt('draft.first')}
+            block={draft === undefined ? null : tValue('draft.first')}
             stored={isRevealed ? null : stored}
           />
         </div>
@@ -89,13 +89,13 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
       )}
       {isStranded ? (
         <div className={css.notice}>
-          {vt('draft.elsewhere')}{' '}
+          {tValue('draft.elsewhere')}{' '}
           {draft.view === shown.view ? null : (
             <Button onClick={() => void go({ as: draft.view, show: undefined }, true)}>
-              {vt('draft.go')}
+              {tValue('draft.go')}
             </Button>
           )}{' '}
-          <Button onClick={() => discard(node.path)}>{nt('editor.discard')}</Button>
+          <Button onClick={() => discard(node.path)}>{t('editor.discard')}</Button>
         </div>
       ) : null}
       {isAsking ? <CharsetQuestion stored={stored} steps={guessed} onChoose={choose} /> : null}
@@ -136,7 +136,7 @@ function useViews(node: NodeView, draft: Draft | undefined) {
 
 /** Turns a file into a draft that stores exactly its bytes. */
 function useLoading(node: NodeView) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const { go } = usePlace();
   const [loaded, setLoaded] = useState(0);
   const [refused, setRefused] = useState<{ path: string; text: string | null } | null>(null);
@@ -144,7 +144,7 @@ function useLoading(node: NodeView) {
   const onRefuse = (text: string | null): void => setRefused({ path: node.path, text });
   const onFile = async ({ name, bytes }: LoadedFile): Promise<void> => {
     const draft = replacingDraft(node, bytes, false);
-    onRefuse(isEdited(draft) ? null : vt('file.same', { name }));
+    onRefuse(isEdited(draft) ? null : t('file.same', { name }));
     if (!isEdited(draft)) return;
     await go({ as: undefined, show: undefined }, true);
     drafts.set(node.path, draft);
@@ -175,24 +175,24 @@ const isJson = ({ format, refusal }: Opened): boolean => format === 'json' && re
 
 /** Returns the other ways to show a value, with the decoded one first. */
 function useShows(opened: Opened, current: Show): MenuItem[] {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const { go } = usePlace();
   return (['decoded', 'raw', 'hex'] as const)
     .filter((show) => show !== current && (show !== 'raw' || isJson(opened)))
     .map((show) => ({
       id: show,
-      text: vt(show === 'decoded' && isJson(opened) ? 'show.formatted' : `show.${show}`),
+      text: t(show === 'decoded' && isJson(opened) ? 'show.formatted' : `show.${show}`),
       run: () => void go({ show: show === 'decoded' ? undefined : show }, true),
     }));
 }
 
 function Editable({ stored, ...props }: EditorProps & { readonly stored: Bytes }) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const { node, opened, text, formats } = props;
   const lossy = useMemo(() => opened.irreversible(), [opened]);
   if (lossy === undefined) return <Editor {...props} />;
   return (
-    <Noted note={vt('lossy', { name: vt(`name.${lossy}`) })}>
+    <Noted note={t('lossy', { name: t(`name.${lossy}`) })}>
       {opened.format === 'hex' ? (
         <NoText path={node.path} {...{ stored, opened }} />
       ) : (

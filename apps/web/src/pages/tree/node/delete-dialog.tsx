@@ -30,7 +30,7 @@ interface Exits {
 
 /** Deletes a znode, a subtree or a selection. */
 export function DeleteDialog({ onClose, onGone, ...scope }: Scope & Exits) {
-  const jt = useJobTexts();
+  const t = useJobTexts();
   // One tick follows the same rules as several.
   const isSelected = isSelection(scope) || scope.marks !== undefined;
   // Decide once whether it is a leaf, so that live updates of the children do not switch the dialog.
@@ -42,7 +42,7 @@ export function DeleteDialog({ onClose, onGone, ...scope }: Scope & Exits) {
   }
   if (leaf !== null)
     return <DeleteOne node={leaf} onClose={onClose} onGone={onGone} onChildren={() => setLeaf(null)} />;
-  const title = jt(isSelection(scope) ? 'subset.delete' : 'title.delete', { path: titlePath(scope.path) });
+  const title = t(isSelection(scope) ? 'subset.delete' : 'title.delete', { path: titlePath(scope.path) });
   return <DeletePlan title={title} scope={scope} onClose={onClose} onDone={onGone} />;
 }
 
@@ -53,8 +53,8 @@ interface DeleteOneProps extends Exits {
 
 /** Deletes a znode without children at the displayed version. That is one write, so it needs no job or approval. */
 function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
+  const t = useNodeTexts();
+  const tJob = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
   const meaning = useMeaningGuard(node.path, 'delete');
@@ -65,7 +65,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       { path: node.path, version: seen.version, czxid: seen.czxid, guard: guard.guard },
       {
         onSuccess: ({ undo }) => {
-          offerUndo(nt('delete.done', { path: visible(node.path) }), undo, guard.guard);
+          offerUndo(t('delete.done', { path: visible(node.path) }), undo, guard.guard);
           onGone();
         },
         onError: ({ code, current }) => {
@@ -77,17 +77,17 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       },
     );
   return (
-    <PlanFrame title={jt('title.delete', { path: titlePath(node.path) })} danger onClose={onClose}>
+    <PlanFrame title={tJob('title.delete', { path: titlePath(node.path) })} danger onClose={onClose}>
       <MeaningNote check={meaning} />
       <DeleteSummary n={1} />
       <PlanTable rows={[{ op: 'delete', path: node.path, warnings: [] }]} />
-      <p className="soft">{jt('delete.version', { version: seen.version })}</p>
+      <p className="soft">{tJob('delete.version', { version: seen.version })}</p>
       <RawName path={node.path} />
       {ownerKind(seen.ephemeralOwner) === 'session' ? (
-        <p className={dialogCss.note}>{nt('delete.ephemeral')}</p>
+        <p className={dialogCss.note}>{t('delete.ephemeral')}</p>
       ) : null}
       {node.aclFault === 'NOAUTH' || isMaskedAcl(node.acl) ? (
-        <p className="caution">{nt('delete.noUndo')}</p>
+        <p className="caution">{t('delete.noUndo')}</p>
       ) : (
         <UndoWarning op="delete" path={node.path} />
       )}
@@ -103,7 +103,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
           disabled={isPending || !guard.isReady || !meaning.isReady}
           onClick={() => void submit()}
         >
-          {nt('delete.submit')}
+          {t('delete.submit')}
         </IntentButton>
       </DialogActions>
     </PlanFrame>

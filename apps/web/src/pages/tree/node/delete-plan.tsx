@@ -40,8 +40,8 @@ interface DeletePlanProps {
 /** Previews which znodes a subtree, a selection or a rule has, then deletes the ticked ones as a job. */
 export function DeletePlan({ title, scope, rule, form, onClose, onDone }: DeletePlanProps) {
   const t = useChildrenTexts();
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
+  const tNode = useNodeTexts();
+  const tJob = useJobTexts();
   const { path } = scope;
   const isSubtree = rule === undefined && !isSelection(scope) && scope.marks === undefined;
   const [applicationsToo, setApplicationsToo] = useState(false);
@@ -58,7 +58,9 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
     paths: [path],
     doneText(job) {
       const n = countOf(job, 'deleted');
-      return isSubtree && !job.isSubset ? nt('delete.all', { n, path: visible(path) }) : t('deleted', { n });
+      return isSubtree && !job.isSubset
+        ? tNode('delete.all', { n, path: visible(path) })
+        : t('deleted', { n });
     },
     onDone,
   });
@@ -85,7 +87,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
         )
       }
       summary={<DeleteSummary n={n} counts={plan?.counts} />}
-      nothing={jt('delete.nothing')}
+      nothing={tJob('delete.nothing')}
       acts={
         plan === undefined || n === 0 ? null : (
           <Button
@@ -96,7 +98,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
           </Button>
         )
       }
-      action={hasWrites(preview.plan) ? jt('delete.start', { n }) : null}
+      action={hasWrites(preview.plan) ? tJob('delete.start', { n }) : null}
       isConfirmed={
         consent.isGiven &&
         !meaning.isPending &&

@@ -87,7 +87,7 @@ type EditorModel = ReturnType<typeof useEditing>;
  */
 export function Editor(props: EditorProps) {
   const { node, text, opened, formats, canWrite } = props;
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const editing = useEditing(props);
   const { draft, state, shown, isFormatted, lineBreak, caret, focus } = editing;
   const [beganClean] = useState(state === 'clean');
@@ -99,7 +99,7 @@ export function Editor(props: EditorProps) {
     text: shown,
     lineBreak,
     isReadOnly,
-    label: nt('editor.label'),
+    label: t('editor.label'),
     caret,
     onChange: editing.type,
   };
@@ -145,7 +145,7 @@ export function Editor(props: EditorProps) {
           language={isHex ? 'hex' : isLarge && !isFormatted ? null : languageOf(format)}
           folds={isFormatted}
           find={beganClean ? props.find : undefined}
-          hint={nt('node.empty')}
+          hint={t('node.empty')}
         />
       </Part>
       <Notes {...{ editing, props }} isPlain={isLarge && !isFormatted && !isHex} />
@@ -176,8 +176,8 @@ function Notes({
   props: { node, opened, formats },
   isPlain,
 }: PartProps & { readonly isPlain: boolean }) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const t = useNodeTexts();
+  const tValue = useValueTexts();
   const { encoded, bytes, shown, isFormatted, show } = editing;
   const isInvalid = useMemo(() => formats && !isFormatted && !isJson(shown), [formats, isFormatted, shown]);
   const [size, limit] = [
@@ -192,11 +192,11 @@ function Notes({
   return (
     <>
       {integer === null ? null : <Integer bytes={integer} />}
-      {isInvalid || isPlain ? <p className="label">{vt(isPlain ? 'large' : 'notJson')}</p> : null}
+      {isInvalid || isPlain ? <p className="label">{tValue(isPlain ? 'large' : 'notJson')}</p> : null}
       {encoded !== null && 'cause' in encoded ? (
         <ProblemNote problem={placed(encoded)} text={shown} format={opened.format} onShow={show} />
       ) : size > 0.9 * WRITE_BYTES_MAX ? (
-        <p className="caution">{nt(size > limit ? 'editor.tooLarge' : 'editor.near')}</p>
+        <p className="caution">{t(size > limit ? 'editor.tooLarge' : 'editor.near')}</p>
       ) : null}
     </>
   );
@@ -204,19 +204,19 @@ function Notes({
 
 /** The line below the text: how it will be stored, and the commands that format it. */
 function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const t = useNodeTexts();
+  const tValue = useValueTexts();
   const { draft, state, type, isFormatted } = editing;
   const block = useWriteBlock('edit', node.path);
   const hold = useHold('edit', node.path);
   const isStale = state === 'conflict' || state === 'recreated';
   const steps = opened.steps
     .toReversed()
-    .map((each) => vt(`name.${each}`))
+    .map((each) => tValue(`name.${each}`))
     .join(' → ');
   const effect = [
-    steps === '' ? '' : vt('reverse', { steps }),
-    isFormatted && editing.shown !== draft.text ? vt('layoutKept') : '',
+    steps === '' ? '' : tValue('reverse', { steps }),
+    isFormatted && editing.shown !== draft.text ? tValue('layoutKept') : '',
   ]
     .join(' ')
     .trim();
@@ -231,10 +231,10 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
         title={block ?? undefined}
         tabIndex={-1}
       >
-        {!canWrite && nt(hold !== null ? 'editor.locked' : 'editor.readOnly')}
+        {!canWrite && t(hold !== null ? 'editor.locked' : 'editor.readOnly')}
         {canWrite &&
           (state === 'clean' || effect === '' ? (
-            <span className={css.keys}>{nt('editor.keys')}</span>
+            <span className={css.keys}>{t('editor.keys')}</span>
           ) : (
             effect
           ))}
@@ -242,10 +242,10 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
       {mayFormat ? <LayOut format={format} text={draft.text} onDone={type} /> : null}
       {isFormatted && canWrite && state === 'clean' && editing.shown !== draft.text ? (
         <Button look="quiet" onClick={editing.storeFormatted}>
-          {vt('storeFormatted')}
+          {tValue('storeFormatted')}
         </Button>
       ) : null}
-      {hold === null ? null : <Button onClick={() => hold(() => undefined)}>{nt('editor.unlock')}</Button>}
+      {hold === null ? null : <Button onClick={() => hold(() => undefined)}>{t('editor.unlock')}</Button>}
     </div>
   );
 }
@@ -258,8 +258,8 @@ interface LayOutProps {
 
 /** Button that indents the text in the editor. The result is treated like any other edit. */
 function LayOut({ format, text, onDone }: LayOutProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const laidOut = useMemo(() => (format === 'xml' ? layOutXml(text) : layOutJson(text)), [format, text]);
   if (laidOut === null || laidOut === text) return null;
-  return <Button onClick={() => onDone(laidOut)}>{vt('format', { name: vt(`name.${format}`) })}</Button>;
+  return <Button onClick={() => onDone(laidOut)}>{t('format', { name: t(`name.${format}`) })}</Button>;
 }

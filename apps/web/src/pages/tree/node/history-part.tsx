@@ -27,8 +27,8 @@ export interface HistoryPartProps {
 /** Lists the changes of a znode that were made through Vivarium, and those that the tap has recorded. */
 export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   const t = useTranslate();
-  const nt = useNodeTexts();
-  const ht = useHistoryTexts();
+  const tNode = useNodeTexts();
+  const tHistory = useHistoryTexts();
   const [open, setOpen] = useState<string | null>();
   const { data: history, error } = useQuery(historyQuery(node));
   const own = useQuery({
@@ -40,7 +40,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
       CONFIRM_MS,
   });
   if (error !== null) return <FailedSheet error={error} />;
-  if (history === undefined || own.isLoading) return <p className="note">{nt('history.reading')}</p>;
+  if (history === undefined || own.isLoading) return <p className="note">{tNode('history.reading')}</p>;
   const { versions, keptFrom, more } = history;
   const rows = historyRows(versions, own.data);
   const newest = rows.find((row) => !('others' in row));
@@ -48,7 +48,7 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
   return (
     <Sheet tab="history">
       <ErrorNote error={own.error} />
-      {rows.length === 0 && own.data !== undefined ? <p>{ht('none')}</p> : null}
+      {rows.length === 0 && own.data !== undefined ? <p>{tHistory('none')}</p> : null}
       <ol className={css.versions}>
         {rows.map((row) =>
           'others' in row ? (
@@ -65,10 +65,13 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
       </ol>
       <p className="soft">
         {[
-          (more || own.data?.more) && nt('history.more'),
+          (more || own.data?.more) && tNode('history.more'),
           own.data &&
-            ht('kept', { max: formatBytes(own.data.bytesMax, t), used: formatBytes(own.data.bytes, t) }),
-          keptFrom === null ? ht('noTap') : ht('from', { zxid: keptFrom }),
+            tHistory('kept', {
+              max: formatBytes(own.data.bytesMax, t),
+              used: formatBytes(own.data.bytes, t),
+            }),
+          keptFrom === null ? tHistory('noTap') : tHistory('from', { zxid: keptFrom }),
         ]
           .filter(Boolean)
           .join(t('between.sentences'))}{' '}
@@ -79,15 +82,15 @@ export function HistoryPart({ node, canWrite }: HistoryPartProps) {
 }
 
 function Others({ others: { znode, data, acl } }: { readonly others: OtherWrites }) {
-  const ht = useHistoryTexts();
+  const t = useHistoryTexts();
   const parts = [
-    znode !== null && ht(`others.${znode}`),
-    data > 0 && ht('others.data', { n: data }),
-    acl > 0 && ht('others.acl', { n: acl }),
+    znode !== null && t(`others.${znode}`),
+    data > 0 && t('others.data', { n: data }),
+    acl > 0 && t('others.acl', { n: acl }),
   ];
   return (
     <li className="note" data-testid="other-writes">
-      {ht('others', { what: parts.filter(Boolean).join(ht('and')) })}
+      {t('others', { what: parts.filter(Boolean).join(t('and')) })}
     </li>
   );
 }

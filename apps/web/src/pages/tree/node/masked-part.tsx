@@ -18,7 +18,7 @@ interface MaskedPartProps extends DataPartProps {
 /** Hides the data of a masked znode until an authorised user reveals it. Each reveal is recorded. */
 export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const block = useRightBlock('reveal');
   const { submit: reveal, data: shown, fault } = useSubmit(revealNodeMutation);
   // Show revealed data only until the znode changes; the new version is masked again.
@@ -31,11 +31,11 @@ export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
         <Button block={block} onClick={() => void reveal({ path: node.path, at })}>
           <EyeOff size={14} />
-          {nt('masked.reveal')}
+          {tNode('masked.reveal')}
         </Button>
       </div>
       {fault === null ? (
-        <p className={css.notice}>{nt(block === null ? 'masked.note' : 'masked.noRight')}</p>
+        <p className={css.notice}>{tNode(block === null ? 'masked.note' : 'masked.noRight')}</p>
       ) : (
         <FaultNote fault={fault} />
       )}

@@ -53,11 +53,11 @@ export function NodeHead({ path, caption, children }: NodeHeadProps) {
 
 /** The kind of a znode, as far as the server reveals it. */
 export function NodeCaption({ node: { stat, kindKnown } }: { readonly node: NodeView }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const kind = ownerKind(stat.ephemeralOwner);
-  if (kind === 'session') return nt('tree.ephemeral');
-  if (kind === 'container') return nt('stat.container');
-  return kindKnown === true && BigInt(stat.ephemeralOwner) === 0n ? nt('node.persistent') : null;
+  if (kind === 'session') return t('tree.ephemeral');
+  if (kind === 'container') return t('stat.container');
+  return kindKnown === true && BigInt(stat.ephemeralOwner) === 0n ? t('node.persistent') : null;
 }
 
 interface NodeFactsProps {
@@ -69,16 +69,16 @@ interface NodeFactsProps {
 /** The version of a znode and its age. It says where the znode was read if the value could be an old one. */
 export function NodeFacts({ node, namesSource = false }: NodeFactsProps) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const nowMs = useServerNowMs();
   const { version, mtimeMs } = node.stat;
   return (
     <span className={css.facts}>
       <span className="mono" data-testid="node-version">
-        {nt('node.version', { version })}
+        {tNode('node.version', { version })}
       </span>
       {/* Znodes that ZooKeeper created itself have an mtime of 0, so show no age. */}
-      {mtimeMs === 0 ? null : <span>{nt('node.changed', { age: formatAge(nowMs - mtimeMs, t) })}</span>}
+      {mtimeMs === 0 ? null : <span>{tNode('node.changed', { age: formatAge(nowMs - mtimeMs, t) })}</span>}
       {sourceHas('status') ? <ReadFrom node={node} namesSource={namesSource} /> : null}
     </span>
   );
@@ -92,7 +92,7 @@ function mayBeBehind(member: MemberView | undefined): boolean {
 }
 
 export function ReadFrom({ node: { readFrom, server }, namesSource }: NodeFactsProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const shorten = useShorten();
   const member = useLive(({ ensemble }) => {
     const at = (address?: string) => ensemble?.members.find((member) => member.address === address);
@@ -102,15 +102,15 @@ export function ReadFrom({ node: { readFrom, server }, namesSource }: NodeFactsP
   const isReadOnly = useLive(({ ensemble }) => ensemble?.client.isReadOnly === true);
   if (readFrom === 'replica')
     return (
-      <span data-testid="read-from" title={nt('read.copyHint')}>
-        {nt('read.copy')}
+      <span data-testid="read-from" title={t('read.copyHint')}>
+        {t('read.copy')}
       </span>
     );
   if (server === undefined || !(namesSource || isReadOnly || mayBeBehind(member))) return null;
   const addresses = [...new Set([server.address, server.resolved])].join(' = ');
   return (
-    <span data-testid="read-from" title={nt('read.memberHint', { address: addresses })}>
-      {nt('read.member', { name: shorten(member?.name ?? server.resolved) })}
+    <span data-testid="read-from" title={t('read.memberHint', { address: addresses })}>
+      {t('read.member', { name: shorten(member?.name ?? server.resolved) })}
     </span>
   );
 }

@@ -28,7 +28,7 @@ export interface NodePaneProps {
 }
 
 export function NodePane({ onCreate }: NodePaneProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { path, search, go } = usePlace();
   const query = useNode(path);
   const block = useWriteBlock('edit', path);
@@ -43,7 +43,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const template = useMemo(() => (isGone ? templateOf(node) : null), [isGone, node]);
   return (
     <Pane
-      title={nt('pane.node')}
+      title={t('pane.node')}
       className={css.pane}
       head={
         <NodeHead path={path} caption={node && <NodeCaption node={node} />}>
@@ -53,9 +53,9 @@ export function NodePane({ onCreate }: NodePaneProps) {
             onWrite={() => onCreate(path)}
             disabled={isAway || isEphemeral}
           >
-            <span className="unseen-on-phone">{nt('node.create')}</span>
+            <span className="unseen-on-phone">{t('node.create')}</span>
           </WriteButton>
-          <MenuButton id="node-acts" look="quiet" label={nt('more.label')} path={path} />
+          <MenuButton id="node-acts" look="quiet" label={t('more.label')} path={path} />
         </NodeHead>
       }
     >
@@ -73,23 +73,23 @@ export function NodePane({ onCreate }: NodePaneProps) {
       ) : null}
       {isGone ? (
         <p className={css.gone}>
-          {nt('node.gone')}{' '}
+          {t('node.gone')}{' '}
           {template === null ? null : (
             <WriteButton
               icon={Plus}
               path={path}
               onWrite={() => onCreate(parentOf(path), nameOf(path), template)}
             >
-              {nt('node.createAgain')}
+              {t('node.createAgain')}
             </WriteButton>
           )}{' '}
-          <Button onClick={() => void go({ path: parentOf(path) })}>{nt('missing.parent')}</Button>
+          <Button onClick={() => void go({ path: parentOf(path) })}>{t('missing.parent')}</Button>
         </p>
       ) : null}
       {node && !isSkimmed ? (
         <NodeTabs node={node} canWrite={canWrite && !isGone} isGone={isGone} />
       ) : query.isPending || isSkimmed ? (
-        <p className="note">{nt('node.loading')}</p>
+        <p className="note">{t('node.loading')}</p>
       ) : null}
     </Pane>
   );
@@ -97,14 +97,14 @@ export function NodePane({ onCreate }: NodePaneProps) {
 
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
 function RoleNote({ path }: { readonly path: string }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const kind = useLive((now) => writeBlockOf(now, 'edit', [path]));
   const block = useWriteBlock('edit', path);
   const isLacking = useRightBlock('edit', path) !== null;
   if (!isLacking && kind !== 'write.lockedForRole') return null;
   return (
     <p className="note" data-testid="role-note">
-      {kind === 'write.role' ? nt('node.viewer') : block}
+      {kind === 'write.role' ? t('node.viewer') : block}
     </p>
   );
 }

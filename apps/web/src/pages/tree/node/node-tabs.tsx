@@ -50,7 +50,7 @@ const SHOWN = TABS.filter((tab) => sourceHas('sessions') || (tab !== 'watches' &
 
 /** The tabs of a znode, and the content of the chosen one. */
 export function NodeTabs(props: NodeTabProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { search, go } = usePlace();
   const { first, isLeaf, onChoose } = useFirstTab(props.node);
   // The tab stays from one znode to the next, but a leaf does not open on its empty list of children.
@@ -63,7 +63,7 @@ export function NodeTabs(props: NodeTabProps) {
   useEffect(CodeArea.preload, []);
   return (
     <Tabs
-      label={nt('node.tabs')}
+      label={t('node.tabs')}
       value={tab}
       onChoose={(next) => void go({ tab: next }, true).then(onChoose)}
       options={tabs
@@ -71,7 +71,7 @@ export function NodeTabs(props: NodeTabProps) {
         .map((value) => ({
           value,
           text:
-            nt(`tab.${value}`) +
+            t(`tab.${value}`) +
             (value === 'children' && numChildren > 0 ? ` ${formatCount(numChildren)}` : ''),
         }))}
       end={

@@ -21,7 +21,7 @@ type Limit = (typeof FIELDS)[number];
 
 /** Shows the limits and the usage of a subtree. The quota may be set on an ancestor. */
 export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonly canWrite: boolean }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data, error } = useQuery(quotaQuery(node.path));
   if (error !== null) return <FailedSheet error={error} />;
   if (data === undefined) return null;
@@ -30,13 +30,13 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
     <Sheet tab="quota">
       <p>
         {data.at === null
-          ? nt('quota.none')
+          ? t('quota.none')
           : isAbove
-            ? nt('quota.above', { path: visible(data.at) })
-            : nt('quota.here')}
+            ? t('quota.above', { path: visible(data.at) })
+            : t('quota.here')}
       </p>
       <Bars quota={data} />
-      <p className="soft">{nt('quota.note')}</p>
+      <p className="soft">{t('quota.note')}</p>
       {isAbove || node.path === '/' ? null : (
         <Limits key={JSON.stringify(data.limits)} quota={data} canWrite={canWrite} />
       )}
@@ -46,7 +46,7 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
 
 function Bars({ quota }: { readonly quota: QuotaView }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const { limits, usage } = quota;
   if (limits === null || usage === null) return null;
   const rows = [
@@ -60,7 +60,7 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
     return (
       <div key={what} className={css.quota} data-over={over} data-testid={`quota-${what}`}>
         <span>
-          {nt(`quota.${what}`)} <strong className="mono">{told(used)}</strong>
+          {tNode(`quota.${what}`)} <strong className="mono">{told(used)}</strong>
         </span>
         <span className={css.quotaBar} aria-hidden="true">
           <span className={css.used} style={{ width: `${(100 * used) / top}%` }} />
@@ -68,11 +68,11 @@ function Bars({ quota }: { readonly quota: QuotaView }) {
           {hard === null ? null : <i data-limit="hard" style={{ left: `${(100 * hard) / top}%` }} />}
         </span>
         <span className="label">
-          {soft === null ? '' : nt('quota.soft', { n: told(soft) })}
+          {soft === null ? '' : tNode('quota.soft', { n: told(soft) })}
           {soft !== null && hard !== null ? ' · ' : ''}
-          {hard === null ? '' : nt('quota.hard', { n: told(hard) })}
-          {soft === null && hard === null ? nt('quota.free') : ''}
-          {over === 'none' ? '' : ` · ${nt(`quota.over.${over}`)}`}
+          {hard === null ? '' : tNode('quota.hard', { n: told(hard) })}
+          {soft === null && hard === null ? tNode('quota.free') : ''}
+          {over === 'none' ? '' : ` · ${tNode(`quota.over.${over}`)}`}
         </span>
       </div>
     );
@@ -85,7 +85,7 @@ interface LimitsProps {
 }
 
 function Limits({ quota, canWrite }: LimitsProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   // Quotas are stored below /zookeeper, so the user must confirm a write to that protected prefix.
   const guard = useGuardDraftFor('maintain', [quota.path], ['/zookeeper/quota']);
   const [typed, setTyped] = useState(() => eachLimit((field) => String(quota.limits?.[field] ?? '')));
@@ -93,7 +93,7 @@ function Limits({ quota, canWrite }: LimitsProps) {
   const send = (limits: QuotaLimits | null) =>
     setQuota(
       { path: quota.path, limits, guard: guard.guard },
-      { onSuccess: () => say(nt(limits === null ? 'quota.gone' : 'quota.set')) },
+      { onSuccess: () => say(t(limits === null ? 'quota.gone' : 'quota.set')) },
     );
   const limits = limitsOf(typed);
   const isReady = canWrite && guard.isReady;
@@ -105,11 +105,11 @@ function Limits({ quota, canWrite }: LimitsProps) {
       {FIELDS.map((field) => (
         <Field
           key={field}
-          label={nt(`quota.${field}`)}
+          label={t(`quota.${field}`)}
           type="number"
           min={0}
           value={typed[field]}
-          placeholder={nt('quota.free')}
+          placeholder={t('quota.free')}
           onText={(text) => setTyped({ ...typed, [field]: text })}
         />
       ))}
@@ -124,11 +124,11 @@ function Limits({ quota, canWrite }: LimitsProps) {
       <div className={`${css.actions} ${css.whole}`}>
         {quota.limits === null ? null : (
           <Button look="danger" block={guard.block} disabled={!isReady} onClick={() => void send(null)}>
-            {nt('quota.remove')}
+            {t('quota.remove')}
           </Button>
         )}
         <Button type="submit" look="primary" block={guard.block} disabled={!isReady || limits === null}>
-          {nt('quota.save')}
+          {t('quota.save')}
         </Button>
       </div>
     </Form>

@@ -5,13 +5,13 @@ import { useNodeTexts } from '../en.ts';
 
 /** Shows a name's bytes in hex if it has spaces or is not printable ASCII, because it could look like another name. */
 export function RawName({ path }: { readonly path: string }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const name = nameOf(path);
   if (/^[\x21-\x7e]*$/.test(name)) return null;
   const bytes = [...bytesOfText(name)].map((byte) => byte.toString(16).padStart(2, '0'));
   return (
     <p className={dialogCss.note}>
-      {nt('delete.raw')} <span className="mono">{bytes.join(' ')}</span>
+      {t('delete.raw')} <span className="mono">{bytes.join(' ')}</span>
     </p>
   );
 }

@@ -28,7 +28,7 @@ export interface RefusedProps {
 
 /** Explains why a node could not be read and offers ways to continue. */
 export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   if (fault.code === 'NOAUTH') return <NoAccess path={path} fault={fault} />;
   const isMissing = fault.code === 'NONODE';
   return (
@@ -38,18 +38,18 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
         <div className={css.refusedActs}>
           {isMissing && sourceHas('writes') ? (
             <Button block={block} onClick={() => onCreate(path.slice(1))}>
-              {nt('missing.create', { name: nameOf(path) })}
+              {t('missing.create', { name: nameOf(path) })}
             </Button>
           ) : null}
           {isMissing && sourceHas('writes') ? (
             <Link to="/c/$conn/audit" params={{ conn: here }} search={{ path }} className={buttonLook()}>
-              {nt('history.changes')}
+              {t('history.changes')}
             </Link>
           ) : null}
           {isMissing ? (
             <OpenAncestor path={path} onGo={onGo} />
           ) : (
-            <Button onClick={() => onGo('/')}>{nt('missing.root')}</Button>
+            <Button onClick={() => onGo('/')}>{t('missing.root')}</Button>
           )}
         </div>
       ) : null}
@@ -59,30 +59,30 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
 
 /** Opens the last znode of the path that exists. After a typo in the middle, the parent is missing too. */
 function OpenAncestor({ path, onGo }: Pick<RefusedProps, 'path' | 'onGo'>) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data: ancestor = parentOf(path) } = useQuery(nearestAncestorQuery(path));
   return (
     <Button onClick={() => onGo(ancestor)}>
       {ancestor === parentOf(path)
-        ? nt('missing.parent')
-        : nt('missing.ancestor', { path: shortPath(readable(ancestor), PATH_CHARS) })}
+        ? t('missing.parent')
+        : t('missing.ancestor', { path: shortPath(readable(ancestor), PATH_CHARS) })}
     </Button>
   );
 }
 
 /** Shows the current ACL and the dashboard's identities, and offers to authenticate as another user. */
 function NoAccess({ path, fault }: { readonly path: string; readonly fault: Fault }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data } = useQuery(nodeAccessQuery(path));
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.refused} tabIndex={0} aria-label={nt('access.label')} data-testid="refused">
+    <section className={css.refused} tabIndex={0} aria-label={t('access.label')} data-testid="refused">
       <div className={css.inset}>
         <FaultNote fault={fault} />
       </div>
       {data === undefined ? null : (
         <>
-          <h3 className={css.heading}>{nt('access.list')}</h3>
+          <h3 className={css.heading}>{t('access.list')}</h3>
           <AclTable node={data} />
           <div className={css.foot}>
             <Identities node={data} />
@@ -92,7 +92,7 @@ function NoAccess({ path, fault }: { readonly path: string; readonly fault: Faul
           </div>
           {data.stat === null ? null : (
             <>
-              <h3 className={css.heading}>{nt('tab.stat')}</h3>
+              <h3 className={css.heading}>{t('tab.stat')}</h3>
               <StatTable stat={data.stat} />
             </>
           )}

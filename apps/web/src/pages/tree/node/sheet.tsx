@@ -10,10 +10,10 @@ interface SheetProps {
 
 /** The scrolling content of a tab. */
 export function Sheet({ tab, children }: SheetProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.scroll} tabIndex={0} aria-label={nt(`tab.${tab}`)} data-testid={tab}>
+    <section className={css.scroll} tabIndex={0} aria-label={t(`tab.${tab}`)} data-testid={tab}>
       <div className={css.sheet}>{children}</div>
     </section>
   );

@@ -17,29 +17,34 @@ import css from './node-head.module.css';
 /** Lists all fields of the stat. A zxid, a time and a session have an explanation before their raw value. */
 export function StatTable({ stat }: { readonly stat: StatView }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const nowMs = useServerNowMs();
   const isKeeper = useIsKeeper();
   const zxid = (value: string) =>
-    isKeeper ? null : nt('stat.epoch', { epoch: epochOfHex(value), counter: counterOfHex(value) });
+    isKeeper ? null : tNode('stat.epoch', { epoch: epochOfHex(value), counter: counterOfHex(value) });
   const time = (ms: number) => (ms === 0 ? null : `${formatStamp(ms)} · ${formatAge(nowMs - ms, t)}`);
   const rows: readonly (readonly [field: string, label: string, raw: string | number, words?: ReactNode])[] =
     [
-      ['czxid', nt('stat.czxid'), stat.czxid, zxid(stat.czxid)],
-      ['mzxid', nt('stat.mzxid'), stat.mzxid, zxid(stat.mzxid)],
-      ['pzxid', nt(isKeeper ? 'stat.pzxid.keeper' : 'stat.pzxid'), stat.pzxid, zxid(stat.pzxid)],
-      ['ctime', nt('stat.ctime'), stat.ctimeMs, time(stat.ctimeMs)],
-      ['mtime', nt('stat.mtime'), stat.mtimeMs, time(stat.mtimeMs)],
-      ['version', nt('stat.version'), stat.version],
-      ['cversion', nt(isKeeper ? 'stat.cversion.keeper' : 'stat.cversion'), stat.cversion],
-      ['aversion', nt('stat.aversion'), stat.aversion],
-      ['ephemeralOwner', nt('stat.owner'), stat.ephemeralOwner, <Owner key="" owner={stat.ephemeralOwner} />],
-      ['dataLength', nt('stat.length'), stat.dataLength],
-      ['numChildren', nt('stat.children'), stat.numChildren],
+      ['czxid', tNode('stat.czxid'), stat.czxid, zxid(stat.czxid)],
+      ['mzxid', tNode('stat.mzxid'), stat.mzxid, zxid(stat.mzxid)],
+      ['pzxid', tNode(isKeeper ? 'stat.pzxid.keeper' : 'stat.pzxid'), stat.pzxid, zxid(stat.pzxid)],
+      ['ctime', tNode('stat.ctime'), stat.ctimeMs, time(stat.ctimeMs)],
+      ['mtime', tNode('stat.mtime'), stat.mtimeMs, time(stat.mtimeMs)],
+      ['version', tNode('stat.version'), stat.version],
+      ['cversion', tNode(isKeeper ? 'stat.cversion.keeper' : 'stat.cversion'), stat.cversion],
+      ['aversion', tNode('stat.aversion'), stat.aversion],
+      [
+        'ephemeralOwner',
+        tNode('stat.owner'),
+        stat.ephemeralOwner,
+        <Owner key="" owner={stat.ephemeralOwner} />,
+      ],
+      ['dataLength', tNode('stat.length'), stat.dataLength],
+      ['numChildren', tNode('stat.children'), stat.numChildren],
     ];
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
-    <section className={css.stat} tabIndex={0} aria-label={nt('tab.stat')}>
+    <section className={css.stat} tabIndex={0} aria-label={tNode('tab.stat')}>
       <Facts>
         {rows.map(([field, label, raw, words]) => (
           <Fact key={field} name={`${label} · ${field}`}>
@@ -56,20 +61,20 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
 
 /** Links an ephemeral node to the Sessions page, which finds the owner by the node's path. */
 function Owner({ owner }: { readonly owner: string }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { path } = usePlace();
-  if (!sourceHas('sessions') || ownerKind(owner) !== 'session') return ownerText(owner, nt);
+  if (!sourceHas('sessions') || ownerKind(owner) !== 'session') return ownerText(owner, t);
   return (
     <Link to="/c/$conn/sessions" params={{ conn: here }} search={{ of: path }}>
-      {nt('tree.ephemeral')}
+      {t('tree.ephemeral')}
     </Link>
   );
 }
 
-function ownerText(owner: string, nt: ReturnType<typeof useNodeTexts>): string {
+function ownerText(owner: string, t: ReturnType<typeof useNodeTexts>): string {
   const kind = ownerKind(owner);
-  if (kind === 'none') return nt('stat.permanent');
-  if (kind === 'container') return nt('stat.container');
-  if (kind === 'ttl') return nt('stat.ttl', { ms: String(BigInt(owner) & 0xff_ffff_ffffn) });
-  return nt('tree.ephemeral');
+  if (kind === 'none') return t('stat.permanent');
+  if (kind === 'container') return t('stat.container');
+  if (kind === 'ttl') return t('stat.ttl', { ms: String(BigInt(owner) & 0xff_ffff_ffffn) });
+  return t('tree.ephemeral');
 }

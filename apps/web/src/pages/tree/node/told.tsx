@@ -7,13 +7,13 @@ import { useNodeTexts } from '../en.ts';
 /** Says how many sessions are known to be notified of a write of a znode's data. It is empty if none is known. */
 export function Told({ path }: { readonly path: string }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const isKeeper = useIsKeeper();
   const { toldOfData = [], possiblyWatchedBy = [] } = useQuery(freshNodeSessionsQuery(path)).data ?? {};
   const sentences = [
     toldOfData.length > 0 &&
-      nt(isKeeper ? 'review.watchesKeeper' : 'review.watches', { n: toldOfData.length }),
-    possiblyWatchedBy.length > 0 && nt('review.watchesAbove', { n: possiblyWatchedBy.length }),
+      tNode(isKeeper ? 'review.watchesKeeper' : 'review.watches', { n: toldOfData.length }),
+    possiblyWatchedBy.length > 0 && tNode('review.watchesAbove', { n: possiblyWatchedBy.length }),
   ].filter((each) => each !== false);
   return sentences.length === 0 ? null : <p data-testid="told">{sentences.join(t('between.sentences'))}</p>;
 }

@@ -5,7 +5,7 @@ import { useJobTexts } from '../../../shared/jobs/en.ts';
 
 /** Warns if the servers would refuse the undo of a write that has no plan. */
 export function UndoWarning(write: RouteQuery<'GET /api/undo/forecast'>) {
-  const jt = useJobTexts();
+  const t = useJobTexts();
   const warning = useQuery(undoForecastQuery(write)).data?.warning;
-  return warning ? <p className="caution">{jt(`warn.${warning}`, { n: 1 })}</p> : null;
+  return warning ? <p className="caution">{t(`warn.${warning}`, { n: 1 })}</p> : null;
 }

@@ -28,7 +28,7 @@ interface UnsavedNoteProps {
 
 /** Explains that a move would leave unsaved changes behind, and leads to their review. */
 export function UnsavedNote({ paths, onClose }: UnsavedNoteProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { go } = usePlace();
   if (paths[0] === undefined) return null;
   const review = async (): Promise<void> => {
@@ -40,10 +40,10 @@ export function UnsavedNote({ paths, onClose }: UnsavedNoteProps) {
   return (
     <>
       <p role="alert" className="caution">
-        {nt('move.unsaved', { path: readable(paths[0]), n: paths.length - 1 })}
+        {t('move.unsaved', { path: readable(paths[0]), n: paths.length - 1 })}
       </p>
       <div>
-        <Button onClick={() => void review()}>{nt('move.review')}</Button>
+        <Button onClick={() => void review()}>{t('move.review')}</Button>
       </div>
     </>
   );

@@ -13,25 +13,25 @@ import { FailedSheet, Sheet } from './sheet.tsx';
  * costly for the members.
  */
 export function WatchesPart({ node }: { readonly node: NodeView }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const idOf = useSessionId();
   const { data, error, refetch, isFetching } = useQuery(nodeSessionsQuery(node.path));
   if (error !== null) return <FailedSheet error={error} />;
-  if (data === undefined) return <p className="note">{nt('watches.reading')}</p>;
+  if (data === undefined) return <p className="note">{t('watches.reading')}</p>;
   const { owner, watchedBy, blind } = data;
   return (
     <Sheet tab="watches">
       {owner === null ? null : (
         <p>
-          {nt('watches.owner')} <span className="mono">{idOf(owner)}</span>
+          {t('watches.owner')} <span className="mono">{idOf(owner)}</span>
         </p>
       )}
       <p>
         {watchedBy === null
-          ? nt('watches.unknown')
+          ? t('watches.unknown')
           : watchedBy.length === 0
-            ? nt(knowsAllWatches(blind) ? 'watches.none' : 'watches.noneListed')
-            : nt('watches.some', { n: watchedBy.length })}
+            ? t(knowsAllWatches(blind) ? 'watches.none' : 'watches.noneListed')
+            : t('watches.some', { n: watchedBy.length })}
       </p>
       {watchedBy === null ? null : (
         <ul className={css.chips}>
@@ -44,9 +44,9 @@ export function WatchesPart({ node }: { readonly node: NodeView }) {
       )}
       <WatchGaps of={data} />
       <div className={css.actions}>
-        <span className={`label ${css.state}`}>{nt('watches.cost')}</span>
+        <span className={`label ${css.state}`}>{t('watches.cost')}</span>
         <Button disabled={isFetching} onClick={() => void refetch()}>
-          {nt('watches.again')}
+          {t('watches.again')}
         </Button>
       </div>
     </Sheet>

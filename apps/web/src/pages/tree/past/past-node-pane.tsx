@@ -36,7 +36,7 @@ export interface PastPaneProps extends MomentPair {
 /** Shows the past and current state of the selected znode, with buttons to restore it. */
 export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const { path, search, go } = usePlace();
   const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
@@ -70,7 +70,7 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
           label={t('node.parts')}
           value={part}
           onChoose={(next) => void go({ tab: next }, true)}
-          options={PARTS.map((value) => ({ value, text: nt(`tab.${value}`) }))}
+          options={PARTS.map((value) => ({ value, text: tNode(`tab.${value}`) }))}
         >
           <h3 className={css.heading}>{t('node.then', { time })}</h3>
           <div className={css.then}>
@@ -91,13 +91,13 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
 }
 
 function ExportButton({ path, at }: { readonly path: string; readonly at: string }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const block = useRightBlock('export');
   const [isOpen, setOpen] = useState(false);
   return (
     <>
       <Button block={block} onClick={() => setOpen(true)}>
-        {nt('more.export')}
+        {t('more.export')}
       </Button>
       <Part fallback={null} takesKeys>
         {isOpen ? <ExportDialog path={path} at={at} onClose={() => setOpen(false)} /> : null}
@@ -108,8 +108,8 @@ function ExportButton({ path, at }: { readonly path: string; readonly at: string
 
 function Caption({ node, moment }: { readonly node: NodeView; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const { version, mtimeMs } = node.stat;
-  if (moment.atMs === null || mtimeMs === 0) return nt('node.version', { version });
+  if (moment.atMs === null || mtimeMs === 0) return tNode('node.version', { version });
   return t('node.version', { version, age: spanText(moment.atMs - mtimeMs, t) });
 }

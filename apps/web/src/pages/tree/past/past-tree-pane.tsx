@@ -22,8 +22,8 @@ import { RestoreActs } from './restore-acts.tsx';
 /** Shows the past tree with two columns: each znode's size at that time, and what has changed since. */
 export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
-  const tt = useTranslate();
-  const nt = useNodeTexts();
+  const tCommon = useTranslate();
+  const tNode = useNodeTexts();
   const isPhone = useIsPhone();
   const tree = useTree();
   const { path, search, go } = usePlace();
@@ -38,12 +38,12 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
     if (next.act === 'open') return void tree.open(next.path);
     if (next.act === 'more') return void tree.more(next.path);
     if (next.act === 'close') tree.close(next.path);
-    if (next.act === 'copy') void copyText(next.path, tt('path.copied'));
+    if (next.act === 'copy') void copyText(next.path, tCommon('path.copied'));
     if (next.act === 'openSiblings') for (const sibling of next.paths) void tree.open(sibling);
   };
   return (
     <Pane
-      title={nt('pane.tree')}
+      title={tNode('pane.tree')}
       caption={t(later === null ? 'tree.caption' : 'tree.captionLater')}
       className={paneCss.pane}
     >

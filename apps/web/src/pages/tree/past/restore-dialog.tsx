@@ -31,7 +31,7 @@ export interface RestoreDialogProps extends RestoreSelection {
 /** Previews the writes that a restore would make to the current tree, then starts the restore as a job. */
 export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: RestoreDialogProps) {
   const t = usePastTreeTexts();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const [typedName, setTyped] = useState('');
   const request = { path, at: moment.at, below: isWhole };
   const preview = usePreview(planRestore, request);
@@ -46,7 +46,8 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const name = nameOf(path);
   const needsName = n > TYPED_NAME_ABOVE;
   const isDue = hasWrites(preview.plan);
-  const action = n === 0 && counters > 0 ? jt('counters.start', { n: counters }) : t('dialog.submit', { n });
+  const action =
+    n === 0 && counters > 0 ? tJob('counters.start', { n: counters }) : t('dialog.submit', { n });
   return (
     <PlanDialog
       title={t(moment.backup === undefined ? 'dialog.title' : 'dialog.backup', {

@@ -12,15 +12,15 @@ import type { PreparedChange } from './prepare-change.ts';
 /** The line-by-line diff of a change, with the stored size before and after it. */
 export const ChangeDiff = memo(({ change }: { readonly change: PreparedChange }) => {
   const t = useTranslate();
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const tNode = useNodeTexts();
+  const tValue = useValueTexts();
   const { draft, format, shown, bytes, write } = change;
   const { baseText, text } = draft;
   const size = (length: number, isNull = false): string =>
-    write === null ? '' : ` · ${isNull ? vt('null') : formatBytes(length, t)}`;
+    write === null ? '' : ` · ${isNull ? tValue('null') : formatBytes(length, t)}`;
   const labels = {
-    beforeLabel: nt('node.version', { version: draft.baseVersion }) + size(bytes.before, draft.baseIsNull),
-    afterLabel: nt('conflict.mine') + size(bytes.after, savesNull(draft)),
+    beforeLabel: tNode('node.version', { version: draft.baseVersion }) + size(bytes.before, draft.baseIsNull),
+    afterLabel: tNode('conflict.mine') + size(bytes.after, savesNull(draft)),
   };
   const [a, b] = format === 'hex' ? [bytesOfHex(baseText), bytesOfHex(text)] : [];
   if (a instanceof Uint8Array && b instanceof Uint8Array)

@@ -51,8 +51,8 @@ export function ReviewRow({
   onInclude,
 }: ReviewRowProps) {
   const t = useSaveTexts();
-  const ct = useChildrenTexts();
-  const jt = useJobTexts();
+  const tChildren = useChildrenTexts();
+  const tJob = useJobTexts();
   const discard = useDiscard();
   const { path, draft } = change;
   const conflict = useConflict(path, isSending ? undefined : draft);
@@ -90,7 +90,7 @@ export function ReviewRow({
             <IconButton
               look="quiet"
               icon={Undo2}
-              label={ct('edit.revert')}
+              label={tChildren('edit.revert')}
               disabled={isSending}
               onClick={() => discard(path)}
             />
@@ -110,7 +110,7 @@ export function ReviewRow({
         <p key={warning} className="caution" data-warning={warning}>
           {warning === 'denied'
             ? t('denied')
-            : jt(`warn.${warning}`, { n: 1, members: notes?.uncheckedMembers ?? '' })}
+            : tJob(`warn.${warning}`, { n: 1, members: notes?.uncheckedMembers ?? '' })}
         </p>
       ))}
       {(code === 'NOAUTH' || warnings.includes('denied')) && <Authenticate path={path} />}
@@ -149,8 +149,8 @@ function Authenticate({ path }: { readonly path: string }) {
 
 function ChangeProblem({ change: { path, draft, problem, shown, format } }: Pick<ReviewRowProps, 'change'>) {
   const t = useSaveTexts();
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const tNode = useNodeTexts();
+  const tValue = useValueTexts();
   const { go } = usePlace();
   const show = (offset: number): void => {
     saveRequest.set(null);
@@ -165,8 +165,8 @@ function ChangeProblem({ change: { path, draft, problem, shown, format } }: Pick
   if (problem === null) return null;
   if (typeof problem !== 'string') return <ProblemNote {...{ problem, format }} text={shown} onShow={show} />;
   const texts = {
-    unchecked: vt('syntax.unchecked', { name: vt(`name.${format}`) }),
-    tooLarge: nt('editor.tooLarge'),
+    unchecked: tValue('syntax.unchecked', { name: tValue(`name.${format}`) }),
+    tooLarge: tNode('editor.tooLarge'),
     needsEditor: t('needsEditor'),
   };
   return <p className="caution">{texts[problem]}</p>;

@@ -62,7 +62,7 @@ export function SaveBar() {
 
 function Bar({ all }: { readonly all: DraftMap }) {
   const t = useChildrenTexts();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const discard = useDiscard();
   const conflicts = useConflictCount(all);
   const paths = [...all.keys()];
@@ -106,7 +106,7 @@ function Bar({ all }: { readonly all: DraftMap }) {
           disabled={isSaving}
           onWrite={() => saveRequest.set(areAllOnScreen(all) ? 'direct' : 'review')}
         >
-          {isSaving ? nt('editor.saving') : t('edit.save')}{' '}
+          {isSaving ? tNode('editor.saving') : t('edit.save')}{' '}
           <kbd aria-hidden className="unseen-on-phone">
             Ctrl S
           </kbd>
@@ -150,12 +150,12 @@ function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
 
 /** Follows the znodes of all drafts, also those that are not in view. */
 function useFollowedDrafts(all: DraftMap): void {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   useZnodeView({ values: [...all.keys()] }, {});
   const resolve = useEffectEvent((path: string): void => {
     const draft = edited.get().has(path) ? drafts.get(path) : undefined;
     const version = draft === undefined ? null : resolveTrivialConflict(path, draft);
-    if (version !== null) say(nt('editor.stored', { version }));
+    if (version !== null) say(t('editor.stored', { version }));
   });
   useEffect(
     () =>

@@ -29,7 +29,7 @@ const close = (): void => saveRequest.set(null);
 /** Saves the unsaved changes. It stays invisible during a direct save that needs no attention. */
 export function SaveReview() {
   const t = useSaveTexts();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const ensemble = useLabel() ?? here;
   const flow = useSave();
   const { changes, included, check, meaning, isSending } = flow;
@@ -49,7 +49,7 @@ export function SaveReview() {
     list.current?.focus({ preventScroll: true });
     flow.save();
   };
-  const action = changes.length > 1 ? t('save', { n: included.length }) : nt('editor.send');
+  const action = changes.length > 1 ? t('save', { n: included.length }) : tNode('editor.send');
   return (
     <Dialog title={t('title', { ensemble })} onClose={close}>
       <div className={css.review} data-testid="review" data-plan="narrow" data-grows="true">
@@ -58,7 +58,7 @@ export function SaveReview() {
           className={css.changes}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
           tabIndex={0}
-          aria-label={nt('review.label')}
+          aria-label={tNode('review.label')}
           onKeyDown={onKeyDown}
         >
           {changes.map((change) => (
@@ -92,11 +92,11 @@ export function SaveReview() {
           {/* A double click on the bar's button must not confirm the review that it opens. */}
           <Button
             look="primary"
-            title={nt('review.keys')}
+            title={tNode('review.keys')}
             disabled={!flow.canSave}
             onClick={({ detail }) => detail < 2 && save()}
           >
-            {isSending ? nt('editor.saving') : action}
+            {isSending ? tNode('editor.saving') : action}
           </Button>
         </DialogActions>
       </div>

@@ -6,7 +6,7 @@ import { useNodeTexts } from '../en.ts';
 
 /** Returns a function that discards drafts, and offers to restore them. */
 export function useDiscard(): (...paths: readonly string[]) => void {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   return (...paths) => {
     const discarded = drafts.pick(paths);
     for (const path of paths) drafts.delete(path);
@@ -14,8 +14,8 @@ export function useDiscard(): (...paths: readonly string[]) => void {
       for (const [path, draft] of discarded) if (drafts.get(path) === undefined) drafts.set(path, draft);
     };
     say(
-      nt('editor.discarded', { n: paths.length, name: readable(nameOf(paths[0] ?? '/')) || '/' }),
-      { text: nt('editor.restore'), run: restore, isKept: true },
+      t('editor.discarded', { n: paths.length, name: readable(nameOf(paths[0] ?? '/')) || '/' }),
+      { text: t('editor.restore'), run: restore, isKept: true },
       UNDO_OFFER_MS,
     );
   };

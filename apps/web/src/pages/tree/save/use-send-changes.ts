@@ -39,8 +39,8 @@ interface ChangeSender {
 
 /** Sends several changes as a transaction. One is a plain write, which may also be masked or very large. */
 export function useSendChanges(): ChangeSender {
-  const nt = useNodeTexts();
-  const jt = useJobTexts();
+  const t = useNodeTexts();
+  const tJob = useJobTexts();
   const queries = useQueryClient();
   const offerUndo = useOfferUndo();
   const single = useSubmit(setDataMutation);
@@ -54,7 +54,7 @@ export function useSendChanges(): ChangeSender {
         onSuccess({ stat, undo }) {
           failure = null;
           offerUndo(
-            nt('editor.saved', { name: readable(nameOf(path)), version: stat.version }),
+            t('editor.saved', { name: readable(nameOf(path)), version: stat.version }),
             undo,
             guard,
             path,
@@ -93,7 +93,7 @@ export function useSendChanges(): ChangeSender {
           }
           failure = null;
           await Promise.all(paths.map((path) => invalidateNode(queries, path)));
-          offerUndo(jt('edit.done', { n: paths.length }), job.undo, guard);
+          offerUndo(tJob('edit.done', { n: paths.length }), job.undo, guard);
         },
         onError(fault) {
           failure = failureOf(fault, []);

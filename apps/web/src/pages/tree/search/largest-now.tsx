@@ -11,7 +11,7 @@ import css from './search.module.css';
 /** Shows the largest znodes and subtrees until the user starts a search. Shows nothing if the sizes are unknown. */
 export function LargestNow() {
   const t = useSearchTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const navigate = useNavigate();
   const { data } = useQuery(largestNodesQuery);
   if (data === undefined || data.nodes === null || data.subtrees === null) return null;
@@ -27,7 +27,7 @@ export function LargestNow() {
           name: path,
           share: bytes / (nodes[0]?.bytes ?? 1),
           onPick: () => open(path),
-          figure: formatBytes(bytes, tt),
+          figure: formatBytes(bytes, tCommon),
         }))}
       />
       <AnswerList

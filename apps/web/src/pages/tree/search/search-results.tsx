@@ -28,7 +28,7 @@ interface SearchResultsProps extends Pick<HitsOptions, 'search' | 'onAgain'> {
 /** Shows the progress and the results of a search. */
 export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }: SearchResultsProps) {
   const t = useSearchTexts();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const copyPaths = useCopyPaths();
   const isPast = usePastMoment() !== null;
   const [inView, setInView] = useState<readonly string[]>([]);
@@ -69,12 +69,12 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
           search={search ?? searchBodyOf(EVERY_NAME)}
           mark={job.query ?? ''}
           isSearching={!isLoaded}
-          empty={jt('items.noMatch')}
+          empty={tJob('items.noMatch')}
           hasSizes
           onShow={setInView}
         />
         {job.itemsFound > job.items ? (
-          <p className="soft">{jt('items.cut', { shown: job.items, all: job.itemsFound })}</p>
+          <p className="soft">{tJob('items.cut', { shown: job.items, all: job.itemsFound })}</p>
         ) : null}
         {found.hasGap || wasLeft ? <GapNote job={job} onAgain={onAgain} /> : null}
       </div>

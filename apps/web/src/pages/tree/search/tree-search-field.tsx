@@ -25,7 +25,7 @@ export async function znodeIn(text: string): Promise<string | null> {
 
 /** The field of the search. Enter opens a path, and extends any other search to values. */
 export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const isPhone = useIsPhone();
   const { search, go } = usePlace();
   const { q = '', within } = search;
@@ -60,11 +60,9 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
       <Search size={14} aria-hidden />
       <SearchField
         id="tree-search"
-        label={nt('tree.search')}
-        placeholder={
-          within === undefined ? nt('tree.search') : nt('tree.searchIn', { path: readable(within) })
-        }
-        title={nt('tree.searchHint')}
+        label={t('tree.search')}
+        placeholder={within === undefined ? t('tree.search') : t('tree.searchIn', { path: readable(within) })}
+        title={t('tree.searchHint')}
         autoCapitalize="off"
         value={typed ?? q}
         onText={(text) => {

@@ -15,10 +15,10 @@ export function setSelection(next: Selection): void {
 
 /** Returns a function that sets a selection which may have grown, or says that it is too large for a request. */
 export function useSelect(): (next: Selection) => void {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   return (next) => {
     if (Math.max(next.picked.size, next.unticked.size) <= SELECTED_NAMES_MAX) setSelection(next);
-    else say(nt('selection.tooMany', { n: SELECTED_NAMES_MAX }));
+    else say(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
   };
 }
 

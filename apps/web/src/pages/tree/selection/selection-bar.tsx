@@ -16,29 +16,31 @@ import { useSelectionCount } from './use-selection-count.ts';
 /** Counts the selected znodes, and offers their actions. */
 export function SelectionBar() {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const selection = useSelection();
   const exportBlock = useRightBlock('export');
   const { label, inherited } = useSelectionCount();
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
-  const place = nt('events.under', { path: shortPath(readable(scope.path), 24) });
+  const place = tNode('events.under', { path: shortPath(readable(scope.path), 24) });
   const detail = selection.isLeft ? place : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">
       <span role="status">
         <strong>{label}</strong>{' '}
         <span className="soft unseen-on-phone">
-          {[inherited > 0 && nt('selection.inherited', { n: inherited }), detail].filter(Boolean).join(' · ')}
+          {[inherited > 0 && tNode('selection.inherited', { n: inherited }), detail]
+            .filter(Boolean)
+            .join(' · ')}
           {selection.all || selection.unticked.size === 0
             ? null
-            : ` ${nt('selection.except', { n: selection.unticked.size })}`}
+            : ` ${tNode('selection.except', { n: selection.unticked.size })}`}
         </span>
       </span>
       <Button look="quiet" block={exportBlock} onClick={() => asked.set({ what: 'export', scope })}>
         <Download size={14} />
-        {nt('more.export')}
+        {tNode('more.export')}
       </Button>
       <WriteButton
         icon={Trash2}
@@ -46,10 +48,15 @@ export function SelectionBar() {
         path={scope.paths?.[0] ?? scope.path}
         onWrite={() => asked.set({ what: 'delete', scope })}
       >
-        {nt('more.delete')}
+        {tNode('more.delete')}
       </WriteButton>
-      <MenuButton look="quiet" label={nt('selection.menu')} />
-      <IconButton look="quiet" icon={X} label={nt('selection.clear')} onClick={() => selected.set(NOTHING)} />
+      <MenuButton look="quiet" label={tNode('selection.menu')} />
+      <IconButton
+        look="quiet"
+        icon={X}
+        label={tNode('selection.clear')}
+        onClick={() => selected.set(NOTHING)}
+      />
     </div>
   );
 }

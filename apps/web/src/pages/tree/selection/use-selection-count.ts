@@ -25,7 +25,7 @@ export function useListedRows(rows: readonly ListedRow[]): void {
 
 /** Returns the selection's label, such as "4 selected", and how many of those are selected through a parent. */
 export function useSelectionCount(): { readonly label: string; readonly inherited: number } {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const selection = useSelection();
   const listed = useStore(lists, (now) => now);
   const { count, isLowerBound } = useMemo(() => {
@@ -33,7 +33,7 @@ export function useSelectionCount(): { readonly label: string; readonly inherite
     return totalOf(selection, rows);
   }, [selection, listed]);
   return {
-    label: nt(isLowerBound ? 'selection.atLeast' : 'selection.count', { n: count }),
+    label: t(isLowerBound ? 'selection.atLeast' : 'selection.count', { n: count }),
     inherited: count - countOf(selection),
   };
 }

@@ -21,12 +21,12 @@ interface Anchor {
 
 /** Returns the function that selects rows of the tree. */
 export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) => void {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const select = useSelect();
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
     const now = selected.get();
-    if (now.all !== undefined) return say(nt('selection.inTable'));
+    if (now.all !== undefined) return say(t('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
     const isFleeting = by !== 'box' && (now === NOTHING || now.isFleeting === true);

@@ -16,10 +16,10 @@ import type { SheetRow } from './sheet-row.ts';
 /** Returns those of the columns after the value that are named. Their ids are those by which the server sorts. */
 export function useFactColumns(shown: readonly unknown[]): Column<SheetRow>[] {
   const t = useChildrenTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const time = { width: 92, className: css.time };
   const all = {
-    size: { look: 'number', width: 92, cell: ({ facts }) => facts && formatBytes(facts.bytes, tt) },
+    size: { look: 'number', width: 92, cell: ({ facts }) => facts && formatBytes(facts.bytes, tCommon) },
     children: { look: 'number', width: 80, cell: ({ facts }) => facts && formatCount(facts.children) },
     owner: {
       width: 156,

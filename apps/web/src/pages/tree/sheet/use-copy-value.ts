@@ -13,7 +13,7 @@ import { type SheetRow, storedOf } from './sheet-row.ts';
 /** Returns a function that copies the whole value of a row, with its unsaved edit. */
 export function useCopyValue(): (row: SheetRow) => Promise<void> {
   const t = useChildrenTexts();
-  const vt = useValueTexts();
+  const tValue = useValueTexts();
   const faultText = useFaultText();
   return async (row) => {
     const known = drafts.get(row.path)?.text ?? storedOf(row)?.text;
@@ -22,7 +22,7 @@ export function useCopyValue(): (row: SheetRow) => Promise<void> {
       const { data, isMasked } = await fetchNode(row.path, null);
       if (isMasked) return say(t('cell.masked'));
       const [how, text] = copyOf(bytesOfBase64(data));
-      await copyText(text, vt(`copied.${how}`));
+      await copyText(text, tValue(`copied.${how}`));
     } catch (error) {
       say(faultText(faultOf(error)).meaning);
     }

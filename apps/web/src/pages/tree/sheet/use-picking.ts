@@ -25,7 +25,7 @@ export function usePicking(
   isBusy: boolean,
   indexOf: (path: string) => number,
 ): RowSelection<SheetRow> & { readonly isPending: boolean } {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const selection = useSelection();
   const select = useSelect();
   const faultText = useFaultText();
@@ -62,7 +62,7 @@ export function usePicking(
       // Other rows may have appeared above the one at which the range starts.
       const at = indexOf(path) < 0 ? anchor.current.at : indexOf(path);
       if (Math.abs(to - at) >= SELECTED_NAMES_MAX)
-        return say(nt('selection.tooMany', { n: SELECTED_NAMES_MAX }));
+        return say(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
       void pick(async () =>
         withRows(
           base,

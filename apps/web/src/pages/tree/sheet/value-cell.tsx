@@ -95,7 +95,7 @@ export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellPr
 
 function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const t = useChildrenTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const { facts, lines, line, times = 1 } = row;
   const isMatch = row.what === 'data';
   const leadChars = LEAD_CHARS[useIsPhone() ? 'phone' : 'other'];
@@ -107,7 +107,7 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const told = registrationInName(nameOf(row.path))?.parameters.filter(([name]) =>
     TOLD_PARAMETERS.test(name),
   );
-  const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tt);
+  const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tCommon);
   const notes = isMatch
     ? [times > 1 && t('value.more', { n: times - 1 })]
     : [size, ...(told ?? []).map((pair) => visible(pair.join('=')))];

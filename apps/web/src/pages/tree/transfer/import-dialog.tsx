@@ -40,7 +40,7 @@ export interface ImportDialogProps {
 /** Imports a file, a folder or pasted text. Shows a plan first; nothing is written before the user has seen it. */
 export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const t = useTransferTexts();
-  const jt = useJobTexts();
+  const tJob = useJobTexts();
   const { picked, choice, share, result, fault = null, send, clear } = useUpload();
   /** Null once a file or folder is chosen instead. */
   const [text, setText] = useState<string | null>(pendingText.get);
@@ -140,7 +140,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
     </>
   );
   const action =
-    writes === 0 && counters > 0 ? jt('counters.start', { n: counters }) : t('import.start', { n: writes });
+    writes === 0 && counters > 0 ? tJob('counters.start', { n: counters }) : t('import.start', { n: writes });
   return (
     <PlanDialog
       title={t('import.title', { path: titlePath(target ?? path) })}

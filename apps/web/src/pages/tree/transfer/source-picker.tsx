@@ -16,7 +16,7 @@ interface SourcePickerProps {
 /** Lets the user choose or drop the file or folder to import. */
 export function SourcePicker({ picked, onPick }: SourcePickerProps) {
   const t = useTransferTexts();
-  const tt = useTranslate();
+  const tCommon = useTranslate();
   const fileInput = useRef<HTMLInputElement>(null);
   const folderInput = useRef<HTMLInputElement>(null);
   const isOver = useDrop(onPick);
@@ -27,9 +27,9 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
     if (files[0] !== undefined) onPick(target.webkitdirectory ? chosenFolder(files) : files[0]);
   };
   const describe = (what: PickedSource): string => {
-    if (what instanceof File) return `${visible(what.name)} · ${formatBytes(what.size, tt)}`;
+    if (what instanceof File) return `${visible(what.name)} · ${formatBytes(what.size, tCommon)}`;
     const n = what.entries.filter(({ file }) => file !== null).length;
-    return t('import.folder', { name: visible(what.name), n, size: formatBytes(bytesOf(what), tt) });
+    return t('import.folder', { name: visible(what.name), n, size: formatBytes(bytesOf(what), tCommon) });
   };
   return (
     <>

@@ -44,7 +44,7 @@ export function BookmarkMenu() {
 
 /** Checks on opening which znodes still exist. A bookmark outlasts its znode, because clients often create it again. */
 function Bookmarks(popup: Pick<ContextMenuProps, 'at' | 'onClose'>) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { path } = usePlace();
   const onGo = useJump();
   const charsMax = useIsPhone() ? 32 : 80;
@@ -56,14 +56,14 @@ function Bookmarks(popup: Pick<ContextMenuProps, 'at' | 'onClose'>) {
     const text = labels[at] ?? each;
     return {
       id: each,
-      text: missing.includes(each) ? nt('bookmarks.missing', { path: text }) : text,
+      text: missing.includes(each) ? t('bookmarks.missing', { path: text }) : text,
       run: () => void focusAfter(onGo(each)),
     };
   });
   items.push(useBookmarkItem(path));
   if (missing.length > 0) {
     const run = () => missing.forEach((each) => void setBookmark(each, false));
-    items.push({ id: 'prune', text: nt('bookmarks.prune', { n: missing.length }), run });
+    items.push({ id: 'prune', text: t('bookmarks.prune', { n: missing.length }), run });
   }
-  return <ContextMenu {...popup} label={nt('bookmarks')} items={items} />;
+  return <ContextMenu {...popup} label={t('bookmarks')} items={items} />;
 }

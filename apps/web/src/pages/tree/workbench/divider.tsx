@@ -29,7 +29,7 @@ export const pastShare = keptShare('vivarium.pastNodeShare', 40);
 /** The handle between the tree and the node pane. It must stand between their elements. */
 export function Divider({ kept }: { readonly kept: NodeShare }) {
   const share = useStore(kept, (now) => now);
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   /** Pointer position plus width of the node pane when the drag began, px. */
   const anchorPx = useRef(0);
   const onPointerDown = ({ currentTarget, pointerId, clientX, button }: PointerEvent): void => {
@@ -55,13 +55,13 @@ export function Divider({ kept }: { readonly kept: NodeShare }) {
       role="separator"
       tabIndex={0}
       aria-orientation="vertical"
-      aria-label={nt('divider.label')}
+      aria-label={t('divider.label')}
       aria-controls="tree"
       aria-valuemin={100 - MOST}
       aria-valuemax={100 - LEAST}
       aria-valuenow={Math.round(100 - share)}
-      aria-valuetext={nt('divider.value', { percent: Math.round(share) })}
-      title={nt('divider.hint')}
+      aria-valuetext={t('divider.value', { percent: Math.round(share) })}
+      title={t('divider.hint')}
       className={css.divider}
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}

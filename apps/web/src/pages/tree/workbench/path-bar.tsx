@@ -18,7 +18,7 @@ import css from './path-bar.module.css';
 /** The title of the open znode, which is its path. It turns into a text field for another one. */
 export function PathBar() {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const { path, go } = usePlace();
   const at = usePastMoment()?.at ?? null;
   const isPhone = useIsPhone();
@@ -39,7 +39,7 @@ export function PathBar() {
   return (
     <div className={css.bar} data-path-bar>
       {isPhone ? (
-        <Button look="quiet" aria-label={nt('path.list')} onClick={() => void go({ pane: 'tree' }, true)}>
+        <Button look="quiet" aria-label={tNode('path.list')} onClick={() => void go({ pane: 'tree' }, true)}>
           <ListTree size={18} />
         </Button>
       ) : null}
@@ -51,10 +51,10 @@ export function PathBar() {
       {/* Only the keyboard cannot click the path. */}
       <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
         <Pencil size={14} />
-        <span className="unseen-on-phone">{nt('path.go')}</span>
+        <span className="unseen-on-phone">{tNode('path.go')}</span>
       </Button>
       {at === null ? null : (
-        <IconButton look="quiet" icon={Copy} label={nt('more.copyPath')} onClick={copy} />
+        <IconButton look="quiet" icon={Copy} label={tNode('more.copyPath')} onClick={copy} />
       )}
       <BookmarkMenu />
     </div>
@@ -115,7 +115,7 @@ interface PathInputProps {
 }
 
 function PathInput({ path, onOpen, onClose }: PathInputProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const input = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => {
     input.current?.focus();
@@ -133,8 +133,8 @@ function PathInput({ path, onOpen, onClose }: PathInputProps) {
     <input
       ref={input}
       className={`mono ${css.input}`}
-      aria-label={nt('path.label')}
-      placeholder={nt('path.label')}
+      aria-label={t('path.label')}
+      placeholder={t('path.label')}
       defaultValue={path}
       spellCheck={false}
       autoCapitalize="off"

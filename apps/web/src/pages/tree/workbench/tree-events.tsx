@@ -22,7 +22,7 @@ function onRoomy(listener: () => void): () => void {
 /** Recent changes at and below `folder`. Collapsed to one line on low screens and phones, until the user chooses. */
 export function TreeEvents({ folder }: { readonly folder: string }) {
   const t = useTranslate();
-  const nt = useNodeTexts();
+  const tNode = useNodeTexts();
   const choice = useStore(chosen, (now) => now);
   const isRoomy = useSyncExternalStore(onRoomy, () => roomy.matches);
   const isOpen = choice === 'bySize' ? isRoomy : choice === 'open';
@@ -35,11 +35,11 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
         </button>
       </h2>
       <span className={`caption ${css.scope}`} title={visible(folder)}>
-        {nt('events.under', { path: shortPath(visible(folder), 60) })}
+        {tNode('events.under', { path: shortPath(visible(folder), 60) })}
       </span>
       {isOpen ? (
         <Link to="/c/$conn/audit" params={{ conn: here }} search={folder === '/' ? {} : { path: folder }}>
-          {nt('events.more')}
+          {tNode('events.more')}
         </Link>
       ) : null}
     </header>

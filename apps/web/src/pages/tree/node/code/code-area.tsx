@@ -78,11 +78,11 @@ export interface CodeAreaProps {
 
 /** A text editor that preserves every line break. */
 export function CodeArea(props: CodeAreaProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const { folds, find: wanted } = props;
   const { host, view } = useEditor(props, () => [
-    folds ? jsonFolding((n) => vt('entries', { n })) : [],
-    EditorState.phrases.of(Object.fromEntries(PHRASES.map((each) => [each, vt(`search.${each}`)]))),
+    folds ? jsonFolding((n) => t('entries', { n })) : [],
+    EditorState.phrases.of(Object.fromEntries(PHRASES.map((each) => [each, t(`search.${each}`)]))),
   ]);
   useFindKey(view);
   useEffect(() => {
@@ -102,7 +102,7 @@ export function CodeArea(props: CodeAreaProps) {
       effects: EditorView.scrollIntoView(anchor, { y: 'center' }),
     });
   }, [view, wanted]);
-  const [findText, foldText] = [vt('search.Find'), vt('foldAll')];
+  const [findText, foldText] = [t('search.Find'), t('foldAll')];
   useEffect(() => {
     const find = {
       id: 'find',

@@ -23,8 +23,8 @@ interface RestoreButtonProps {
 
 /** Makes an earlier value the znode's draft, and opens its review. */
 export function RestoreButton({ node, canWrite, data, children }: RestoreButtonProps) {
-  const ht = useHistoryTexts();
-  const vt = useValueTexts();
+  const t = useHistoryTexts();
+  const tValue = useValueTexts();
   const { go } = usePlace();
   const { path, isMasked } = node;
   const hasDraft = useHasDraft(path);
@@ -41,7 +41,7 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
   return (
     <>
       <Button
-        block={block ?? (hasDraft ? vt('draft.first') : isCurrent ? ht('current') : null)}
+        block={block ?? (hasDraft ? tValue('draft.first') : isCurrent ? t('current') : null)}
         disabled={!canWrite}
         // The review compares with the current value, which a masked znode lacks.
         onClick={() => (isMasked ? void reveal({ path, at: null }, { onSuccess: restore }) : restore(node))}

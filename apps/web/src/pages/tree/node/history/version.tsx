@@ -35,8 +35,8 @@ interface VersionProps extends BodyProps {
 
 /** One change of a znode, which opens to show its difference. */
 export function Version({ isOpen, onToggle, ...props }: VersionProps) {
-  const nt = useNodeTexts();
-  const ht = useHistoryTexts();
+  const tNode = useNodeTexts();
+  const tHistory = useHistoryTexts();
   const t = useTranslate();
   const idOf = useSessionId();
   const { change, version, atMs, own, tapped } = props.row;
@@ -44,7 +44,7 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
     <li data-change={change}>
       <button type="button" className={css.version} aria-expanded={isOpen} onClick={onToggle}>
         {isOpen ? <ChevronDown size={14} /> : <ChevronRight size={14} />}
-        <span className={css.change}>{nt(`history.${change}`)}</span>
+        <span className={css.change}>{tNode(`history.${change}`)}</span>
         {change === 'deleted' ? null : <span className="mono">v{version}</span>}
         {tapped === undefined ? null : <span className="mono">{tapped.txn.zxid}</span>}
         <span className="mono">
@@ -52,7 +52,7 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
         </span>
         {MARKS.filter((mark) => own?.[mark]).map((mark) => (
           <span key={mark} className="soft">
-            {ht(mark)}
+            {tHistory(mark)}
           </span>
         ))}
         <span className={css.when}>{formatStamp(atMs)}</span>
@@ -67,7 +67,7 @@ export function Version({ isOpen, onToggle, ...props }: VersionProps) {
 }
 
 function Body(props: BodyProps) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const {
     node,
     history,
@@ -87,9 +87,7 @@ function Body(props: BodyProps) {
   return (
     <>
       {data === null ? (
-        <p className="soft">
-          {withheld === null ? nt('history.noData') : nt(`history.withheld.${withheld}`)}
-        </p>
+        <p className="soft">{withheld === null ? t('history.noData') : t(`history.withheld.${withheld}`)}</p>
       ) : (
         <DataChange history={history} version={tapped} />
       )}
@@ -105,21 +103,21 @@ interface ActsProps extends BodyProps {
 }
 
 function Acts({ node, canWrite, row: { tapped }, before, after }: ActsProps) {
-  const nt = useNodeTexts();
-  const ht = useHistoryTexts();
+  const t = useNodeTexts();
+  const tHistory = useHistoryTexts();
   const { go } = usePlace();
   return (
     <div className={css.actions}>
       {after && !node.isMasked ? <SaveButton path={node.path} stored={bytesOfBase64(after)} /> : null}
-      {tapped && <Button onClick={() => void go({ at: tapped.txn.zxid })}>{nt('history.then')}</Button>}
+      {tapped && <Button onClick={() => void go({ at: tapped.txn.zxid })}>{t('history.then')}</Button>}
       {before === undefined ? null : (
         <RestoreButton {...{ node, canWrite }} data={before}>
-          {ht('restoreBefore')}
+          {tHistory('restoreBefore')}
         </RestoreButton>
       )}
       {after === undefined || !sourceHas('writes') ? null : (
         <RestoreButton {...{ node, canWrite }} data={after}>
-          {nt('history.restore')}
+          {t('history.restore')}
         </RestoreButton>
       )}
     </div>
@@ -128,20 +126,20 @@ function Acts({ node, canWrite, row: { tapped }, before, after }: ActsProps) {
 
 /** Shows a version's data, as a diff if the data before it is known. */
 function DataChange({ history, version }: { readonly history: NodeHistory; readonly version: NodeVersion }) {
-  const nt = useNodeTexts();
+  const t = useNodeTexts();
   const { data: before, isPending } = useQuery(dataBeforeQuery(history, version));
-  if (isPending) return <p className="soft">{nt('history.reading')}</p>;
+  if (isPending) return <p className="soft">{t('history.reading')}</p>;
   return (
     <>
-      {before == null ? <p className="soft">{nt('history.noBefore')}</p> : null}
+      {before == null ? <p className="soft">{t('history.noBefore')}</p> : null}
       {version.dataLength === 0 ? (
-        <p className="soft">{nt(version.isNull === true ? 'history.null' : 'history.empty')}</p>
+        <p className="soft">{t(version.isNull === true ? 'history.null' : 'history.empty')}</p>
       ) : null}
       <DataDiff
         before={before ?? ''}
         after={version.data ?? ''}
-        beforeLabel={nt('history.before')}
-        afterLabel={nt('history.after', { n: version.dataLength })}
+        beforeLabel={t('history.before')}
+        afterLabel={t('history.after', { n: version.dataLength })}
       />
     </>
   );

@@ -21,7 +21,7 @@ const ARROW = <span aria-hidden="true">→</span>;
 /** Shows the steps from the stored bytes to the format. Each can be changed; what follows it is detected anew. */
 export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarProps) {
   const t = useTranslate();
-  const vt = useValueTexts();
+  const tValue = useValueTexts();
   const { steps, format, content, refusal } = opened;
   const setStep = (at: number, step: string): void => {
     const before = steps.slice(0, at);
@@ -35,16 +35,16 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
   };
   const options = STEPS.map((step) => (
     <option key={step} value={step}>
-      {vt(`name.${step}`)}
+      {tValue(`name.${step}`)}
     </option>
   ));
   return (
     <div className={css.chain} data-testid="chain" data-view={opened.view}>
       {storedBytes === null || storedBytes === 0 ? (
-        <span data-testid="guess">{vt(storedBytes === null ? 'null' : 'empty')}</span>
+        <span data-testid="guess">{tValue(storedBytes === null ? 'null' : 'empty')}</span>
       ) : (
         <span>
-          {vt('stored')} <span className={`mono ${css.size}`}>{formatBytes(storedBytes, t)}</span>
+          {tValue('stored')} <span className={`mono ${css.size}`}>{formatBytes(storedBytes, t)}</span>
         </span>
       )}
       {steps.map((step, at) => (
@@ -52,31 +52,33 @@ export function ChainBar({ opened, storedBytes, isChosen, onChoose }: ChainBarPr
         <Fragment key={at}>
           {ARROW}
           <select
-            aria-label={vt('step', { n: at + 1 })}
+            aria-label={tValue('step', { n: at + 1 })}
             value={step}
             onChange={(event) => setStep(at, event.target.value)}
           >
             {options}
-            <option value="">{vt('remove')}</option>
+            <option value="">{tValue('remove')}</option>
           </select>
         </Fragment>
       ))}
       {ARROW}
-      <select aria-label={vt('viewAs')} value={format} onChange={(event) => setEnd(event.target.value)}>
+      <select aria-label={tValue('viewAs')} value={format} onChange={(event) => setEnd(event.target.value)}>
         {FORMATS.map((each) => (
           <option key={each} value={each}>
-            {vt(`name.${each}`)}
+            {tValue(`name.${each}`)}
           </option>
         ))}
         {steps.length < STEPS_MAX && refusal === null ? (
-          <optgroup label={vt('add')}>{options}</optgroup>
+          <optgroup label={tValue('add')}>{options}</optgroup>
         ) : null}
       </select>
       <span className="label">
-        {vt(opened.unsure !== null ? 'guess' : isChosen ? 'chosen' : 'detected')}
-        {steps.length > 0 && refusal === null ? vt('decoded', { size: formatBytes(content.length, t) }) : ''}
+        {tValue(opened.unsure !== null ? 'guess' : isChosen ? 'chosen' : 'detected')}
+        {steps.length > 0 && refusal === null
+          ? tValue('decoded', { size: formatBytes(content.length, t) })
+          : ''}
       </span>
-      {isChosen ? <Button onClick={() => onChoose(undefined)}>{vt('detect')}</Button> : null}
+      {isChosen ? <Button onClick={() => onChoose(undefined)}>{tValue('detect')}</Button> : null}
     </div>
   );
 }

@@ -15,7 +15,7 @@ interface CharsetQuestionProps {
 
 /** Asks for the character set, and shows how each one reads the first word that is not ASCII. */
 export function CharsetQuestion({ stored, steps, onChoose }: CharsetQuestionProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const guess = steps.at(-1) as Step;
   const answers = useMemo(
     () =>
@@ -29,10 +29,10 @@ export function CharsetQuestion({ stored, steps, onChoose }: CharsetQuestionProp
   );
   return (
     <div className={`caution ${css.ask}`} data-testid="charset-question">
-      <p>{vt('charset.ask', { name: vt(`name.${guess}`) })}</p>
+      <p>{t('charset.ask', { name: t(`name.${guess}`) })}</p>
       {answers.map(({ step, sample, view }) => (
         <Button key={step} onClick={() => void onChoose(view).then(focusEditor)}>
-          {vt('charset.use', { name: vt(`name.${step}`), sample: visible(sample) })}
+          {t('charset.use', { name: t(`name.${step}`), sample: visible(sample) })}
         </Button>
       ))}
     </div>

@@ -21,15 +21,15 @@ export function copyOf(stored: Bytes): CopyOption {
 
 /** Returns the menu item that copies a value as it is stored. `read` is null if there is no value to copy. */
 export function useCopyValueItem(read: (() => Bytes) | null): MenuItem {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   return {
     id: 'value',
-    text: vt('copy'),
+    text: t('copy'),
     disabled: read === null,
     run: () => {
       if (read === null) return;
       const [how, text] = copyOf(read());
-      void copyText(text, vt(`copied.${how}`));
+      void copyText(text, t(`copied.${how}`));
     },
   };
 }

@@ -35,14 +35,14 @@ interface LoadProps {
 
 /** Lets the user choose a file for the value at `path`. A file that is too large is refused without being read. */
 function useFileChoice({ path, onFile, onRefuse }: LoadProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const input = useRef<HTMLInputElement>(null);
   const read = async (file: File): Promise<void> => {
     const { name, size } = file;
     const limit = dataBytesMax(path);
-    if (size > limit) return onRefuse(vt('file.large', { name, size, limit }));
+    if (size > limit) return onRefuse(t('file.large', { name, size, limit }));
     const buffer = await file.arrayBuffer().catch(() => null);
-    if (buffer === null) onRefuse(vt('file.unreadable', { name }));
+    if (buffer === null) onRefuse(t('file.unreadable', { name }));
     else onFile({ name, bytes: new Uint8Array(buffer) });
   };
   const field = (
@@ -82,18 +82,18 @@ interface ValueMenuProps extends LoadProps {
 /** The menu above a value: its displays, the commands of its editor, and loading and saving a file. */
 export function ValueMenu(props: ValueMenuProps) {
   const { path, stored, canLoad, block = null } = props;
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const { field, choose } = useFileChoice(props);
   const items = [
     useCopyValueItem(stored?.length ? () => stored : null),
     ...props.shows,
     ...useStore(editorCommands, (now) => now),
-    ...(canLoad ? [{ id: 'load', text: vt('file.load'), block, run: choose }] : []),
-    ...(stored?.length ? [{ id: 'save', text: vt('file.save'), run: () => download(path, stored) }] : []),
+    ...(canLoad ? [{ id: 'load', text: t('file.load'), block, run: choose }] : []),
+    ...(stored?.length ? [{ id: 'save', text: t('file.save'), run: () => download(path, stored) }] : []),
   ];
   return (
     <>
-      <Menu label={vt('menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
+      <Menu label={t('menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
       {canLoad ? field : null}
     </>
   );
@@ -105,10 +105,10 @@ function download(path: string, stored: Bytes): void {
 
 /** Saves the stored bytes of a value as a file. */
 export function SaveButton({ path, stored }: { readonly path: string; readonly stored: Bytes }) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   return (
     <Button look="quiet" onClick={() => download(path, stored)}>
-      <Download size={14} aria-hidden /> <span className="unseen-on-phone">{vt('file.save')}</span>
+      <Download size={14} aria-hidden /> <span className="unseen-on-phone">{t('file.save')}</span>
     </Button>
   );
 }

@@ -20,18 +20,18 @@ export function ProblemNote({
   format,
   onShow,
 }: ProblemNoteProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const code = (detail.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
   const fill = {
     ...placeIn(text, at),
-    name: vt(`name.${step ?? format}`),
+    name: t(`name.${step ?? format}`),
     detail: visible(detail.slice(0, 120)),
     code,
   };
   return (
     <p className={`caution ${css.problem}`} role="status" data-testid="problem">
-      {vt(`problem.${cause}`, fill)}{' '}
-      {cause === 'unwritable' ? null : <Button onClick={() => onShow(at)}>{vt('problem.show')}</Button>}
+      {t(`problem.${cause}`, fill)}{' '}
+      {cause === 'unwritable' ? null : <Button onClick={() => onShow(at)}>{t('problem.show')}</Button>}
     </p>
   );
 }

@@ -19,7 +19,7 @@ export interface ProtobufViewProps {
 
 /** Shows the fields of a protobuf message, with names if its path has a known schema. */
 export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufViewProps) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const type = useMemo(
     () =>
       messageTypeAt(
@@ -32,25 +32,25 @@ export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufV
   const rows = useMemo(() => fieldRows(fields, type), [fields, type]);
   const columns: Column<FieldRow>[] = [
     {
-      head: vt('column.field'),
+      head: t('column.field'),
       look: 'mono',
       cell: ({ depth, name, number }) => (
         <b style={{ paddingLeft: depth * INDENT_PX }}>{name ?? `#${number}`}</b>
       ),
     },
-    { head: vt('column.number'), look: 'number', cell: ({ number }) => number },
+    { head: t('column.number'), look: 'number', cell: ({ number }) => number },
     {
-      head: vt('column.type'),
+      head: t('column.type'),
       look: 'mono',
       cell: (row) => (
         <>
-          {row.type} {row.name === null ? <span className={css.aside}>{vt('guess')}</span> : null}
+          {row.type} {row.name === null ? <span className={css.aside}>{t('guess')}</span> : null}
         </>
       ),
     },
-    { head: vt('column.value'), look: 'mono', fit: 'wrap', cell: (row) => <Value {...row} /> },
+    { head: t('column.value'), look: 'mono', fit: 'wrap', cell: (row) => <Value {...row} /> },
     {
-      head: vt('column.bytes'),
+      head: t('column.bytes'),
       look: 'number',
       cell: ({ start, end }) => `${offset + start}–${offset + end - 1}`,
     },
@@ -58,25 +58,25 @@ export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufV
   return (
     <>
       <p className={css.message}>
-        <strong>{vt('message')}</strong> {type?.name ?? vt('noSchema')}
+        <strong>{t('message')}</strong> {type?.name ?? t('noSchema')}
       </p>
-      <Table label={vt('fields')} testId="fields" {...{ columns, rows }} />
+      <Table label={t('fields')} testId="fields" {...{ columns, rows }} />
       <p className={node.notice}>
-        {rows.length === ROWS_MAX ? `${vt('fields.cut', { n: ROWS_MAX })} ` : ''}
-        {vt(type === null ? 'fields.guessed' : 'fields.named')}
+        {rows.length === ROWS_MAX ? `${t('fields.cut', { n: ROWS_MAX })} ` : ''}
+        {t(type === null ? 'fields.guessed' : 'fields.named')}
       </p>
     </>
   );
 }
 
 function Value({ name, value }: FieldRow) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const isTime = name === 'start_code' && /^1\d{12}$/.test(value ?? '');
   return (
     <span className={value?.startsWith('"') ? css.string : css.number}>
       {visible(value ?? '')}{' '}
       {isTime ? (
-        <span className={css.aside}>{vt('localTime', { time: formatStamp(Number(value)) })}</span>
+        <span className={css.aside}>{t('localTime', { time: formatStamp(Number(value)) })}</span>
       ) : null}
     </span>
   );

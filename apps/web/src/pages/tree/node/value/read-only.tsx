@@ -28,10 +28,12 @@ const PLAIN_MAX = 262_144;
 
 function Cut({ shown, total }: { readonly shown: number; readonly total: number }) {
   const t = useTranslate();
-  const vt = useValueTexts();
+  const tValue = useValueTexts();
   if (shown >= total) return null;
   return (
-    <p className={css.notice}>{vt('cut', { shown: formatBytes(shown, t), total: formatBytes(total, t) })}</p>
+    <p className={css.notice}>
+      {tValue('cut', { shown: formatBytes(shown, t), total: formatBytes(total, t) })}
+    </p>
   );
 }
 
@@ -59,8 +61,8 @@ export function ReadOnlyText({ text, formats }: { readonly text: string; readonl
 }
 
 function Code({ text, kind }: { readonly text: string; readonly kind: 'json' | 'hex' }) {
-  const nt = useNodeTexts();
-  const vt = useValueTexts();
+  const t = useNodeTexts();
+  const tValue = useValueTexts();
   const caret = useRef(null);
   return (
     <div className={css.editor} data-testid={kind}>
@@ -71,8 +73,8 @@ function Code({ text, kind }: { readonly text: string; readonly kind: 'json' | '
           language={kind}
           isReadOnly
           folds={kind === 'json'}
-          label={vt('readOnly')}
-          hint={nt('node.empty')}
+          label={tValue('readOnly')}
+          hint={t('node.empty')}
           onChange={() => undefined}
         />
       </Part>
@@ -98,13 +100,13 @@ export function Integer({
   readonly bytes: Bytes;
   readonly className?: string | undefined;
 }) {
-  const vt = useValueTexts();
+  const t = useValueTexts();
   const integers = integersOf(bytes);
   if (integers === null) return null;
   const [big, little] = [String(integers.bigEndian), String(integers.littleEndian)];
   return (
     <p className={className} data-testid="integer">
-      <strong className="mono">{big}</strong> {vt('integer', { bits: 8 * bytes.length, little })}
+      <strong className="mono">{big}</strong> {t('integer', { bits: 8 * bytes.length, little })}
     </p>
   );
 }
@@ -129,16 +131,20 @@ interface NoTextProps {
 /** Shows fields, a Java object or bytes; or why a step or the format failed, with its input. */
 export function NoText({ path, stored, opened }: NoTextProps) {
   const t = useTranslate();
-  const vt = useValueTexts();
+  const tValue = useValueTexts();
   const { steps, format, content, refusal } = opened;
   const fields = useMemo(() => (format === 'protobuf' ? readProtobuf(content) : null), [format, content]);
   const outline = useMemo(() => (format === 'java' ? javaOutline(content) : null), [format, content]);
   if (refusal !== null) {
     const { cause, detail = '', start } = refusal;
-    const fill = { name: vt(`name.${steps.at(-1) as Step}`), detail, limit: formatBytes(UNPACKED_MAX, t) };
+    const fill = {
+      name: tValue(`name.${steps.at(-1) as Step}`),
+      detail,
+      limit: formatBytes(UNPACKED_MAX, t),
+    };
     const text = start === undefined ? utf8.decode(content) : (utf8.decode(start) ?? latin1.decode(start));
     return (
-      <Noted note={vt(`failed.${cause}`, fill)}>
+      <Noted note={tValue(`failed.${cause}`, fill)}>
         {text === null ? <Hex bytes={content} /> : <Plain text={text} />}
       </Noted>
     );
@@ -149,16 +155,16 @@ export function NoText({ path, stored, opened }: NoTextProps) {
   }
   if (outline !== null) {
     const { text, stop, strings } = outline;
-    const rest = strings.length === 0 ? [] : ['', vt('java.strings'), ...strings];
+    const rest = strings.length === 0 ? [] : ['', tValue('java.strings'), ...strings];
     return (
-      <Noted note={vt(stop === null ? 'java' : `java.${stop}`)}>
+      <Noted note={tValue(stop === null ? 'java' : `java.${stop}`)}>
         <Plain text={[text, ...rest].join('\n').trimStart()} />
       </Noted>
     );
   }
   if (format === 'hex') return <Hex bytes={content} />;
   return (
-    <Noted note={vt('notThis', { name: vt(`name.${format}`) })}>
+    <Noted note={tValue('notThis', { name: tValue(`name.${format}`) })}>
       <Hex bytes={content} />
     </Noted>
   );
