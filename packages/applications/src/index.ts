@@ -50,4 +50,4 @@ export {
   RETIRED_MS,
   unitName,
 } from './problems/findings.ts';
-export { labelOf, nounsOf, say } from './problems/wording.ts';
+export { labelOf, localize, nounsOf } from './problems/wording.ts';

@@ -13,7 +13,7 @@ export { copyView } from './examine/copy-views.ts';
 export type { FileTexts } from './examine/en.ts';
 export { type Examination, examine, type MemberData } from './examine/examine.ts';
 export { type FolderFinding, findingsOf, REFUSAL_RULE } from './examine/findings.ts';
-export { say } from './examine/say.ts';
+export { localize } from './examine/localize.ts';
 export {
   fitCopies,
   forkOf,
@@ -96,6 +96,7 @@ export {
   isVerified,
   keyNeeded,
   leftOutProblem,
+  localizeBackup,
   MANIFEST_FAULTS,
   noKey,
   noSession,
@@ -103,7 +104,6 @@ export {
   notCopied,
   notDeleted,
   SourceError,
-  sayBackup,
   stateOf,
 } from './verify/problems.ts';
 export { byEnsemble, treeChangesOf } from './verify/tree-changes.ts';

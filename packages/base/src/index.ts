@@ -17,11 +17,11 @@ export {
   type ByLanguage,
   bytes,
   count,
+  createLocalizer,
   type FindingText,
   many,
   plain,
   reasonText,
-  sayIn,
   span,
   type TextLanguage,
 } from './texts.ts';

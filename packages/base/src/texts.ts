@@ -13,8 +13,8 @@ export interface FindingText {
   readonly fix: string;
 }
 
-/** Returns a function that renders a text of these catalogues in every language: `say((t) => t.title)`. */
-export function sayIn<Texts>(
+/** Returns a function that renders a text of these catalogues in every language: `localize((t) => t.title)`. */
+export function createLocalizer<Texts>(
   catalogues: ByLanguage<Texts>,
 ): <T>(pick: (t: Texts, language: TextLanguage) => T) => ByLanguage<T> {
   return (pick) => ({ en: pick(catalogues.en, 'en'), zh: pick(catalogues.zh, 'zh') });

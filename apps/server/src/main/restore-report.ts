@@ -2,10 +2,10 @@ import { pointLines, warningLines } from '@vivarium/backups';
 import { many } from '@vivarium/base';
 import { shellWord } from '@vivarium/jute';
 import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
-import { sayCommon } from '../health/engine/say.ts';
+import { localizeCommon } from '../health/engine/localize.ts';
 
 const APACHE_NOTES = [
-  sayCommon((t) => t.report.procedure('restore')).en,
+  localizeCommon((t) => t.report.procedure('restore')).en,
   'Every member needs this folder, and none may start on its old files. A member that still serves may have newer writes.',
   'On a new machine, write the server id into the file myid before the start. A standalone server needs none.',
   'If a member logs that a client "has seen zxid" above its own, restore again with a higher --epoch.',

@@ -1,4 +1,4 @@
-import { type ByLanguage, plain, sayIn } from '@vivarium/base';
+import { type ByLanguage, createLocalizer, plain } from '@vivarium/base';
 import type { ZnodeMeaning, ZnodeMeanings } from '@vivarium/contract';
 import { isWithin, joinPath } from '@vivarium/jute';
 import {
@@ -15,7 +15,7 @@ import type { OwnerLookup } from './owners.ts';
 import { zh } from './zh.ts';
 import { matchZnode } from './znode-pattern.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 const BELOW_MAX = 50;
 
@@ -39,7 +39,7 @@ export async function meaningsOf(
       .slice(0, BELOW_MAX)
       .map((each) => ({
         ...meaningOf(each, each.root),
-        text: say((t, language) => t.inside(productOf(each.application)[language], each.root)),
+        text: localize((t, language) => t.inside(productOf(each.application)[language], each.root)),
       })),
   };
 }
@@ -70,7 +70,7 @@ function meaningOf(place: ApplicationLocation, path: string): ZnodeMeaning {
   const { application, root } = place;
   const name = productOf(application);
   const found = kindOf(place, path);
-  const words = say((t, language): MeaningWords => {
+  const words = localize((t, language): MeaningWords => {
     const own = found && application.words[language].znodes[found.id]?.(found.names);
     return own ?? t[path === root ? 'root' : 'other'](name[language]);
   });
@@ -87,7 +87,7 @@ async function traced(path: string, owners: OwnerLookup): Promise<ZnodeMeaning |
   if (application !== undefined && isUnread({ application, root }, path)) return null;
   if (application !== undefined) return { ...meaningOf({ application, root }, path), id: null };
   const name = plain(owner.name);
-  const words = say((t) => t.other(name.en));
+  const words = localize((t) => t.other(name.en));
   return { id: null, root, command: null, ...effectsOf(name, words, 'harmful') };
 }
 
@@ -96,9 +96,9 @@ function effectsOf(name: ByLanguage<string>, words: ByLanguage<MeaningWords>, ri
   const changeRisk = risk === 'safe' ? risk : 'harmful';
   return {
     name,
-    text: say((t, l) => t.line(name[l], words[l].is)),
-    ifDeleted: { risk, text: say((_, l) => words[l].ifDeleted) },
-    ifChanged: { risk: changeRisk, text: say((t, l) => words[l].ifChanged ?? t.ifChanged(name[l])) },
-    ifAclChanged: { risk: changeRisk, text: say((t, l) => t.ifAclChanged(name[l])) },
+    text: localize((t, l) => t.line(name[l], words[l].is)),
+    ifDeleted: { risk, text: localize((_, l) => words[l].ifDeleted) },
+    ifChanged: { risk: changeRisk, text: localize((t, l) => words[l].ifChanged ?? t.ifChanged(name[l])) },
+    ifAclChanged: { risk: changeRisk, text: localize((t, l) => t.ifAclChanged(name[l])) },
   } satisfies Partial<ZnodeMeaning>;
 }

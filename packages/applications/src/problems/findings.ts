@@ -6,7 +6,7 @@ import type { Advice, Adviser, Problems, RuleInput } from '../model/problem.ts';
 import { readCommand } from '../model/read-command.ts';
 import { type CheckKind, type FailedCheck, levelOfLeader, type UnitProblem } from './checks.ts';
 import type { en } from './en.ts';
-import { labelOf, listed, type Nouns, nounsOf, say } from './wording.ts';
+import { labelOf, listed, localize, type Nouns, nounsOf } from './wording.ts';
 
 /** Leader changes are counted over this time, ms. */
 export const CHANGES_WINDOW_MS = 600_000;
@@ -53,7 +53,7 @@ export function findingsOf(
     ...backlogs(subject, of('backlog'), nowMs),
     ...of('failoverOff').map((check) => failoverOff(subject, check)),
     ...of('own').map(({ problem: { key, level, path, words, copy }, sinceMs }): ApplicationFinding => {
-      const named = say((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
+      const named = localize((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
       return { kind: 'own', key, level, words: named, sinceMs, copy: copy ?? readCommand('stat', path) };
     }),
   ];
@@ -75,11 +75,11 @@ function advised<Kind extends keyof Problems>(
   command: string,
 ): Pick<ApplicationFinding, 'kind' | 'words' | 'copy'> {
   const { application, root, model, lives } = subject;
-  const own = say((_, language): Advice | undefined => {
+  const own = localize((_, language): Advice | undefined => {
     const adviser: Adviser[Kind] = application.words[language].advice[kind];
     return adviser?.({ ...problem, root, model, lives });
   });
-  const words = say((t, language): FindingText => {
+  const words = localize((t, language): FindingText => {
     const all = general(t, nounsOf(application.words[language], t), language);
     const { text = all.text, evidence = all.evidence, consequence, fix } = own[language] ?? all;
     return { text: titled(subject, text, t, language), evidence, source: t.source(root), consequence, fix };
@@ -102,7 +102,7 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
   const { words, ...rest } = advised(subject, 'gone', {}, general, readCommand('ls', subject.root));
   return {
     ...rest,
-    words: say((t, l) => ({
+    words: localize((t, l) => ({
       ...words[l],
       fix: t.sentences(
         unusedSinceMs === undefined ? [words[l].fix, t.gone.retired] : [t.unused.fix, words[l].fix],
@@ -234,7 +234,7 @@ function backlogs(
     readCommand('stat', backlog.path),
   );
   const names = others.map((each) => each.backlog.name);
-  const withOthers = say((t, l) => ({
+  const withOthers = localize((t, l) => ({
     ...words[l],
     evidence: t.sentences([
       words[l].evidence,

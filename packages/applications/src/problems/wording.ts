@@ -1,10 +1,10 @@
-import { count, sayIn, type TextLanguage } from '@vivarium/base';
+import { count, createLocalizer, type TextLanguage } from '@vivarium/base';
 import { isWithin, nameOf } from '@vivarium/jute';
 import { type ApplicationInstance, type ApplicationMessages, type Noun, productOf } from '../application.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
-export const say = sayIn({ en, zh });
+export const localize = createLocalizer({ en, zh });
 
 const NAMED_MAX = 3;
 

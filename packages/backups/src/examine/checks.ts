@@ -3,7 +3,7 @@ import type { FileCheck } from '@vivarium/contract';
 import type { ProblemKind } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
 import type { Examination, MemberData } from './examine.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { isEnsembleMember } from './standing.ts';
 
 type Texts = FileTexts['checks'];
@@ -56,12 +56,12 @@ const CHECKS = {
 export function checksOf({ copies, reference }: Examination): FileCheck[] {
   const cellsOf = (check: (copy: MemberData, t: Texts) => Outcome): FileCheck['cells'] =>
     copies.map((copy) => {
-      const { en, zh } = say((t) => check(copy, t.checks));
+      const { en, zh } = localize((t) => check(copy, t.checks));
       const state = en[0] === null ? 'unchecked' : en[0] ? 'passed' : 'failed';
       return { state, text: { en: en[1], zh: zh[1] } };
     });
   const checks = (Object.keys(CHECKS) as (keyof typeof CHECKS)[]).map(
-    (id): FileCheck => ({ id, title: say((t) => t.checks[id]), cells: cellsOf(CHECKS[id]) }),
+    (id): FileCheck => ({ id, title: localize((t) => t.checks[id]), cells: cellsOf(CHECKS[id]) }),
   );
   if (copies.length < 2 || reference === null) return checks;
   const same = (copy: MemberData, t: Texts): Outcome => {
@@ -71,5 +71,8 @@ export function checksOf({ copies, reference }: Examination): FileCheck[] {
     if (comparison === null) return [null, t.noOverlap];
     return [comparison.isSame, (comparison.isSame ? t.sameAt : t.differsAt)(comparison.zxid)];
   };
-  return [...checks, { id: 'same', title: say((t) => t.checks.same(reference.name)), cells: cellsOf(same) }];
+  return [
+    ...checks,
+    { id: 'same', title: localize((t) => t.checks.same(reference.name)), cells: cellsOf(same) },
+  ];
 }

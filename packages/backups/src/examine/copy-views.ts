@@ -2,7 +2,7 @@ import type { CopyView, DataFileView } from '@vivarium/contract';
 import type { Problem } from '@vivarium/host';
 import type { MemberData } from './examine.ts';
 import { worstFirst } from './findings.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { isLossy } from './standing.ts';
 import { countOf } from './wording.ts';
 import { runsOf, type ZxidAxis } from './zxid-axis.ts';
@@ -20,7 +20,7 @@ export function copyView(
     name,
     starts: start.starts && !scan.isLoneLog,
     state,
-    label: say((t) => t.labels[label]),
+    label: localize((t) => t.labels[label]),
     last: tree === null ? null : axis.point(tree.lastZxid),
     behind:
       tree === null || newest?.tree == null ? null : behind(tree.lastZxid, newest, newest.tree.lastZxid),
@@ -59,7 +59,9 @@ function filesOf({ scan, start }: MemberData, axis: ZxidAxis): DataFileView[] {
       from: axis.point(runs[0]?.first.zxid ?? file.zxid),
       to: axis.point(runs.at(-1)?.last.zxid ?? file.zxid),
       damage:
-        problem === undefined ? null : { byte: problem.byte, label: say((t) => t.problems[problem.kind][0]) },
+        problem === undefined
+          ? null
+          : { byte: problem.byte, label: localize((t) => t.problems[problem.kind][0]) },
     };
   };
   const files = [

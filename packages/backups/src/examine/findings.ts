@@ -4,7 +4,7 @@ import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import { type Effect, type Problem, type ProblemKind, setAsideIn } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
 import { type Examination, type MemberData, shownPath } from './examine.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
 import { hex } from './wording.ts';
 
@@ -84,11 +84,11 @@ export function findingsOf(examined: Examination): FolderFinding[] {
 }
 
 function row(label: (t: FileTexts) => string, value: (t: FileTexts) => string, zxid?: number): Row {
-  return { label: say(label), value: say(value), zxid: zxid === undefined ? null : hex(zxid) };
+  return { label: localize(label), value: localize(value), zxid: zxid === undefined ? null : hex(zxid) };
 }
 
 function fileRow(file: string): Row {
-  return { label: say((t) => t.rows.file), value: plain(file), zxid: null };
+  return { label: localize((t) => t.rows.file), value: plain(file), zxid: null };
 }
 
 function ofProblem(copy: MemberData, problem: Problem, limit: number): FolderFinding {
@@ -105,10 +105,10 @@ function ofProblem(copy: MemberData, problem: Problem, limit: number): FolderFin
     copy: copy.name,
     file,
     byte,
-    lead: say((t) => (copy.scan.isLoneLog ? t.headline.logLead : t.leads[outcome])(copy.name)),
-    rest: say((t) => t.problems[kind][1](basename(file), problem)),
+    lead: localize((t) => (copy.scan.isLoneLog ? t.headline.logLead : t.leads[outcome])(copy.name)),
+    rest: localize((t) => t.problems[kind][1](basename(file), problem)),
     evidence: [fileRow(file), ...rowsOf(problem, limit)],
-    consequence: say((t) =>
+    consequence: localize((t) =>
       rule === 'epoch-files' ? t.standalone : isEmptied ? t.emptyTree : t.consequences[outcome],
     ),
   };
@@ -159,10 +159,10 @@ function ofRefusal(copy: MemberData): FolderFinding[] {
       copy: name,
       file,
       byte: refusal.byte,
-      lead: say((t) => t.refusal.lead(name)),
+      lead: localize((t) => t.refusal.lead(name)),
       rest: plain(message),
       evidence: [fileRow(file)],
-      consequence: say((t) => t.refusal.consequence),
+      consequence: localize((t) => t.refusal.consequence),
     },
   ];
 }
@@ -182,10 +182,10 @@ function ofTails(copy: MemberData): FolderFinding[] {
       copy: copy.name,
       file,
       byte: null,
-      lead: say((t) => (isLacked ? t.setAside.lead : t.setAside.leadPassed)(copy.name)),
-      rest: say((t) => t.setAside.rest(tail.name, records)),
+      lead: localize((t) => (isLacked ? t.setAside.lead : t.setAside.leadPassed)(copy.name)),
+      rest: localize((t) => t.setAside.rest(tail.name, records)),
       evidence: [fileRow(file)],
-      consequence: say((t) => (isLacked ? t.setAside.consequence : t.setAside.consequencePassed)),
+      consequence: localize((t) => (isLacked ? t.setAside.consequence : t.setAside.consequencePassed)),
     };
   });
 }
@@ -201,8 +201,8 @@ function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFind
       rule: 'heavy-session',
       effect: 'loses',
       level: 'now',
-      lead: say((t) => t.heavy.lead(name)),
-      rest: say((t) => t.heavy.rest(session)),
+      lead: localize((t) => t.heavy.lead(name)),
+      rest: localize((t) => t.heavy.rest(session)),
       evidence: [
         fileRow(file),
         row(
@@ -214,7 +214,7 @@ function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFind
           () => session.path,
         ),
       ],
-      consequence: say((t) => t.heavy.consequence),
+      consequence: localize((t) => t.heavy.consequence),
     }),
   );
   if (comparison?.isSame === false)
@@ -223,9 +223,9 @@ function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFind
       rule: 'trees-differ',
       effect: 'loses',
       level: 'now',
-      lead: say((t) => t.differs.lead(name, reference?.name ?? '')),
-      rest: say((t) => t.differs.rest(comparison.zxid)),
-      consequence: say((t) => t.differs.consequence),
+      lead: localize((t) => t.differs.lead(name, reference?.name ?? '')),
+      rest: localize((t) => t.differs.rest(comparison.zxid)),
+      consequence: localize((t) => t.differs.consequence),
     });
   const fork = forkOf(copy, reference);
   if (fork !== null)
@@ -234,9 +234,9 @@ function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFind
       rule: 'history-forked',
       effect: 'risks',
       level: 'soon',
-      lead: say((t) => t.forked.lead(name, reference?.name ?? '')),
-      rest: say((t) => t.forked.rest(name, fork)),
-      consequence: say((t) => t.forked.consequence),
+      lead: localize((t) => t.forked.lead(name, reference?.name ?? '')),
+      rest: localize((t) => t.forked.rest(name, fork)),
+      consequence: localize((t) => t.forked.consequence),
     });
   if (tree.fitsDigest === false && copy.start.starts)
     found.push({
@@ -244,9 +244,9 @@ function ofTree(copy: MemberData, { reference, limit }: Examination): FolderFind
       rule: 'tree-digest',
       effect: 'risks',
       level: 'soon',
-      lead: say((t) => t.leads.risks(name)),
-      rest: say((t) => t.digest.rest(basename(file))),
-      consequence: say((t) => t.digest.consequence),
+      lead: localize((t) => t.leads.risks(name)),
+      rest: localize((t) => t.digest.rest(basename(file))),
+      consequence: localize((t) => t.digest.consequence),
     });
   return found;
 }

@@ -14,7 +14,7 @@ import {
 } from '@vivarium/host';
 import { writeNewFolder } from '@vivarium/platform';
 import { type MemberData, shownPath } from '../examine/examine.ts';
-import { say } from '../examine/say.ts';
+import { localize } from '../examine/localize.ts';
 import { salvageableOf } from '../examine/standing.ts';
 import { clock, hex } from '../examine/wording.ts';
 import { LOST_FILE } from '../files/member-files.ts';
@@ -56,10 +56,10 @@ export class Repair {
     const { logs, tails = [] } = copy.scan;
     const salvage = [...logs, ...tails].find(({ name }) => name === basename(salvaged ?? ''));
     if (salvaged !== undefined && salvage === undefined)
-      return say((t) => t.repair.notSalvageable(salvaged, salvageableOf(copy)));
+      return localize((t) => t.repair.notSalvageable(salvaged, salvageableOf(copy)));
     const oversized = oversizedIn(copy);
     const other = leftOut.find((zxid) => !oversized.includes(Number(zxid)));
-    if (other !== undefined) return say((t) => t.repair.notOversized(other, oversized.map(hex)));
+    if (other !== undefined) return localize((t) => t.repair.notOversized(other, oversized.map(hex)));
     const without = leftOut.map(Number);
     const from = copy.chain?.snapshot?.zxid ?? 0;
     const state =
@@ -70,9 +70,11 @@ export class Repair {
         without: without.filter((zxid) => zxid > from),
       }));
     if (state === null)
-      return say((t) => (salvage && copy.chain ? t.repair.noEarlierTree(salvage.name) : t.repair.noTree));
+      return localize((t) =>
+        salvage && copy.chain ? t.repair.noEarlierTree(salvage.name) : t.repair.noTree,
+      );
     const large = state.oversized;
-    if (large !== null) return say((t) => t.repair.tooLarge(large.path, large.bytes));
+    if (large !== null) return localize((t) => t.repair.tooLarge(large.path, large.bytes));
     return new Repair(copy, state, without, options);
   }
 
@@ -85,8 +87,8 @@ export class Repair {
     });
     const unreadable = this.#unreadable();
     const more = unreadable.splice(UNREADABLE_SHOWN_MAX).length;
-    if (more > 0) unreadable.push(say((t) => t.repair.more(more)));
-    const summary = say((t) => t.repair.summary(lastZxid, lostCount, unreadable.length > 0));
+    if (more > 0) unreadable.push(localize((t) => t.repair.more(more)));
+    const summary = localize((t) => t.repair.summary(lastZxid, lostCount, unreadable.length > 0));
     return { summary, changes: this.#changes(), lastZxid: hex(lastZxid), lost, lostCount, unreadable };
   }
 
@@ -133,7 +135,7 @@ export class Repair {
   }
 
   #lostTxn({ zxid, timeMs, op, paths, cause }: LostRecord): LostTxn {
-    const why = say(({ repair: t }) => {
+    const why = localize(({ repair: t }) => {
       if (cause === 'setAside') return t.setAside;
       if (this.#without.includes(zxid)) return t.leftOut;
       return cause === 'failed' ? t.failedTxn : t.afterBreak;
@@ -152,10 +154,10 @@ export class Repair {
     const { damaged, missing, orphans = [] } = this.#state;
     return [
       ...damaged.map(({ file, byte }) =>
-        say((t) => t.repair.damaged(shownPath(this.#copy.member, file), byte)),
+        localize((t) => t.repair.damaged(shownPath(this.#copy.member, file), byte)),
       ),
-      ...missing.map((range) => say((t) => t.repair.missing(range))),
-      ...orphans.map((path) => say((t) => t.repair.orphan(path))),
+      ...missing.map((range) => localize((t) => t.repair.missing(range))),
+      ...orphans.map((path) => localize((t) => t.repair.orphan(path))),
     ];
   }
 
@@ -165,17 +167,17 @@ export class Repair {
       (each) => each <= lastZxid && !this.#without.includes(each),
     );
     return [
-      say((t) => t.repair.built(snapshot)),
-      ...(salvaged ? [say((t) => t.repair.salvaged(salvaged))] : []),
-      ...(skipped?.ends ?? []).map(({ log, records }) => say((t) => t.repair.skipped(log, records))),
-      ...(skipped?.isConfirmed === false ? [say((t) => t.repair.unconfirmed)] : []),
-      ...folded.map((each) => say((t) => t.repair.folded(each))),
-      ...endedSessions.map((session) => say((t) => t.repair.ended(session))),
-      ...(isExact ? [] : [say((t) => t.repair.inexact)]),
-      ...(zxid === lastZxid ? [] : [say((t) => t.repair.raised(zxid))]),
-      ...(epochs === null ? [] : [say((t) => t.repair.epochs(epochs.current, epochs.accepted))]),
+      localize((t) => t.repair.built(snapshot)),
+      ...(salvaged ? [localize((t) => t.repair.salvaged(salvaged))] : []),
+      ...(skipped?.ends ?? []).map(({ log, records }) => localize((t) => t.repair.skipped(log, records))),
+      ...(skipped?.isConfirmed === false ? [localize((t) => t.repair.unconfirmed)] : []),
+      ...folded.map((each) => localize((t) => t.repair.folded(each))),
+      ...endedSessions.map((session) => localize((t) => t.repair.ended(session))),
+      ...(isExact ? [] : [localize((t) => t.repair.inexact)]),
+      ...(zxid === lastZxid ? [] : [localize((t) => t.repair.raised(zxid))]),
+      ...(epochs === null ? [] : [localize((t) => t.repair.epochs(epochs.current, epochs.accepted))]),
       ...(salvaged === undefined ? salvageableOf(this.#copy) : []).map((file) =>
-        say((t) => t.repair.salvageable(file)),
+        localize((t) => t.repair.salvageable(file)),
       ),
     ];
   }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
-import { sayBackup } from '../verify/problems.ts';
+import { localizeBackup } from '../verify/problems.ts';
 import { decryptBytes, encryptBytes, NoIdentityError } from './age.ts';
 import { ignorePlaceError, isPlaceError, type PieceName } from './backup-storage.ts';
 import type { ManagedStore, StoredBackup } from './backup-store.ts';
@@ -23,10 +23,10 @@ export class PieceError extends Error {
   readonly piece: Piece;
   readonly reason: LocalText;
 
-  constructor(piece: Piece, pick: Parameters<typeof sayBackup>[0]) {
-    super(sayBackup(pick).en);
+  constructor(piece: Piece, pick: Parameters<typeof localizeBackup>[0]) {
+    super(localizeBackup(pick).en);
     this.piece = piece;
-    this.reason = sayBackup(pick);
+    this.reason = localizeBackup(pick);
   }
 }
 

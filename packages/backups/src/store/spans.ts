@@ -3,7 +3,7 @@ import type { BackupProblem, LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
 import type { RestoreMoment } from '../choose/restore-point.ts';
 import { treeTimeOf } from '../files/manifest.ts';
-import { sayBackup, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
+import { localizeBackup, transactionsLost, transactionsUnlisted } from '../verify/problems.ts';
 import type { StoredBackup } from './backup-store.ts';
 import { chainOf, type Piece, passes, startOf } from './pieces.ts';
 import { isDamagedRecord } from './records.ts';
@@ -74,7 +74,7 @@ export function spanOf(
   const next = own.find(({ after, last }) => after <= until.zxid && until.zxid < last.zxid);
   const isLost = stored.zxid > until.zxid;
   const cause =
-    (next && faults.get(next.sha256)) ?? sayBackup((t) => (isLost ? t.pieceMissing : t.recordDamaged));
+    (next && faults.get(next.sha256)) ?? localizeBackup((t) => (isLost ? t.pieceMissing : t.recordDamaged));
   const problem = isLost || records.some(isDamagedRecord) ? transactionsLost(until.zxid, cause) : null;
   const recipients = manifest.encryption?.recipients ?? [];
   return { backup, recipients, from, pieces, until, completeMs, stored, problem };
@@ -137,5 +137,5 @@ function further(a: Position, b: Position): Position {
 
 function rememberedFaults(backups: readonly StoredBackup[]): PieceFaults {
   const damaged = backups.flatMap(({ damagedPieces = [] }) => damagedPieces);
-  return new Map(damaged.map((sha256) => [sha256, sayBackup((t) => t.pieceChanged)]));
+  return new Map(damaged.map((sha256) => [sha256, localizeBackup((t) => t.pieceChanged)]));
 }

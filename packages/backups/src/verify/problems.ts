@@ -17,7 +17,7 @@ export const MANIFEST_FAULTS: Readonly<Record<ManifestFault, string>> = {
   unreadable: 'its manifest cannot be read',
 };
 
-export function sayBackup(pick: (t: Texts) => string): LocalText {
+export function localizeBackup(pick: (t: Texts) => string): LocalText {
   return { en: pick(en), zh: pick(zh) };
 }
 
@@ -32,7 +32,7 @@ export class SourceError extends Error {
 
   constructor(pick: (t: Texts) => string) {
     super(pick(en));
-    this.reason = sayBackup(pick);
+    this.reason = localizeBackup(pick);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { SourceError, sayBackup } from '@vivarium/backups';
+import { localizeBackup, SourceError } from '@vivarium/backups';
 import type { ZooKeeper } from '@vivarium/client';
 import type { Where } from '@vivarium/observe';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
@@ -23,7 +23,7 @@ export function adminSource({ clients, port, ownPorts }: AdminSourceDeps): Captu
     standing: () =>
       isOff
         ? { isUsable: false, note: off.reason }
-        : { isUsable: null, note: sayBackup((t) => t.adminNeeds) },
+        : { isUsable: null, note: localizeBackup((t) => t.adminNeeds) },
     async read(run, write) {
       if (isOff) throw off;
       const hosts = new NamedHosts({ named: clients.servers, route: clients.route, ownPorts });

@@ -6,11 +6,11 @@ import {
   isEncryptedFor,
   isUsable,
   listPieces,
+  localizeBackup,
   type ManagedStore,
   notCopied,
   passes,
   type StoredBackup,
-  sayBackup,
   spanOf,
   startOf,
   storePiece,
@@ -95,9 +95,9 @@ export class TransactionCopier {
       const isLost = listed !== undefined && !isUsable(listed);
       if (!isOn) fail(tapDown(live).reason);
       else if (!isWhole || isLost) {
-        fail(sayBackup((t) => t.noBase));
+        fail(localizeBackup((t) => t.noBase));
         return false;
-      } else if (!isCurrent) fail(sayBackup((t) => t.tapUnconfirmed));
+      } else if (!isCurrent) fail(localizeBackup((t) => t.tapUnconfirmed));
       else [this.copiedAtMs, this.problem, this.#copiedTree] = [startedAtMs, null, tree];
     } catch (error) {
       fail(asBackupError(error, store.place.label).problem.text);

@@ -1,4 +1,4 @@
-import { type ApplicationInstance, productOf, say } from '@vivarium/applications';
+import { type ApplicationInstance, localize, productOf } from '@vivarium/applications';
 import type { RestoreWarning } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 
@@ -13,7 +13,7 @@ export function oldTreeWarnings(
     // An application at `/` shares the tree with others, and owns only its parts.
     const isInside = root === '/' ? parts.includes(path.split('/')[1] ?? '') : isWithin(path, root);
     if (!isInside && !isWithin(root, path)) return [];
-    const title = say((t, language) => t.holds(productOf(application)[language], root));
-    return [{ kind, root, title, text: say((_, language) => words[language].oldTree ?? '') }];
+    const title = localize((t, language) => t.holds(productOf(application)[language], root));
+    return [{ kind, root, title, text: localize((_, language) => words[language].oldTree ?? '') }];
   });
 }

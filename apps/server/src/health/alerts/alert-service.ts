@@ -15,9 +15,9 @@ import type { HealthEngine } from '../engine/engine.ts';
 import { alertOf, listsNoApproval, NO_APPROVAL } from '../rule-settings.ts';
 import { AlertChannel } from './channel.ts';
 import { deliveryOutcome } from './delivery-outcome.ts';
+import { localize } from './localize.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
 import { type AlertNews, Notifier } from './notifier.ts';
-import { say } from './say.ts';
 import type { AlertsFile, StoredAlerts } from './stored-alerts.ts';
 
 /** Interval of resending firing alerts to Alertmanager, which expects repeats and decides itself when to notify. */
@@ -145,7 +145,7 @@ export class AlertService implements Alerts {
   #sumUp(subjects: readonly string[], to: number): void {
     const [value, sinceMs] = [subjects.length, this.#deps.wallMs()];
     const newUnits = { count: value, names: subjects.slice(0, UNITS_NAMED_MAX) };
-    const facts = { level: 'now', value, newUnits, text: say((t) => t.dropped(value)) } as const;
+    const facts = { level: 'now', value, newUnits, text: localize((t) => t.dropped(value)) } as const;
     this.#notify({ rule: 'messages-dropped', about: null, ...facts, sinceMs, endedMs: null }, [to]);
   }
 

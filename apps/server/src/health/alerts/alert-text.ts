@@ -1,10 +1,10 @@
 import type { TextLanguage } from '@vivarium/base';
 import type { AlertView, Finding } from '@vivarium/contract';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { fixLines, type ReportLine } from '../report/fix-lines.ts';
 import { reportedFindings } from '../report/report.ts';
 import { en } from './en.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Symptoms and units that a message names. */
 const NAMED_MAX = 5;
@@ -21,13 +21,13 @@ export function hasOwnText(rule: string): boolean {
 
 /** Returns a description of an alert's problem, without a full stop. */
 export function alertText(alert: AlertView, language: TextLanguage = 'en'): string {
-  return (alert.text ?? say((t) => t.own[alert.rule]?.(alert) ?? alert.rule))[language];
+  return (alert.text ?? localize((t) => t.own[alert.rule]?.(alert) ?? alert.rule))[language];
 }
 
 /** Returns the first line of a message: the severity or the end, and the problem. */
 export function alertHeading(alert: AlertView, language: TextLanguage): string {
   const { level = 'now', endedMs, isUnconfirmed } = alert;
-  return say((t) => {
+  return localize((t) => {
     const state = endedMs === null ? t.levels[level] : isUnconfirmed ? t.unconfirmed : t.resolved;
     return t.labelled(state, alertText(alert, language));
   })[language];
@@ -41,7 +41,7 @@ export function alertPlace(
 ): string {
   const minutes = Math.max(1, Math.round(((endedMs ?? sinceMs) - sinceMs) / 60_000));
   const since = new Date(sinceMs).toISOString();
-  return say((t) => t.where(ensemble, endedMs === null ? t.since(since) : t.after(minutes)))[language];
+  return localize((t) => t.where(ensemble, endedMs === null ? t.since(since) : t.after(minutes)))[language];
 }
 
 /** Returns the evidence, the symptoms and the fix of a finding that is followed by its symptoms. */
@@ -51,7 +51,7 @@ export function alertDetails(
   language: TextLanguage,
 ): Details {
   const [cause, ...symptoms] = reportedFindings(findings, language);
-  const t = say((texts) => texts)[language];
+  const t = localize((texts) => texts)[language];
   const { count = 0, names: units = [] } = newUnits ?? {};
   const named = [
     ...units.slice(0, NAMED_MAX),
@@ -59,7 +59,7 @@ export function alertDetails(
   ];
   const news = count === 0 ? [] : [t.labelled(t.newUnits, named.join(', '))];
   if (cause === undefined) return { facts: news.map((text) => ({ text })), fix: [] };
-  const names = sayCommon(({ report }) => report)[language];
+  const names = localizeCommon(({ report }) => report)[language];
   const more = symptoms.length - NAMED_MAX;
   return {
     facts: [

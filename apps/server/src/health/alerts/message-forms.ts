@@ -6,7 +6,7 @@ import { visible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
 import { alertDetails, alertHeading, alertPlace, alertText, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 type Target = Pick<DeclaredDestination, 'kind' | 'language'>;
 
@@ -102,7 +102,7 @@ export function messageFor(
 
 /** Returns the JSON of a test message. */
 export function testMessageFor({ kind, language = 'en' }: Target, sender: Sender, nowMs: number): unknown {
-  const text = say((t) => t.test(sender.title))[language];
+  const text = localize((t) => t.test(sender.title))[language];
   const chat = CHAT_SERVICES[kind];
   if (chat !== undefined) return chat.body(chatText(text, [], sender, language));
   if (kind === 'slack') return { text: escaped(text) };
@@ -128,7 +128,7 @@ export function testMessageFor({ kind, language = 'en' }: Target, sender: Sender
 
 /** Returns ever shorter choices of lines. A fix is whole or absent, because half of its steps could do harm. */
 function choicesOf({ facts, fix }: Details, language: TextLanguage): (readonly ReportLine[])[] {
-  const note = fix.length === 0 ? [] : [{ text: say((t) => t.longFix)[language] }];
+  const note = fix.length === 0 ? [] : [{ text: localize((t) => t.longFix)[language] }];
   return [[...facts, ...fix], [...facts, ...note], note];
 }
 
@@ -154,7 +154,7 @@ function chatText(
   sender: Sender,
   language: TextLanguage,
 ): ChatText {
-  const link = { text: say((t) => t.open)[language], url: `${pageOf(sender)}/health` };
+  const link = { text: localize((t) => t.open)[language], url: `${pageOf(sender)}/health` };
   return { heading: `[Vivarium] ${clipped(visible(heading), HEADING_MAX)}`, lines, link, language };
 }
 
@@ -169,7 +169,7 @@ function slackText(
   const sign =
     endedMs === null ? SLACK_SIGNS[level] : isUnconfirmed ? ':grey_question:' : ':white_check_mark:';
   const what = `${alertHeading(alert, language)} (${alertPlace(alert, title, language)})`;
-  const first = `${sign} ${escaped(visible(what))}. <${url}|${say((t) => t.open)[language]}>`;
+  const first = `${sign} ${escaped(visible(what))}. <${url}|${localize((t) => t.open)[language]}>`;
   const marked = (line: ReportLine): string => {
     const text = escaped(plainLine(line));
     return line.isCode && !text.includes('```') ? `\`\`\`${text}\`\`\`` : text;

@@ -13,7 +13,7 @@ import { isWorse, worstFirst } from '../engine/levels.ts';
 import { isOutOfSight } from '../engine/out-of-sight.ts';
 import { alertOf } from '../rule-settings.ts';
 import { hasOwnText } from './alert-text.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import type { SentAlert } from './stored-alerts.ts';
 
 /** Interval between reminders of a problem that persists, ms. */
@@ -149,7 +149,7 @@ export class Notifier {
     const units = held.flatMap(({ alert: { about }, units }) =>
       units.length === 0 ? (about ?? rule) : units.map((unit) => `${about}: ${unit}`),
     );
-    const text = say((t) => t.others(held.length, rule));
+    const text = localize((t) => t.others(held.length, rule));
     return [
       ...due.filter((each) => !held.includes(each)),
       { ...worst, alert, text, units, value: held.length },

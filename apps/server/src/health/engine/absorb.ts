@@ -3,7 +3,7 @@ import type { Finding, FindingSubject } from '@vivarium/contract';
 import { APPLICATIONS, type CauseScope, EXPLANATIONS, type Explanation } from './causes.ts';
 import { type HealthCheck, isFiring } from './checks.ts';
 import { isWorse, worstFirst } from './levels.ts';
-import { sayCommon } from './say.ts';
+import { localizeCommon } from './localize.ts';
 
 /** A check with the finding that it is, or will be once it fires. */
 export type CheckWithFinding = HealthCheck & { readonly finding: Finding };
@@ -42,7 +42,7 @@ function asSymptom(finding: Finding, cause: Finding, keepsFix = false): Finding 
   if (keepsFix) return symptom;
   // A symptom's own fix can do harm while its cause lasts.
   const { procedure: _, ...rest } = symptom;
-  return { ...rest, isFixHeld: true, fix: sayCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
+  return { ...rest, isFixHeld: true, fix: localizeCommon((t, l) => t.fixCause(cause.text[l])), copy: null };
 }
 
 function linksOf(

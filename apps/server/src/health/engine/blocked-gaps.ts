@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import type { MissingData } from './collector.ts';
-import { sayCommon } from './say.ts';
+import { localizeCommon } from './localize.ts';
 
 /** The commands besides `srvr` that the checks send to every version. */
 const USED = ['conf', 'cons', 'dump', 'envi', 'mntr'];
@@ -11,7 +11,7 @@ export function blockedAsOne(all: readonly MissingData[]): (gap: MissingData) =>
   for (const { about = '', members = [] } of all.filter(({ code }) => code === 'blocked'))
     for (const name of members) byMember.set(name, (byMember.get(name) ?? new Set<string>()).add(about));
   const alike = grouped(byMember, ([, words]) => [...words].sort().join());
-  const reason = sayCommon((t, language) =>
+  const reason = localizeCommon((t, language) =>
     [...alike]
       .map(([list, members]) => {
         const [words, names] = [list.split(','), members.map(([name]) => name).join(', ')];

@@ -6,9 +6,9 @@ import { serverLogs } from '../facts/server-logs.ts';
 import { hasZooCfg, status } from '../facts/status.ts';
 import type { Collector, MissingData, Reading } from './collector.ts';
 import { inPodLog } from './diagnostic-command.ts';
+import { localizeCommon } from './localize.ts';
 import { isOutOfSight } from './out-of-sight.ts';
 import type { FindingDraft, Rule, RuleContext, RuleOutcome, UnitCheck } from './rule.ts';
-import { sayCommon } from './say.ts';
 
 /** A rule that runs with a new gap may have it for good, so the gap keeps a failure only for this long, ms. */
 const HIDDEN_MAX_MS = { pending: 60_000, firing: HOUR_MS };
@@ -120,7 +120,7 @@ export class Checks {
         const gaps = [
           {
             code: 'ruleFailed',
-            reason: sayCommon((t) => t.ruleFailed(String(error))),
+            reason: localizeCommon((t) => t.ruleFailed(String(error))),
             withholdsVerdict: true,
           },
         ];
@@ -271,7 +271,7 @@ function outcomeOf(rule: Rule, latest: FactLookup, context: RuleContext): RuleOu
   const gaps = needed.flatMap((reading) => reading.gaps ?? []);
   if (needed.some(({ value }) => value === undefined))
     return {
-      gaps: gaps.length > 0 ? gaps : [{ code: 'pending', reason: sayCommon((t) => t.pending(rule.id)) }],
+      gaps: gaps.length > 0 ? gaps : [{ code: 'pending', reason: localizeCommon((t) => t.pending(rule.id)) }],
       isUnknown: () => true,
     };
   const all = Object.entries({ ...rule.uses, ...rule.needs });

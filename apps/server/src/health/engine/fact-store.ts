@@ -11,7 +11,7 @@ import type {
   MissingData,
   Reading,
 } from './collector.ts';
-import { sayCommon } from './say.ts';
+import { localizeCommon } from './localize.ts';
 
 /** After a failure, the last reading stays valid for this many intervals. */
 const STALE_AFTER = 3;
@@ -158,7 +158,9 @@ export class FactStore {
   #markIfBehind(each: CollectorState, sinceMs: number, nowMs: number): void {
     const { reading, reader, collector } = each;
     if (reading.value === undefined || nowMs - sinceMs < intervalOf(reader, 'rest') + BEHIND_MS) return;
-    const reason = sayCommon((t, l) => t.behind(reading.oldestPart?.[l] ?? collector.name, nowMs - sinceMs));
+    const reason = localizeCommon((t, l) =>
+      t.behind(reading.oldestPart?.[l] ?? collector.name, nowMs - sinceMs),
+    );
     const remedy = this.#deps.index.readsFromMemory ? {} : { setting: '--tap' };
     const others = reading.gaps?.filter(({ code }) => code !== 'behind') ?? [];
     const gap = { code: 'behind', reason, sinceMs, isPending: true, ...remedy };
@@ -167,7 +169,9 @@ export class FactStore {
 }
 
 function unread({ name }: Collector<unknown>): Omit<CollectorState, 'collector' | 'reader' | 'followers'> {
-  const reading = { gaps: [{ code: 'pending', reason: sayCommon((t) => t.pending(name)), isPending: true }] };
+  const reading = {
+    gaps: [{ code: 'pending', reason: localizeCommon((t) => t.pending(name)), isPending: true }],
+  };
   return {
     reading,
     readAtMs: null,
@@ -185,9 +189,11 @@ function intervalOf({ everyMs }: FactReader<unknown>, pace: CollectionPace): num
 function gapOf(source: string, error: unknown): MissingData {
   const code =
     error instanceof FaultError ? error.fault.code : error instanceof ZooKeeperError ? error.codeName : null;
-  if (code === 'CONNECTIONLOSS') return { code: 'noSession', reason: sayCommon((t) => t.noSession) };
+  if (code === 'CONNECTIONLOSS') return { code: 'noSession', reason: localizeCommon((t) => t.noSession) };
   return {
     code: 'readFailed',
-    reason: sayCommon((t) => t.readFailed(source, error instanceof Error ? error.message : String(error))),
+    reason: localizeCommon((t) =>
+      t.readFailed(source, error instanceof Error ? error.message : String(error)),
+    ),
   };
 }

@@ -14,9 +14,9 @@ import { blockedAsOne } from './blocked-gaps.ts';
 import { type HealthCheck, isFiring, type RuleResult } from './checks.ts';
 import type { MissingData } from './collector.ts';
 import { worstFirst } from './levels.ts';
+import { localizeCommon } from './localize.ts';
 import { explainerOf } from './outage-gaps.ts';
 import type { Rule } from './rule.ts';
-import { sayCommon } from './say.ts';
 
 /** The verdict is partial if a larger share of the rules could not be checked. */
 const UNCHECKED_MAX = 1 / 3;
@@ -56,12 +56,12 @@ export function healthOf({
     candidates.push(...own.filter((each) => !unlisted.has(each)));
     const missing: MissingData[] = gaps.map(explain).map(asOne);
     if (unlisted.size > 0)
-      missing.push({ code: 'tooMany', reason: sayCommon((t) => t.tooMany(unlisted.size)) });
+      missing.push({ code: 'tooMany', reason: localizeCommon((t) => t.tooMany(unlisted.size)) });
     const [suspect] = worstFirst(own.filter((each) => !isFiring(each)));
     if (suspect !== undefined)
       missing.push({
         code: 'suspected',
-        reason: sayCommon((t, l) => t.suspected(suspect.finding.text[l])),
+        reason: localizeCommon((t, l) => t.suspected(suspect.finding.text[l])),
         isPending: true,
       });
     isOpen ||= gaps.some(({ isPending, withholdsVerdict }) => withholdsVerdict || (isPending && !isSettled));
@@ -143,7 +143,7 @@ export function findingOf(rule: Rule, check: HealthCheck): Finding {
     level,
     subject,
     text: part('text'),
-    evidence: isUnconfirmed ? sayCommon((t, l) => t.unconfirmed(words[l].evidence)) : part('evidence'),
+    evidence: isUnconfirmed ? localizeCommon((t, l) => t.unconfirmed(words[l].evidence)) : part('evidence'),
     source: part('source'),
     consequence: part('consequence'),
     fix: part('fix'),

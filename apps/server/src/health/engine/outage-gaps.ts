@@ -1,6 +1,6 @@
 import { isFiring, type RuleResult } from './checks.ts';
 import type { MissingData } from './collector.ts';
-import { sayCommon } from './say.ts';
+import { localizeCommon } from './localize.ts';
 
 const WITHOUT_LEADER = ['unanswered', 'noLeader', 'noSession', 'noExpiries', 'measuring'];
 
@@ -12,8 +12,8 @@ export function explainerOf(results: readonly RuleResult[]): (gap: MissingData) 
   return (gap) => {
     const { code, members = [] } = gap;
     if (lacksLeader && WITHOUT_LEADER.includes(code))
-      return { ...gap, code: 'outage', reason: sayCommon((t) => t.outage) };
+      return { ...gap, code: 'outage', reason: localizeCommon((t) => t.outage) };
     if (code !== 'unanswered' || members.length === 0 || !members.every(isOut)) return gap;
-    return { ...gap, reason: sayCommon((t) => t.memberOut(members.join(', '))) };
+    return { ...gap, reason: localizeCommon((t) => t.memberOut(members.join(', '))) };
   };
 }

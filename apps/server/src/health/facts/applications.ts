@@ -12,7 +12,7 @@ import { hasHiddenZnodes, mayHideOutage, unreadOf } from '../../features/applica
 import { asOldAs, type IndexResult } from '../../tree/index/index-result.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector, CollectorDeps, MissingData, Reading } from '../engine/collector.ts';
-import { say } from '../rules/applications/say.ts';
+import { localize } from '../rules/applications/localize.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 const NAMED_MAX = 3;
@@ -32,7 +32,7 @@ export const applicationStates: Collector<readonly ApplicationState[]> = {
         const value: ApplicationState[] = [];
         for (const state of applications.states)
           if (!state.isForgotten && !(await isStoppedDemo(state.root))) value.push(state);
-        return withAge({ value, coverage: say((t) => t.coverage(applications.isPartial)) }, value, deps);
+        return withAge({ value, coverage: localize((t) => t.coverage(applications.isPartial)) }, value, deps);
       },
     };
   },
@@ -48,7 +48,10 @@ function withAge<T>(
   if (known.is !== 'stale' || known.overdueSinceMs === null) return known;
   const oldest = states.find(({ age }) => age?.overdueSinceMs === known.overdueSinceMs);
   if (oldest === undefined) return known;
-  return { ...known, value: { ...reading, oldestPart: say((_, language) => labelOf(oldest, language)) } };
+  return {
+    ...known,
+    value: { ...reading, oldestPart: localize((_, language) => labelOf(oldest, language)) },
+  };
 }
 
 /** Returns a test for the roots of simulated applications that are switched off or still starting, which is no outage. */
@@ -69,7 +72,7 @@ function isRunning({ state, clients }: DemoView['actors'][number]): boolean {
 /** Names the znodes that a model may not read. A secured application protects its secrets, and is judged without them. */
 function deniedOf({ refusals }: ApplicationState): LocalText | null {
   const paths = [...refusals].filter((path) => !isSecret(path)).sort();
-  return paths.length === 0 ? null : say((t) => t.denied(paths.length, paths.slice(0, NAMED_MAX)));
+  return paths.length === 0 ? null : localize((t) => t.denied(paths.length, paths.slice(0, NAMED_MAX)));
 }
 
 /** Returns what these applications' models lack. Their age is left to `FactStore`. */
@@ -86,7 +89,7 @@ function gapOf(state: ApplicationState): MissingData | null {
   const denied = deniedOf(state);
   const unread = (isRead ? denied : null) ?? unreadOf({ ...state, age: null });
   if (unread === null) return null;
-  const reason = say((t, language) => t.unread(labelOf(state, language), unread[language]));
+  const reason = localize((t, language) => t.unread(labelOf(state, language), unread[language]));
   // Units that are only waiting for their first read do not count as hidden.
   const withholdsVerdict = denied !== null || (isRead ? mayHideOutage(state) : hasHiddenZnodes(state));
   const gap = { about: state.id, reason, withholdsVerdict };

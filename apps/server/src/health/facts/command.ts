@@ -9,7 +9,7 @@ import type {
 } from '../../source/four-letter/ask-members.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { CollectionPace, Collector, MissingData } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
 import { isServing, unanswered } from './status.ts';
@@ -96,7 +96,7 @@ export function blocked(
     {
       code: 'blocked',
       about: word,
-      reason: sayCommon((t) => t.blocked([word], namesOf(members))),
+      reason: localizeCommon((t) => t.blocked([word], namesOf(members))),
       members: members.map(({ name }) => name),
       // Computed when it is read, because the probe may add to it.
       get setting() {
@@ -109,7 +109,7 @@ export function blocked(
 /** Returns the gap for members whose AdminServer has not answered in time. */
 export function slowAdmin(members: readonly MemberIdentity[]): MissingData[] {
   if (members.length === 0) return [];
-  const reason = sayCommon((t) => t.slowAdmin(namesOf(members)));
+  const reason = localizeCommon((t) => t.slowAdmin(namesOf(members)));
   return [{ code: 'slowAdmin', reason, members: members.map(({ name }) => name) }];
 }
 

@@ -5,7 +5,7 @@ import type { LiveSource } from '../../source/source.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk } from '../../tree/tree-reader.ts';
 import type { CollectionPace, Collector } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { hash } from './commands.ts';
 import { compareMembers, type MemberComparison } from './compare-members.ts';
 import { CountWatch, compareDigests, type DivergenceSign, mismatchSign } from './data-signs.ts';
@@ -68,7 +68,7 @@ export const differences: Collector<Differences> = {
         const { comparison, isComparing, error } = comparer;
         const value = { signs, agreeing, comparison, isComparing, error };
         if (comparison === null) return { value };
-        return { value, coverage: sayCommon((t) => t.compared(comparison.znodes, comparison.isWhole)) };
+        return { value, coverage: localizeCommon((t) => t.compared(comparison.znodes, comparison.isWhole)) };
       },
     };
   },

@@ -1,10 +1,10 @@
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand } from '../../tree/index/view.ts';
 import type { CollectionRound, Reading } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 
 export const BACKGROUND_OFF: Reading<never> = {
-  gaps: [{ code: 'backgroundOff', reason: sayCommon((t) => t.backgroundOff) }],
+  gaps: [{ code: 'backgroundOff', reason: localizeCommon((t) => t.backgroundOff) }],
 };
 
 /**

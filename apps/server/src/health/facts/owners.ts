@@ -1,6 +1,6 @@
 import { type Trend, Trends } from '@vivarium/base';
 import type { Collector } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { cons, dump } from './commands.ts';
 import { type SessionFact, sessions } from './sessions.ts';
 
@@ -63,7 +63,7 @@ export const owners: Collector<OwnersFact> = {
             limitBytes: transactions.maxBufferBytes,
           },
           gaps,
-          coverage: sayCommon((t) => t.dumped(value.sessions.length, answers.length)),
+          coverage: localizeCommon((t) => t.dumped(value.sessions.length, answers.length)),
         };
       },
     };

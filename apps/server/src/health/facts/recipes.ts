@@ -10,7 +10,7 @@ import type { LargeNode } from '@vivarium/observe';
 import type { QueueDepth, SurveyResult } from '../../features/recipes/recipe-survey.ts';
 import { type Age, asOldAs, mapKnown } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 const FOLLOWED_MS = 10_000;
@@ -37,7 +37,7 @@ export const recipeSearch: Collector<SurveyResult> = {
         if (demand === null) return BACKGROUND_OFF;
         const known = await recipes.survey(demand, round.isForced === true);
         return mapKnown(known, (value) =>
-          index.readsFromMemory ? { value } : { value, coverage: sayCommon((t) => t.surveyed) },
+          index.readsFromMemory ? { value } : { value, coverage: localizeCommon((t) => t.surveyed) },
         );
       },
     };

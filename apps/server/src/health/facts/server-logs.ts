@@ -4,7 +4,7 @@ import { FollowedLog, type FollowedReport } from '../../source/server-logs/follo
 import { membersOfLogs } from '../../source/server-logs/log-identity.ts';
 import type { LoggedProblem } from '../../source/server-logs/member-log.ts';
 import type { Collector, MissingData } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { isServing } from './status.ts';
 
 export interface MemberLogFact extends Partial<Omit<FollowedReport, 'problems'>> {
@@ -47,17 +47,17 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
             gaps.push({
               code: 'logUnreadable',
               about: path,
-              reason: sayCommon((t) => t.logUnreadable(path, fault)),
+              reason: localizeCommon((t) => t.logUnreadable(path, fault)),
             });
           else if (all.length === 0)
-            gaps.push({ code: 'logEmpty', about: path, reason: sayCommon((t) => t.logEmpty(path)) });
+            gaps.push({ code: 'logEmpty', about: path, reason: localizeCommon((t) => t.logEmpty(path)) });
           else if (reports.length === 0)
-            gaps.push({ code: 'logUnknown', about: path, reason: sayCommon((t) => t.logUnknown(path)) });
+            gaps.push({ code: 'logUnknown', about: path, reason: localizeCommon((t) => t.logUnknown(path)) });
           if (address !== undefined && !members.some((member) => member.address === address))
             gaps.push({
               code: 'logOfStranger',
               about: path,
-              reason: sayCommon((t) => t.logOfStranger(path, address)),
+              reason: localizeCommon((t) => t.logOfStranger(path, address)),
             });
           for (const report of reports) {
             const { entries, untilMs } = report;
@@ -72,9 +72,9 @@ export const serverLogs: Collector<readonly MemberLogFact[] | null> = {
         const value = byNewestClock(withWriters(read, members));
         const stale = [...new Set(value.flatMap(({ path, isStale }) => (isStale ? path : [])))];
         if (stale.length > 0)
-          gaps.push({ code: 'logStale', reason: sayCommon((t) => t.logStale(stale.join(', '))) });
+          gaps.push({ code: 'logStale', reason: localizeCommon((t) => t.logStale(stale.join(', '))) });
         gaps.push(...unmatchedIn(value, read, members));
-        return { value, gaps, coverage: sayCommon((t) => covered.map(t.logCoverage).join('; ')) };
+        return { value, gaps, coverage: localizeCommon((t) => covered.map(t.logCoverage).join('; ')) };
       },
     };
   },

@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import { hasQuorum, isAnswering, isSilent, isVoter, servesClients } from '@vivarium/timeline';
 import type { Collector, MissingData } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { namesOf } from '../engine/subjects.ts';
 
 /** Bars of the transaction timeline from which the write rate is computed. */
@@ -46,7 +46,7 @@ export const status: Collector<StatusFact> = {
         startedMs ??= nowMs;
         const { members, standing, failovers, client } = viewModel.view();
         if (members.every((each) => !isAnswering(each) && !isSilent(each)))
-          return { gaps: [{ code: 'noStatus', reason: sayCommon((t) => t.noStatus), isPending: true }] };
+          return { gaps: [{ code: 'noStatus', reason: localizeCommon((t) => t.noStatus), isPending: true }] };
         const writesPerSecond = txnsPerSecond(viewModel.txnBuckets(RATE_BUCKETS));
         const isStarting = !hasServed && nowMs - startedMs < START_MS;
         const kubeTarget = source.writer.clients.tunnel?.kubeTarget;
@@ -101,7 +101,7 @@ export function unanswered(
   return [true, false].flatMap((isAsked) => {
     const some = members.filter(({ isPolled }) => (isPolled !== false) === isAsked);
     if (some.length === 0) return [];
-    const reason = sayCommon((t) =>
+    const reason = localizeCommon((t) =>
       isAsked ? t.unanswered(word, namesOf(some)) : t.notPolled(namesOf(some)),
     );
     return [
@@ -118,7 +118,7 @@ export function unanswered(
 /** Returns the gap for members whose answer lacks a figure, such as `zk_sum_fsynctime`. */
 export function notReported(what: string, members: readonly Pick<MemberView, 'name'>[]): MissingData[] {
   if (members.length === 0) return [];
-  const reason = sayCommon((t) => t.notReported(what, namesOf(members)));
+  const reason = localizeCommon((t) => t.notReported(what, namesOf(members)));
   return [{ code: 'notReported', about: what, reason, members: members.map(({ name }) => name) }];
 }
 

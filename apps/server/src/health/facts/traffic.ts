@@ -4,7 +4,7 @@ import { isOwnTimeout } from '../../source/connection/own-sessions.ts';
 import { connectionRates } from '../../source/four-letter/load-rates.ts';
 import type { ConnectionLine } from '../../source/four-letter/parse-cons.ts';
 import type { Collector } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { cons } from './commands.ts';
 
@@ -76,7 +76,7 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
           };
         });
         if (!series.some((each) => each.answers.length > 1))
-          return { gaps: [...gaps, { code: 'measuring', reason: sayCommon((t) => t.measuring) }] };
+          return { gaps: [...gaps, { code: 'measuring', reason: localizeCommon((t) => t.measuring) }] };
         const own = status.ownSessions();
         const isOwn = (id: bigint): boolean => writer.clients.hasOpened(id) || own.includes(id);
         return { value: trafficOf(series, isOwn, (id) => aliases.of(id)), gaps };

@@ -6,7 +6,7 @@ import { failureOf, isRead } from '../../tree/index/index-result.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 import { LISTED_MAX, type ScannedNode, type TreeWalk, treeWalk } from './tree-walk.ts';
 
@@ -109,7 +109,7 @@ export const treeTrends: Collector<TreeTrends> = {
             atMs,
             limitBytes: transactions.maxBufferBytes,
           },
-          coverage: sayCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
+          coverage: localizeCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
         };
         return { ...known, value: reading };
       },

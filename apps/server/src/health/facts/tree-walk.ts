@@ -5,7 +5,7 @@ import { DAY_MS } from '@vivarium/timeline';
 import { mapKnown } from '../../tree/index/index-result.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector, Reading } from '../engine/collector.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
 /** Budgets in znodes, for the replica and for the ensemble. A znode costs up to three reads. */
@@ -64,8 +64,8 @@ export const treeWalk: Collector<TreeWalk> = {
         return mapKnown(known, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
           // Without the children of the root, nothing was checked.
           if (refused.includes('/'))
-            return { gaps: [{ code: 'private', reason: sayCommon((t) => t.rootRefused) }] };
-          const coverage = sayCommon((t) => t.walked(nodes.length, isWhole, budget));
+            return { gaps: [{ code: 'private', reason: localizeCommon((t) => t.rootRefused) }] };
+          const coverage = localizeCommon((t) => t.walked(nodes.length, isWhole, budget));
           return { value: { nodes, isWhole, refused, atMs }, coverage };
         });
       },

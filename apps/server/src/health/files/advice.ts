@@ -11,19 +11,19 @@ import {
   isLossy,
   isSessionEnd,
   lackedOf,
+  localize,
   type MemberData,
   mayHaveMore,
   newestOf,
   outliersOf,
   type RepairCommand,
-  say,
   stopsOf,
 } from '@vivarium/backups';
 import type { AdviceStep, FilesAdvice, Procedure } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { neededOf } from '@vivarium/timeline';
 import { OPEN_FILES } from '../engine/diagnostic-command.ts';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 
 type Text<Part extends keyof FileTexts> = (t: FileTexts[Part]) => string;
 
@@ -64,7 +64,7 @@ const TWO_HISTORIES: Omit<Route, 'steps'> = {
 };
 
 const note = (text: Text<'steps'>, command: string | null = null): AdviceStep => ({
-  text: say((t) => text(t.steps)),
+  text: localize((t) => text(t.steps)),
   command,
 });
 
@@ -104,14 +104,14 @@ export function adviceOf(examined: Examination, commandOf: RepairCommand): Files
   const hasRival = forks.length > 0 || outliers.some(({ tree }) => tree?.fitsDigest !== false);
   const { loss, title, reason } = hasRival ? TWO_HISTORIES : route;
   return {
-    loss: say((t) => loss(t.loss)),
-    title: say((t) => title(t.advice)),
-    reason: say((t) => reason(t.advice)),
+    loss: localize((t) => loss(t.loss)),
+    title: localize((t) => title(t.advice)),
+    reason: localize((t) => reason(t.advice)),
     steps: [...forks, ...route.steps],
     repair: repaired && {
       copy: repaired.name,
       without: withoutOf(repaired),
-      text: say((t) => (isAdvised ? t.advice.advised : t.advice.lastResort(repaired.name))),
+      text: localize((t) => (isAdvised ? t.advice.advised : t.advice.lastResort(repaired.name))),
       isAdvised,
     },
   };
@@ -124,7 +124,7 @@ export function adviceAfterRepair(source: MemberData): AdviceStep[] {
 }
 
 function referenceTo(procedure: Procedure): AdviceStep {
-  return { text: sayCommon((t) => t.report.procedure(procedure)), command: null, procedure };
+  return { text: localizeCommon((t) => t.report.procedure(procedure)), command: null, procedure };
 }
 
 function forksIn({ copies, reference }: Examination): AdviceStep[] {

@@ -5,11 +5,11 @@ import {
   type Examination,
   examine,
   isInOpened,
+  localize,
   type MemberData,
   type OpenedFiles,
   Repair,
   repairCommand,
-  say,
 } from '@vivarium/backups';
 import { plain } from '@vivarium/base';
 import type {
@@ -53,7 +53,7 @@ export class FilesCheck {
       return { examined, verdict, atMs: Date.now() };
     });
     this.#done.catch((error: unknown) => {
-      this.#view = { ...this.#view, failure: say((t) => t.unreadable(causeOf(error))) };
+      this.#view = { ...this.#view, failure: localize((t) => t.unreadable(causeOf(error))) };
     });
   }
 
@@ -91,10 +91,10 @@ export class FilesCheck {
   refusalOf(given: string): LocalText | null {
     const to = absolute(given);
     try {
-      if (lstatSync(to, { throwIfNoEntry: false }) !== undefined) return say((t) => t.repair.exists(to));
-      return isInOpened(this.#opened, to) ? say((t) => t.repair.inside(to)) : null;
+      if (lstatSync(to, { throwIfNoEntry: false }) !== undefined) return localize((t) => t.repair.exists(to));
+      return isInOpened(this.#opened, to) ? localize((t) => t.repair.inside(to)) : null;
     } catch (error) {
-      return say((t) => t.repair.failed(to, causeOf(error)));
+      return localize((t) => t.repair.failed(to, causeOf(error)));
     }
   }
 
@@ -126,7 +126,7 @@ export class FilesCheck {
       await repair.write(to);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
-      return refused(this.refusalOf(to) ?? say((t) => t.repair.failed(to, causeOf(error))));
+      return refused(this.refusalOf(to) ?? localize((t) => t.repair.failed(to, causeOf(error))));
     }
     return { refusal: null, to, steps: adviceAfterRepair(copy) };
   }

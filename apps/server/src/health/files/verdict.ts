@@ -5,11 +5,11 @@ import {
   type FolderFinding,
   findingsOf,
   fitCopies,
+  localize,
   type MemberData,
   newestOf,
   REFUSAL_RULE,
   type RepairCommand,
-  say,
   ZxidAxis,
 } from '@vivarium/backups';
 import type { FilesVerdict } from '@vivarium/contract';
@@ -31,10 +31,10 @@ export function verdictOf(examined: Examination, commandOf: RepairCommand): File
     marks: axis.marks,
     findings: found.map(({ lead, rest, effect: _, ...finding }) => ({
       ...finding,
-      text: say((t, language) => t.sentence(lead[language], rest[language])),
+      text: localize((t, language) => t.sentence(lead[language], rest[language])),
     })),
     checks: checksOf(examined),
-    coverage: say((t) => t.coverage),
+    coverage: localize((t) => t.coverage),
     advice: adviceOf(examined, commandOf),
   };
 }
@@ -50,8 +50,8 @@ function headlineOf(
     const refused = copies.filter(({ refusal }) => refusal !== null).map(({ name }) => name);
     const addsRefusal = refused.length > 0 && worst.rule !== REFUSAL_RULE;
     return {
-      lead: isOneOfMany ? say((t) => t.headline.broken(broken)) : worst.lead,
-      rest: say((t, language) => {
+      lead: isOneOfMany ? localize((t) => t.headline.broken(broken)) : worst.lead,
+      rest: localize((t, language) => {
         const cause = worst.rest[language];
         const rest = (isOneOfMany ? t.headline.at(worst.copy, cause) : cause) + t.stop;
         return addsRefusal ? t.sentence(rest, t.refusal.also(refused)) : rest;
@@ -60,13 +60,16 @@ function headlineOf(
   }
   const log = copies.find(({ scan }) => scan.isLoneLog);
   if (log !== undefined)
-    return { lead: say((t) => t.headline.log(log.name)), rest: say((t) => t.headline.logRest) };
+    return { lead: localize((t) => t.headline.log(log.name)), rest: localize((t) => t.headline.logRest) };
   const { name, start } = newest ?? (copies[0] as MemberData);
   if (copies.length === 1)
-    return { lead: say((t) => t.headline.one(name)), rest: say((t) => t.headline.last(start.lastZxid)) };
+    return {
+      lead: localize((t) => t.headline.one(name)),
+      rest: localize((t) => t.headline.last(start.lastZxid)),
+    };
   const areEqual = copies.every((copy) => copy.start.lastZxid === start.lastZxid);
   return {
-    lead: say((t) => t.headline.all(copies.length)),
-    rest: say((t) => (areEqual ? t.headline.equal(start.lastZxid) : t.headline.newest(name))),
+    lead: localize((t) => t.headline.all(copies.length)),
+    rest: localize((t) => (areEqual ? t.headline.equal(start.lastZxid) : t.headline.newest(name))),
   };
 }

@@ -1,8 +1,8 @@
 import type { FixStep, LocalText, MembershipPlan } from '@vivarium/contract';
 import { isInDoubt } from '@vivarium/timeline';
 import { type MemberIdentity, namesOf } from '../engine/subjects.ts';
+import { localize } from './localize.ts';
 import { isAlone, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
-import { say } from './say.ts';
 import {
   byHand,
   compareFiles,
@@ -18,43 +18,43 @@ import {
 } from './steps.ts';
 import { hasPlainLines, type MembershipChange, type Turnover, turnoverOf } from './turnover.ts';
 
-const BEFORE = look(say((t) => t.before));
-const AGAIN = look(say((t) => t.again));
+const BEFORE = look(localize((t) => t.before));
+const AGAIN = look(localize((t) => t.again));
 const STOP_CLIENTS = byHand(
   'stopClients',
-  say((t) => t.stopClients),
+  localize((t) => t.stopClients),
 );
 const START_CLIENTS = byHand(
   'startClients',
-  say((t) => t.startClients),
+  localize((t) => t.startClients),
 );
 
 /** Returns the steps that add, remove or replace a member by restarts, or the step that says why that must wait. */
 export function planMembership(wish: MembershipChange, situation: MembershipContext): MembershipPlan {
   const { members } = situation;
-  if (!hasPlainLines(members)) return blocked(say((t) => t.unknownLines));
+  if (!hasPlainLines(members)) return blocked(localize((t) => t.unknownLines));
   const heads = members.filter(isHead);
   if (heads.length > 1 || (heads.some(isAlone) && members.length > 1))
-    return blocked(say((t) => t.postponed.split));
+    return blocked(localize((t) => t.postponed.split));
 
   const turnover = turnoverOf(wish, situation);
   const missing = turnover.staying.filter((each) => votes(each) && !isWorking(each));
   if (heads.length === 0 || missing.some(isInDoubt))
     return blocked(
-      say((t) => t.postponed.unseen),
+      localize((t) => t.postponed.unseen),
       'vivarium doctor --connect HOST1:PORT,HOST2:PORT,HOST3:PORT',
     );
   if (missing.length > 0)
     return blocked(
-      say((t) => t.postponed.missing(namesOf(missing))),
+      localize((t) => t.postponed.missing(namesOf(missing))),
       '--server-log FILE',
     );
 
   const gone = turnover.leaving.filter((each) => !isWorking(each));
   const unsafe = members.filter((each) => situation.unsafe.includes(each.address) && !gone.includes(each));
-  if (unsafe.length > 0) return blocked(say((t) => t.postponed.unsafe(namesOf(unsafe))));
+  if (unsafe.length > 0) return blocked(localize((t) => t.postponed.unsafe(namesOf(unsafe))));
   const witness = turnover.staying.findLast(votes);
-  if (witness === undefined) return blocked(say((t) => t.lastVoter));
+  if (witness === undefined) return blocked(localize((t) => t.lastVoter));
   return { steps: changeMembers(turnover, witness), isBlocked: false, margins: turnover.margins };
 }
 

@@ -2,8 +2,8 @@ import type { FixStep, MemberView, QuorumMargins } from '@vivarium/contract';
 import { neededOf } from '@vivarium/timeline';
 import type { MemberIdentity } from '../engine/subjects.ts';
 import { hasZooCfg } from '../facts/status.ts';
+import { localize } from './localize.ts';
 import { inRestartOrder, isHead, isWorking, type MembershipContext, votes } from './membership-context.ts';
-import { say } from './say.ts';
 import { byHand, configure } from './steps.ts';
 
 /** The operator's wish to add, remove or replace one server, in an ensemble without `reconfig`. */
@@ -57,7 +57,7 @@ export function turnoverOf(
   const joining = isNew ? [{ id: server, name: `${key} (${joinsAt})`, address: joinsAt }] : [];
   const isVoter = holders.every(votes);
   const line = `${joinsAt}:${isVoter ? 'participant' : 'observer'}`;
-  const preparation = say((t) => t.prepare(server));
+  const preparation = localize((t) => t.prepare(server));
   const edits = [
     configure(staying, joinsAt === null ? { remove: [key] } : { set: { [key]: line } }),
     ...(isNew ? [byHand('prepareServer', preparation, joining)] : []),

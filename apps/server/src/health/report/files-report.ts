@@ -1,4 +1,4 @@
-import { say } from '@vivarium/backups';
+import { localize } from '@vivarium/backups';
 import type { TextLanguage } from '@vivarium/base';
 import type { FileCheck, FilesVerdict } from '@vivarium/contract';
 import type { Report } from './report.ts';
@@ -22,7 +22,7 @@ export function filesReport(
   language: TextLanguage,
 ): FilesReport {
   const { copies, advice, checks, headline } = verdict;
-  const t = say((texts) => texts)[language];
+  const t = localize((texts) => texts)[language];
   const fix = t.sentence(advice.title[language], advice.reason[language]);
   const has = ({ cells }: FileCheck, state: FileCheck['cells'][number]['state']): boolean =>
     cells.some((cell) => cell.state === state);

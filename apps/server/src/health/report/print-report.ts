@@ -1,5 +1,5 @@
 import type { TextLanguage } from '@vivarium/base';
-import { sayCommon } from '../engine/say.ts';
+import { localizeCommon } from '../engine/localize.ts';
 import { failingClient } from '../rules/clients/failing-client.ts';
 import { fixLines } from './fix-lines.ts';
 import type { Report, ReportedFinding } from './report.ts';
@@ -67,7 +67,7 @@ const STYLES = {
   },
 } satisfies Record<string, Style>;
 
-const textsIn = (language: TextLanguage) => sayCommon((t) => t.report)[language];
+const textsIn = (language: TextLanguage) => localizeCommon((t) => t.report)[language];
 const isFlag = (setting: string): boolean => setting.startsWith('--');
 type Texts = ReturnType<typeof textsIn>;
 

@@ -1,4 +1,4 @@
-import { count, sayIn } from '@vivarium/base';
+import { count, createLocalizer } from '@vivarium/base';
 import type { ActivityQuery, ApplicationEntry } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Masks } from '../../auth/access/masks.ts';
@@ -23,7 +23,7 @@ export interface ChangesAsked extends Pick<ActivityQuery, 'application' | 'failo
   readonly addressOf: (session: bigint) => string | null;
 }
 
-const say = sayIn({
+const localize = createLocalizer({
   en: {
     own: { expired: '; its session expired', closed: '; it closed its session' },
     former: {
@@ -88,7 +88,7 @@ function foldBursts(changes: readonly Change[]): Change[] {
 function entryOf(change: Change, { masks, aliasOf }: ChangesAsked): ApplicationEntry {
   const { atMs, application, name, what, how, more, masked, session } = change;
   const isMasked = masked !== undefined && (masked.isBelow ? masks.hidesBelow : masks.hides)(masked.path);
-  const text = say((t, language) =>
+  const text = localize((t, language) =>
     [
       (isMasked ? masked.text : change.text)[language],
       how === null ? '' : t[what === 'leader' ? 'former' : 'own'][how],

@@ -25,7 +25,7 @@ export const invitationRoutes =
   async (app) => {
     const { accounts } = login;
     const used = (request: FastifyRequest, reply: FastifyReply): FastifyReply => {
-      const note = { text: () => texts(request.headers['accept-language']).say('usedLink'), isError: true };
+      const note = { text: () => texts(request.headers['accept-language']).t('usedLink'), isError: true };
       return showSignIn(deps, request, reply, { status: 410, to: '/', note });
     };
     const show = (
@@ -35,20 +35,20 @@ export const invitationRoutes =
       token: string,
       problem: SignInText | null,
     ): FastifyReply => {
-      const { say } = texts(request.headers['accept-language']);
+      const { t } = texts(request.headers['accept-language']);
       const fill = { name, least: PASSWORD_MIN };
-      const note = problem === null ? null : { text: () => say(problem, fill), isError: true };
+      const note = problem === null ? null : { text: () => t(problem, fill), isError: true };
       const field = (key: 'password' | 'again'): string =>
-        `<label><span class="label">${say(key)}</span><input name="${key}" type="password" autocomplete="new-password" minlength="${PASSWORD_MIN}" maxlength="200" required></label>`;
+        `<label><span class="label">${t(key)}</span><input name="${key}" type="password" autocomplete="new-password" minlength="${PASSWORD_MIN}" maxlength="200" required></label>`;
       return sendPage(
         deps,
         request,
         reply,
         problem === null ? 200 : 400,
-        `<div><h1>${say('choose')}</h1><p>${say('chooseFor', fill)}</p></div>${noteOf(note, say)}
+        `<div><h1>${t('choose')}</h1><p>${t('chooseFor', fill)}</p></div>${noteOf(note, t)}
 <form method="post" action="${placeOf(deps).path}sign-in/new?token=${encodeURIComponent(token)}">
 <input type="hidden" name="name" value="${name}" autocomplete="username">${field('password')}${field('again')}
-<button class="button primary">${say('save')}</button></form>`,
+<button class="button primary">${t('save')}</button></form>`,
       );
     };
     app.get('/sign-in/new', { config: OPEN, schema: { querystring: link } }, async (request, reply) => {

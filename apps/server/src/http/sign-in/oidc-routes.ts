@@ -46,7 +46,7 @@ export const oidcRoutes =
       return showSignIn(deps, request, reply, {
         status: 401,
         to,
-        note: { text: (say) => say(text, fill), isError: true },
+        note: { text: (t) => t(text, fill), isError: true },
       });
     };
     const begin = async (

@@ -25,25 +25,25 @@ export type SignInTranslator = (key: SignInText, fill?: Readonly<Record<string, 
 /** Returns the texts in the preferred language of a browser, as HTML. */
 export function texts(acceptLanguage: string | undefined): {
   readonly lang: string;
-  readonly say: SignInTranslator;
+  readonly t: SignInTranslator;
 } {
   const isChinese = /^\s*zh\b/i.test(acceptLanguage ?? '');
   const words = isChinese ? zh : en;
-  const say: SignInTranslator = (key, fill = {}) =>
+  const t: SignInTranslator = (key, fill = {}) =>
     words[key].replace(/\{(\w+)\}/g, (_, name: string) => inert(String(fill[name] ?? '')));
-  return { lang: isChinese ? 'zh-CN' : 'en', say };
+  return { lang: isChinese ? 'zh-CN' : 'en', t };
 }
 
 /** Returns an HTML document in the layout of the sign-in page, with the HTML `content` inside its single box. */
 export function signInDocument(
-  { lang, say }: ReturnType<typeof texts>,
+  { lang, t }: ReturnType<typeof texts>,
   base: string,
   nonce: string,
   content: string,
 ): string {
   return `<!doctype html><html lang="${lang}"><head><meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark">
-<title>${say('title')} · Vivarium</title><link rel="icon" href="${base}favicon.svg" type="image/svg+xml">
+<title>${t('title')} · Vivarium</title><link rel="icon" href="${base}favicon.svg" type="image/svg+xml">
 <style nonce="${nonce}">${signInStyle(`${base}sign-in/font.woff2`)}</style><script src="${base}sign-in/page.js"></script></head>
 <body><main class="sign">${RING}<section class="card"><span class="brand">${LOGO}Vivarium</span>
 ${content}</section></main></body></html>`;

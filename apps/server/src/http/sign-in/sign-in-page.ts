@@ -8,7 +8,7 @@ import { inert, type SignInTranslator, signInDocument, texts } from './sign-in-d
 
 /** Message shown above the sign-in methods. */
 export interface SignInNote {
-  readonly text: (say: SignInTranslator) => string;
+  readonly text: (t: SignInTranslator) => string;
   readonly isError: boolean;
 }
 
@@ -33,29 +33,29 @@ export function showSignIn(
   reply: FastifyReply,
   view: SignInView,
 ): FastifyReply {
-  const { say } = texts(request.headers['accept-language']);
+  const { t } = texts(request.headers['accept-language']);
   const { oidc = null, local = false } = deps.team?.current().signIn ?? {};
   const person = proxyPerson(deps, request);
   const { path } = placeOf(deps);
   const host = deps.team?.current().server.publicUrl.host ?? '';
   const to = encodeURIComponent(view.to);
-  const note = noteOf(view.note ?? null, say);
+  const note = noteOf(view.note ?? null, t);
   const content = [
-    `<div><h1>${say('title')}</h1><p>${say('where', { host })}</p></div>`,
+    `<div><h1>${t('title')}</h1><p>${t('where', { host })}</p></div>`,
     // After a failed password sign-in, the note is shown inside the form instead of here.
     view.name === undefined ? note : '',
     oidc === null
       ? ''
-      : `<a class="button primary" href="${path}sign-in/oidc?to=${to}">${ENTER_SIGN}${say('provider', { title: oidc.title ?? oidc.issuer.host })}</a>`,
-    oidc !== null && local ? `<span class="or">${say('or')}</span>` : '',
+      : `<a class="button primary" href="${path}sign-in/oidc?to=${to}">${ENTER_SIGN}${t('provider', { title: oidc.title ?? oidc.issuer.host })}</a>`,
+    oidc !== null && local ? `<span class="or">${t('or')}</span>` : '',
     person === null
       ? ''
-      : `<a class="button primary" href="${path}sign-in?to=${to}">${ENTER_SIGN}${say('proxy', { name: person.name })}</a>`,
-    oidc === null && !local && person === null ? `<p>${say('proxyOnly', { host })}</p>` : '',
+      : `<a class="button primary" href="${path}sign-in?to=${to}">${ENTER_SIGN}${t('proxy', { name: person.name })}</a>`,
+    oidc === null && !local && person === null ? `<p>${t('proxyOnly', { host })}</p>` : '',
     local
-      ? formOf(view, `${path}sign-in?to=${to}`, view.name === undefined ? '' : note, oidc === null, say)
+      ? formOf(view, `${path}sign-in?to=${to}`, view.name === undefined ? '' : note, oidc === null, t)
       : '',
-    `<p class="help">${say('noAccount')}</p>`,
+    `<p class="help">${t('noAccount')}</p>`,
   ];
   return sendPage(deps, request, reply, view.status ?? 200, content.join('\n'));
 }
@@ -65,20 +65,20 @@ function formOf(
   action: string,
   note: string,
   isFirst: boolean,
-  say: SignInTranslator,
+  t: SignInTranslator,
 ): string {
   const [onName, onPassword] = name === '' ? [' autofocus', ''] : ['', ' autofocus'];
   const pause = pauseMs > 0 ? ` data-pause="${Math.ceil(pauseMs / 1_000)}"` : '';
   return `<form method="post" action="${action}">${note}
-<label><span class="label">${say('name')}</span><input name="name" value="${inert(name)}" autocomplete="username" spellcheck="false" autocapitalize="off" maxlength="100" required${onName}></label>
-<label><span class="label">${say('password')}</span><input name="password" type="password" autocomplete="current-password" maxlength="200" required${onPassword}></label>
-<button class="button${isFirst ? ' primary' : ''}"${pause}>${say('submit')}</button></form>`;
+<label><span class="label">${t('name')}</span><input name="name" value="${inert(name)}" autocomplete="username" spellcheck="false" autocapitalize="off" maxlength="100" required${onName}></label>
+<label><span class="label">${t('password')}</span><input name="password" type="password" autocomplete="current-password" maxlength="200" required${onPassword}></label>
+<button class="button${isFirst ? ' primary' : ''}"${pause}>${t('submit')}</button></form>`;
 }
 
-export function noteOf(note: SignInNote | null, say: SignInTranslator): string {
+export function noteOf(note: SignInNote | null, t: SignInTranslator): string {
   return note === null
     ? ''
-    : `<p class="note" role="${note.isError ? 'alert' : 'status'}">${note.text(say)}</p>`;
+    : `<p class="note" role="${note.isError ? 'alert' : 'status'}">${note.text(t)}</p>`;
 }
 
 /** Sends an HTML page in the layout of the sign-in page, with the HTML `content` inside its single box. */

@@ -53,7 +53,7 @@ export const signInRoutes =
       }
       const text = after === 'end' ? 'ended' : 'left';
       const note =
-        after === undefined ? null : ({ text: (say) => say(text), isError: false } satisfies SignInNote);
+        after === undefined ? null : ({ text: (t) => t(text), isError: false } satisfies SignInNote);
       return showSignIn(deps, request, reply, { to: wantedPath(to), note });
     });
     app.post(
@@ -96,9 +96,9 @@ async function checkPassword(
   const who = `local:${name ?? '?'}`;
   const refused = (status: number, text: SignInNote['text'], pauseMs = 0): FastifyReply =>
     showSignIn(deps, request, reply, { status, name: typed, to, pauseMs, note: { text, isError: true } });
-  if (isOverrun()) return refused(503, (say) => say('busy'));
+  if (isOverrun()) return refused(503, (t) => t('busy'));
   const waitMs = attempts.begin(who, request.ip);
-  if (waitMs > 0) return refused(429, (say) => say('paused', { time: timeText(waitMs) }), waitMs);
+  if (waitMs > 0) return refused(429, (t) => t('paused', { time: timeText(waitMs) }), waitMs);
   const account = await accounts.check(name, password);
   if (account === null) {
     await recordSignIn(deps, request, { op: 'sign-in', who, about: 'password', outcome: 'WRONG_PASSWORD' });
@@ -109,9 +109,9 @@ async function checkPassword(
 }
 
 function wrongText(tries: number): SignInNote['text'] {
-  return (say) => {
-    const near = tries === 1 ? say('pauseNext') : say('pauseNear', { tries });
-    return tries === 0 || tries > 2 ? say('wrong') : `${say('wrong')} ${near}`;
+  return (t) => {
+    const near = tries === 1 ? t('pauseNext') : t('pauseNear', { tries });
+    return tries === 0 || tries > 2 ? t('wrong') : `${t('wrong')} ${near}`;
   };
 }
 

@@ -39,7 +39,11 @@ export function formatName(format: string | null | undefined): string {
 /** Describes a problem in an import file and its line. */
 export function findingText({ code, line, about, times }: ImportFinding, t: TranslateTransfer): string {
   const values = { line, times, about: visible(about ?? '') };
-  return (line === 0 ? say(`entry.${code}`, t, values) : null) ?? say(`finding.${code}`, t, values) ?? code;
+  return (
+    (line === 0 ? translateKey(`entry.${code}`, t, values) : null) ??
+    translateKey(`finding.${code}`, t, values) ??
+    code
+  );
 }
 
 /** Describes a job item that reports an invalid line of an import file, or a limit. Returns null for other items. */
@@ -49,7 +53,7 @@ export function failedLineText(
 ): string | null {
   if (detail === 'KEEPER_DROPS_ACL' || detail === 'KEEPER_SYSTEM_TREE') return t(`item.${detail}`);
   const [, limit] = /^TOO_LARGE (\w+)$/.exec(detail ?? '') ?? [];
-  if (limit !== undefined) return say(`item.${limit}`, t, {});
+  if (limit !== undefined) return translateKey(`item.${limit}`, t, {});
   const [, line, code, about] = /^BAD_UPLOAD (\d+)(?: ([A-Z0-9_]+)(?: (.*))?)?$/.exec(detail ?? '') ?? [];
   if (line === undefined) return null;
   return findingText({ code: code ?? 'SYNTAX', line: Number(line), about: about ?? path, times: 1 }, t);
@@ -61,6 +65,10 @@ export function fileFaultText(fault: Fault, t: TranslateTransfer): string | null
   return cause && t(cause.key, { ...cause.values, name: visible(cause.values.name) });
 }
 
-function say(key: string, t: TranslateTransfer, values: Record<string, string | number>): string | null {
+function translateKey(
+  key: string,
+  t: TranslateTransfer,
+  values: Record<string, string | number>,
+): string | null {
   return Object.hasOwn(en, key) ? t(key as Key, values) : null;
 }

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Leadership, Model, OwnProblem, Process } from '../../model/model.ts';
 import {
@@ -18,7 +18,7 @@ import { LIST_UNDER_REPLICATED } from './commands.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** A restart of a bookie may take this long, ms. */
 const RESTART_MS = 300_000;
@@ -56,7 +56,7 @@ export async function readBookies(root: string, tree: TreeSample, hasWriters: bo
   );
   const bookie = (mode: 'writable' | 'readOnly') => (child: Child) => ({
     ...processAt(child, 'bookie', child.name),
-    cells: { mode: say((t) => t[mode]) },
+    cells: { mode: localize((t) => t[mode]) },
   });
   const live = writable &&
     readOnly && [...writable.map(bookie('writable')), ...readOnly.map(bookie('readOnly'))];
@@ -68,7 +68,7 @@ export async function readBookies(root: string, tree: TreeSample, hasWriters: bo
   const isOff = typeof disabled !== 'string';
   const problems: OwnProblem[] = [];
   if (isRunning && live && writable?.length === 0) {
-    const words = say((t) => t.noWritable(readOnly?.length ?? 0));
+    const words = localize((t) => t.noWritable(readOnly?.length ?? 0));
     problems.push({ key: 'no-writable-bookie', level: 'now', path: available, words });
   } else if (isRunning && !backlog?.waiting)
     problems.push(...gone.map((each) => bookieDown(each, isAudited && !isOff && backlog?.waiting === 0)));
@@ -93,7 +93,7 @@ function bookieDown({ name, path }: Process, isRecovered: boolean): OwnProblem {
     key: `bookie-down ${name}`,
     level: isRecovered ? 'advice' : 'soon',
     path,
-    words: say((t) => t.bookieDown(name, isRecovered)),
+    words: localize((t) => t.bookieDown(name, isRecovered)),
     copy: LIST_UNDER_REPLICATED,
     holdMs: RESTART_MS,
   };

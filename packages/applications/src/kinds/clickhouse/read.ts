@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
@@ -18,7 +18,7 @@ import {
 } from './tables.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** Siblings that are listed before the search descends, so that a small budget reaches the first tables. */
 const BATCH = 100;
@@ -156,7 +156,7 @@ function lostParts(tables: readonly Table[]): OwnProblem[] {
       key: 'lost-parts',
       level: 'advice',
       path,
-      words: say((t) => t.lostParts(parts, names)),
+      words: localize((t) => t.lostParts(parts, names)),
       copy: SHOW_LOST,
     },
   ];

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import type { Backlog, Unit } from '../../model/model.ts';
 import type { PartReader } from '../../model/model-tree.ts';
@@ -7,7 +7,7 @@ import { MANY_NAMES, type ReadMiss, type SampledNode, type TreeSample } from '..
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** The depth of a table below `tables` is free. The default is UUID/SHARD; SHARD/DATABASE/TABLE is also usual. */
 export const DEPTH_MAX = 12;
@@ -122,7 +122,7 @@ async function readTable(
       behind: names === null || waiting.includes(null) ? null : Math.max(0, ...(waiting as number[])),
       lostParts: lost,
     },
-    ...(marked.length === 0 ? {} : { note: say((t) => t.markedLost(marked)) }),
+    ...(marked.length === 0 ? {} : { note: localize((t) => t.markedLost(marked)) }),
   };
   const backlogs = read
     .filter((each) => each.waiting !== 0)

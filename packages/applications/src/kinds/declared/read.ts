@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import type { RoleHolder } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import type { Model, OwnProblem, Process } from '../../model/model.ts';
@@ -9,7 +9,7 @@ import type { Declaration } from './declaration.ts';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** Returns the znodes that compete for the lead, the leader's first; null if they are unknown. */
 async function candidatesOf({ leader, election }: Declaration, tree: TreeSample): Promise<Child[] | null> {
@@ -72,7 +72,7 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
     members.length < group.atLeast &&
     (all.length > 0 || holder.is === 'unknown')
   ) {
-    const words = say((t) => t.tooFew(name, group.path, members.length, group.atLeast));
+    const words = localize((t) => t.tooFew(name, group.path, members.length, group.atLeast));
     problems.push({ key: 'members', level: 'now', path: group.path, words });
   }
   return {
@@ -88,6 +88,6 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
     ),
     isAtRest: group === null && leaderPath === null,
     problems,
-    notes: isStored ? [say((t) => t.notEphemeral(first.path))] : [],
+    notes: isStored ? [localize((t) => t.notEphemeral(first.path))] : [],
   };
 }

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Application } from '../../application.ts';
 import type { Backlog, Leadership, Model, OwnProblem } from '../../model/model.ts';
@@ -9,7 +9,7 @@ import { en } from './en.ts';
 import { zh } from './zh.ts';
 import { type DruidZnode, ZNODES } from './znodes.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** The built-in roles of NodeRole.java. Any other, such as a task's peon, is a `server`. */
 const ROLES: ReadonlyMap<string, string> = new Map([
@@ -88,7 +88,7 @@ async function read(root: string, tree: TreeSample): Promise<Model> {
         key: `no-${role}`,
         level: 'now',
         path: discovery,
-        words: say((t) => t.none[role]),
+        words: localize((t) => t.none[role]),
       }),
     ),
   };

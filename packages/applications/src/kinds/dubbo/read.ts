@@ -6,8 +6,8 @@ import { decoded, namesBelow, processAt } from '../../model/reading.ts';
 import { type DiscoveryService, type Instance, SERVICE } from '../discovery/instances.ts';
 import { withInstances } from './application-level.ts';
 import { type DubboRegistration, ENTRY, type RegisteredInterface } from './interfaces.ts';
+import { localize } from './localize.ts';
 import { disabledAddresses } from './rules.ts';
-import { say } from './say.ts';
 import { type Interface, type Offer, unitsOf } from './units.ts';
 import { isAddressed } from './urls.ts';
 
@@ -101,7 +101,7 @@ function applicationUnits(instances: ReadonlyMap<string, readonly Instance[]>): 
 
 function persistent(providers: readonly Process[]): OwnProblem[] {
   return providers.slice(0, 1).map(({ name, path }) => {
-    const words = say((t) => t.persistent(providers.length, name));
+    const words = localize((t) => t.persistent(providers.length, name));
     return { key: 'persistent', level: 'soon', path, words, units: providers.map((each) => each.name) };
   });
 }
@@ -169,6 +169,6 @@ export async function readDubbo(root: string, tree: ModelTree): Promise<Model> {
     // ZooKeeper may hold only the rules and metadata, while the providers register elsewhere.
     isAtRest: registered.length === 0,
     problems: persistent(unproven),
-    whyUnknown: unproven.length > 0 && !isPartial ? say((t) => t.unproven) : undefined,
+    whyUnknown: unproven.length > 0 && !isPartial ? localize((t) => t.unproven) : undefined,
   };
 }

@@ -1,6 +1,6 @@
 import type { CopyState } from '@vivarium/contract';
 import type { Unit } from '../../model/model.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { accepts, partOf, type ServiceKey } from './urls.ts';
 
 /** A provider's offer of one version and group of an interface. */
@@ -76,7 +76,7 @@ export function unitsOf(service: Interface): Unit[] {
       copies,
       needs: BUILT_IN.test(name) ? 'nothing' : isIncomplete && !isServed ? 'unknown' : 'provider',
       consumers: wishes.length,
-      ...(disabled === 0 ? {} : { note: say((t) => t.disabled(disabled, copies.length)) }),
+      ...(disabled === 0 ? {} : { note: localize((t) => t.disabled(disabled, copies.length)) }),
       cells: {
         consumers: wishes.length,
         // The advice uses the other cells.

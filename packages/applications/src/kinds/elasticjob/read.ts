@@ -1,4 +1,4 @@
-import { grouped, sayIn } from '@vivarium/base';
+import { createLocalizer, grouped } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import { joinPath, nameOf } from '@vivarium/jute';
 import type { Model, Process, Unit, UnitReplica } from '../../model/model.ts';
@@ -16,7 +16,7 @@ import type { ReadMiss, SampledNode } from '../../model/tree-sample.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 const ROLE = 'jobServer';
 /** `servers` can list every address that was ever used. */
 const FORMER_SERVERS_MAX = 10;
@@ -73,7 +73,7 @@ const JOB: PartReader<Job> = {
       path,
       copies,
       needs: setting === null || instances === null ? 'unknown' : isIdle ? 'nothing' : 'copy',
-      ...(isOff ? { note: say((t) => t.disabled) } : {}),
+      ...(isOff ? { note: localize((t) => t.disabled) } : {}),
       cells: { cron, shards: Number(setting?.('shardingTotalCount')) || null },
     };
     return { unit, instances: instances ?? [] };

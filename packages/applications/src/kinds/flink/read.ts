@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import { latin1 } from '@vivarium/values';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
@@ -18,7 +18,7 @@ import { checkpointsOf } from './commands.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** Checkpoints in a row that must have been started without one completing. Savepoints use up ids too. */
 const FAILED_CHECKPOINTS = 10;
@@ -179,7 +179,7 @@ async function readJobs(
       // A job is locked from its submission on, and can take minutes to initialise.
       const isStarting = plan?.isLocked === true && cells.checkpoint === null;
       return isStarting
-        ? { ...unit, needs: 'nothing', note: say((t) => t.starting) }
+        ? { ...unit, needs: 'nothing', note: localize((t) => t.starting) }
         : { ...unit, needs: 'copy' };
     }
     const lastId = cells.checkpoint;
@@ -189,7 +189,7 @@ async function readJobs(
         key: `checkpoints:${name}`,
         level: 'soon',
         path,
-        words: say((t) => t.checkpointsFail(name, lastId, failed)),
+        words: localize((t) => t.checkpointsFail(name, lastId, failed)),
         ...(restUrl === null ? {} : { copy: checkpointsOf(restUrl, name) }),
         holdMs: FAILING_HOLD_MS,
       });

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
@@ -9,7 +9,7 @@ import { readReplication } from './replication.ts';
 import { addressOf, messageIn, numberIn, serverIn, versionIn } from './values.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** `RegionState.State.OPEN` of ClusterStatus.proto. */
 const OPEN = 3n;
@@ -85,7 +85,7 @@ export async function readHBase(root: string, tree: ModelTree): Promise<Model> {
     units: [isAtRest ? { ...meta, needs: 'nothing' } : meta],
     backlogs: [...replication.backlogs, ...transitions.filter((each) => each !== null)],
     isAtRest,
-    notes: running === 'absent' ? [say((t) => t.shutDown)] : [],
+    notes: running === 'absent' ? [localize((t) => t.shutDown)] : [],
   };
 }
 

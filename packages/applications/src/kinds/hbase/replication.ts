@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
@@ -7,7 +7,7 @@ import { enTexts } from './en.ts';
 import { messageIn, numberIn } from './values.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** `ReplicationState.State.DISABLED`. */
 const DISABLED = 1n;
@@ -82,7 +82,7 @@ export async function readReplication(root: string, tree: ModelTree, live: Reado
       oldestMs: Number.isFinite(oldestMs) ? oldestMs : null,
       limit: Math.max(LIMIT_MIN, LIMIT_PER_OPEN_LOG * sum(({ open }) => open)),
       ageLimitMs: AGE_LIMIT_MS,
-      ...(state === null ? {} : { stopped: say((t) => t[state](peer)) }),
+      ...(state === null ? {} : { stopped: localize((t) => t[state](peer)) }),
       cells: { peer, state, deadServer: own.find(({ isDead }) => isDead)?.server ?? null },
     };
   });

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import type { Unit, UnitReplica } from '../../model/model.ts';
 import { objectOf } from '../../model/reading.ts';
@@ -6,7 +6,7 @@ import { en } from './en.ts';
 import { hasBuckets, textsOf, type ZnRecord } from './records.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 export interface HelixParticipant {
   readonly isLive: boolean;
@@ -43,7 +43,7 @@ export function partitionsOf(resource: Resource, participants: Participants): Un
   const { name, path, ideal, stateModel } = resource;
   const unit = { name, path, copies: [] };
   if (ideal.simple.HELIX_ENABLED === 'false')
-    return [{ ...unit, needs: 'nothing', note: say((t) => t.disabled) }];
+    return [{ ...unit, needs: 'nothing', note: localize((t) => t.disabled) }];
   const [top] = textsOf(stateModel?.lists.STATE_PRIORITY_LIST);
   if (stateModel === null || top === undefined || hasBuckets(ideal)) return [{ ...unit, needs: 'unknown' }];
   const partitions = [...new Set([...Object.keys(ideal.lists), ...Object.keys(ideal.maps)])];
@@ -77,7 +77,7 @@ export function partitionsOf(resource: Resource, participants: Participants): Un
     const isUnused = assigned === null ? replicas === 0 : assigned.length === 0;
     const cells = { states: [...states].map(([process, state]) => `${process} ${state}`).join(', ') };
     if (isNew && !isUnused)
-      return { ...unit, part, copies, cells, needs: 'nothing', note: say((t) => t.starting) };
+      return { ...unit, part, copies, cells, needs: 'nothing', note: localize((t) => t.starting) };
     return {
       ...unit,
       part,

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { type KraftMigration, kraftMigrationOf, type LocalText } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Leadership, Model, OwnProblem, Process, Unit } from '../../model/model.ts';
@@ -22,7 +22,7 @@ import { withSettings } from './settings.ts';
 import { ASSIGNED, noteOf, TOPIC, unknownTopic, whyUnknown } from './topics.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 const RAW_MAX = 200;
 
 interface Control {
@@ -95,7 +95,7 @@ async function unusedSince(root: string, tree: TreeSample): Promise<number | und
 function brokerAt(child: Child): Process {
   const broker = brokerIn(child.node);
   const text = textIn(child.node);
-  const unknown = text === null ? whyUnknown(child.node) : say((t) => t.raw(text.slice(0, RAW_MAX)));
+  const unknown = text === null ? whyUnknown(child.node) : localize((t) => t.raw(text.slice(0, RAW_MAX)));
   const cells =
     broker === null
       ? { endpoints: unknown, rack: null }
@@ -129,12 +129,12 @@ async function readControl(root: string, tree: TreeSample): Promise<Control> {
   return {
     leader: { ...held, role: 'kraftController', term, level: null },
     migration,
-    notes: [noteOf('kraft'), ...(isLow ? [say((t) => t.lowEpoch(term, migration.epoch))] : [])],
+    notes: [noteOf('kraft'), ...(isLow ? [localize((t) => t.lowEpoch(term, migration.epoch))] : [])],
   };
 }
 
 function leftover(path: string): OwnProblem {
-  return { key: 'migration-left', level: 'advice', path, words: say((t) => t.leftover(path)) };
+  return { key: 'migration-left', level: 'advice', path, words: localize((t) => t.leftover(path)) };
 }
 
 /** Until a migration is finished, the KRaft controller records the leaders even if no broker registers. */
@@ -143,7 +143,7 @@ function recordedOffline(units: readonly Unit[]): OwnProblem[] {
     needs === 'leader' && copies.every(({ state }) => state !== 'leader' && state !== 'unknown');
   const offline = units.filter(hasNoLeader);
   return offline.slice(0, 1).map(({ path }) => {
-    const words = say((t) => t.offline(offline.length, path));
+    const words = localize((t) => t.offline(offline.length, path));
     const names = offline.map(({ name, part }) => `${name} ${part}`);
     return { key: 'offline', level: 'now', path, words, units: names, copy: LIST_UNAVAILABLE };
   });
@@ -190,5 +190,5 @@ function moved(unit: Unit, target: readonly string[] | undefined): Unit {
   const adding = unit.copies.filter(
     ({ process, state }) => state === 'recovering' && target.includes(process),
   );
-  return { ...unit, wanted: unit.copies.length - adding.length, note: say((t) => t.movingTo(target)) };
+  return { ...unit, wanted: unit.copies.length - adding.length, note: localize((t) => t.movingTo(target)) };
 }

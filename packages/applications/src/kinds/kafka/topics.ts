@@ -1,4 +1,4 @@
-import { inParallel, sayIn } from '@vivarium/base';
+import { createLocalizer, inParallel } from '@vivarium/base';
 import type { CopyState, LocalText } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import type { Unit, UnitReplica } from '../../model/model.ts';
@@ -8,8 +8,8 @@ import { en } from './en.ts';
 import { type Assignment, assignmentsIn, type PartitionState, stateIn } from './formats.ts';
 import { zh } from './zh.ts';
 
-const say = sayIn({ en, zh });
-const NOTES = say((t) => t.notes);
+const localize = createLocalizer({ en, zh });
+const NOTES = localize((t) => t.notes);
 export const noteOf = (key: keyof typeof en.notes): LocalText => ({ en: NOTES.en[key], zh: NOTES.zh[key] });
 
 const READS_IN_FLIGHT = 64;
@@ -62,7 +62,7 @@ function shapeOf({ replicas, adding, removing }: Assignment, state: PartitionSta
     // Replicas that are being added do not count, as in `OngoingReassignmentState` (Partition.scala).
     wanted: replicas.filter((broker) => !adding.includes(broker)).length,
     cells: { replicas: replicas.join(', '), isr: state?.isr.join(', ') ?? null, epoch },
-    ...(adding.length + removing.length === 0 ? {} : { note: say((t) => t.moving(adding, removing)) }),
+    ...(adding.length + removing.length === 0 ? {} : { note: localize((t) => t.moving(adding, removing)) }),
   }));
   return shape.cells.epoch === epoch ? shape : { ...shape, cells: { ...shape.cells, epoch } };
 }

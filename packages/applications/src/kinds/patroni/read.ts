@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import type { ProcessState } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { Backlog, Leadership, Model, OwnProblem, Process } from '../../model/model.ts';
@@ -20,7 +20,7 @@ import { enTexts } from './en.ts';
 import { lastLeaderOf, slotOf } from './last-leader.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 const ROLE = 'patroniMember';
 /**
  * The leader and a replica report their positions up to `loop_wait` apart, so a busy cluster always seems to lag by
@@ -101,7 +101,7 @@ function lagOf(replica: Member, leader: Member, position: number | null): Backlo
   // Members report `replication_state` since Patroni 3.0.4.
   const reportsState = (textOf(json.version) ?? '').localeCompare('3.0.4', 'en', { numeric: true }) >= 0;
   const isCutOff = reportsState && json.replication_state === undefined;
-  const stopped = isCutOff ? { stopped: say((t) => t.notStreaming(name, leader.name)) } : {};
+  const stopped = isCutOff ? { stopped: localize((t) => t.notStreaming(name, leader.name)) } : {};
   return {
     name,
     path,
@@ -127,21 +127,23 @@ function problemsOf(
   const lacksStandby = isSynchronous && !config.standby_cluster && 'leader' in sync && !sync.sync_standby;
   const down = processes.filter(({ state }) => state === 'gone' || state === 'disabled');
   if (lacksStandby && isOn(config.synchronous_mode_strict)) {
-    const words = say((t) => t.writesWait(down[0]?.name));
+    const words = localize((t) => t.writesWait(down[0]?.name));
     return [{ key: 'writes-wait', level: 'now', path: joinPath(root, 'sync'), words, copy: common.copy }];
   }
   // Members are stopped on purpose during a pause, which has its own finding.
   if (isOn(config.pause)) return [];
   if (down.length === 0 && lacksStandby && processes.length > 1)
-    return [{ ...common, key: 'no-standby', path: joinPath(root, 'sync'), words: say((t) => t.noStandby) }];
+    return [
+      { ...common, key: 'no-standby', path: joinPath(root, 'sync'), words: localize((t) => t.noStandby) },
+    ];
   if (down.length === 0 && replicas.length > 0 && !replicas.some(mayLead))
-    return [{ ...common, key: 'no-candidate', path: root, words: say((t) => t.noCandidate) }];
+    return [{ ...common, key: 'no-candidate', path: root, words: localize((t) => t.noCandidate) }];
   const hides = [
     ...(lacksStandby ? ['no-standby'] : []),
     ...(replicas.some(mayLead) ? [] : ['no-candidate']),
   ];
   return down.map(({ name, path, state }) => {
-    const words = say((t) => t.replicaDown(name, state === 'gone'));
+    const words = localize((t) => t.replicaDown(name, state === 'gone'));
     return { ...common, key: `replica:${name}`, path, words, hides };
   });
 }
@@ -187,6 +189,6 @@ export async function readPatroni(root: string, tree: ModelTree): Promise<Model>
     failoverOff: isOn(config.pause) ? joinPath(root, 'config') : undefined,
     isAtRest: isBootstrapping,
     problems: primary === undefined ? [] : problemsOf(root, processes ?? [], replicas, config, sync),
-    notes: isBootstrapping ? [say((t) => t.bootstrapping)] : [],
+    notes: isBootstrapping ? [localize((t) => t.bootstrapping)] : [],
   };
 }

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import type { CopyState } from '@vivarium/contract';
 import { joinPath } from '@vivarium/jute';
 import type { Unit } from '../../model/model.ts';
@@ -9,7 +9,7 @@ import { packedJsonIn } from '../../model/unpacked.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** The znodes that say which replica leads a shard, and which ones may. */
 interface Election {
@@ -123,15 +123,15 @@ export function shardsOf(
       state: each === leading && each.state === 'working' ? ('leader' as const) : each.state,
     }));
     const unit = { name, part, path, copies, cells: { config } };
-    if (phase !== 'active') return { ...unit, needs: 'nothing', note: say((t) => t.split(phase)) };
-    if (isEmpty) return { ...unit, needs: 'nothing', note: say((t) => t.empty) };
+    if (phase !== 'active') return { ...unit, needs: 'nothing', note: localize((t) => t.split(phase)) };
+    if (isEmpty) return { ...unit, needs: 'nothing', note: localize((t) => t.empty) };
     if (leader === 'unknown' || copies.some(({ process }) => process === '') || !SHARD_NAME.test(part))
       return { ...unit, needs: 'unknown' };
     // If the leader's value is masked, its ephemeral still proves that some replica leads.
     if (leader !== 'absent') return { ...unit, needs: said === null ? 'copy' : 'leader' };
     const newest = replicas.filter(({ id }) => hasNewestData(terms, id)).map(({ process }) => process);
     if (newest.length === 0 || newest.length === replicas.length) return { ...unit, needs: 'leader' };
-    const note = say((t) => t.newest(newest));
+    const note = localize((t) => t.newest(newest));
     return { ...unit, needs: 'leader', note, cells: { config, newest: newest.join('/') } };
   });
 }

@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath } from '@vivarium/jute';
 import type { Model, OwnProblem, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
@@ -21,7 +21,7 @@ import { LIST_CONFIGS } from './commands.ts';
 import { enTexts } from './en.ts';
 import { zhTexts } from './zh.ts';
 
-const say = sayIn({ en: enTexts, zh: zhTexts });
+const localize = createLocalizer({ en: enTexts, zh: zhTexts });
 
 /** Half of `STATE_UPDATE_MAX_QUEUE` in Overseer.java, at which Solr refuses further changes of state. */
 const STATE_QUEUE_LIMIT = 10_000;
@@ -130,7 +130,7 @@ function missingConfigs(
     key: `config:${config}`,
     level: 'soon',
     path,
-    words: say((t) => t.missingConfig(config, names)),
+    words: localize((t) => t.missingConfig(config, names)),
     copy: LIST_CONFIGS,
   }));
 }

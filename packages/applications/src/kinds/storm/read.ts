@@ -1,4 +1,4 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { joinPath, nameOf } from '@vivarium/jute';
 import type { Leadership, Model, Process, Unit } from '../../model/model.ts';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
@@ -18,7 +18,7 @@ import { type Struct, structIn } from './thrift.ts';
 import { zh } from './zh.ts';
 import { topologyName } from './znodes.ts';
 
-const say = sayIn({ en, zh });
+const localize = createLocalizer({ en, zh });
 
 /** The numbers of the fields in storm.thrift. */
 const NIMBUS = { host: 1, version: 5 };
@@ -126,7 +126,7 @@ function topologyAt(path: string, base: Struct | null, supervisors: readonly str
     cells: { workers: numberOf(base?.get(BASE.workers)), launched: seconds && seconds * 1_000 },
   };
   const resting = RESTING[status ?? 0];
-  if (resting !== undefined) return { ...unit, needs: 'nothing', note: say((t) => t.resting[resting]) };
+  if (resting !== undefined) return { ...unit, needs: 'nothing', note: localize((t) => t.resting[resting]) };
   return { ...unit, needs: status === ACTIVE && supervisors !== null ? 'copy' : 'unknown' };
 }
 

@@ -1,10 +1,10 @@
 import {
   type en,
   type Leadership,
+  localize,
   nounsOf,
   type Process,
   productOf,
-  say,
   type Unit,
 } from '@vivarium/applications';
 import type { TextLanguage } from '@vivarium/base';
@@ -80,8 +80,8 @@ function worded(
     name: productOf(application),
     root,
     atMs,
-    text: say((t, language) => words(t, language, false)),
-    maskedText: say((t, language) => words(t, language, true)),
+    text: localize((t, language) => words(t, language, false)),
+    maskedText: localize((t, language) => words(t, language, true)),
   }));
 }
 

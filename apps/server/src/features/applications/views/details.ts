@@ -1,4 +1,4 @@
-import { isUnitProblem, nounsOf, productOf, say } from '@vivarium/applications';
+import { isUnitProblem, localize, nounsOf, productOf } from '@vivarium/applications';
 import type { ApplicationDetails } from '@vivarium/contract';
 import type { ApplicationState } from '../tracker/state.ts';
 import { problemsOf } from './problems.ts';
@@ -8,7 +8,7 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
   const { id, application, root, model, readAtMs, statuses, failedChecks, isForgotten } = state;
   const { words } = application;
   const { processes, leaders = [], units, backlogs = [], notes = [] } = model;
-  const heading = (key: string) => say((_, language) => words[language].columns?.[key] ?? key);
+  const heading = (key: string) => localize((_, language) => words[language].columns?.[key] ?? key);
   const columnsOf = (table: 'processes' | 'units') =>
     Object.entries(application.columns?.[table] ?? {}).map(([key, type]) => ({ title: heading(key), type }));
   const gone = processes?.filter((each) => each.state === 'gone').length ?? 0;
@@ -27,8 +27,8 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
     notes: [...notes],
     isForgotten,
     processes: processes && {
-      title: say((t, language) => t.title(words[language].process)),
-      heading: say((t, language) => t.heading(words[language].process)),
+      title: localize((t, language) => t.title(words[language].process)),
+      heading: localize((t, language) => t.heading(words[language].process)),
       live: processes.length - gone,
       gone,
       total: processes.length,
@@ -38,16 +38,17 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
       units === undefined || areUnitsUnknown || words.en.unit === undefined
         ? null
         : {
-            title: say((t, language) => t.title(nounsOf(words[language], t).unit)),
+            title: localize((t, language) => t.title(nounsOf(words[language], t).unit)),
             name: has('name')
               ? heading('name')
-              : say((t, language) => t.heading(nounsOf(words[language], t).unit)),
+              : localize((t, language) => t.heading(nounsOf(words[language], t).unit)),
             part: has('part') ? heading('part') : null,
-            copies: say((t, language) => t.title(nounsOf(words[language], t).copy)),
+            copies: localize((t, language) => t.title(nounsOf(words[language], t).copy)),
             total: units.length,
             problems: statuses.reduce((sum, status) => sum + (isUnitProblem(status) ? 1 : 0), 0),
             columns: columnsOf('units'),
-            legend: words.en.legend === undefined ? null : say((_, language) => words[language].legend ?? ''),
+            legend:
+              words.en.legend === undefined ? null : localize((_, language) => words[language].legend ?? ''),
           },
     backlogs:
       backlogs.length === 0

@@ -1,4 +1,4 @@
-import { APPLICATIONS, type Application, type Process, productOf, say } from '@vivarium/applications';
+import { APPLICATIONS, type Application, localize, type Process, productOf } from '@vivarium/applications';
 import type { LocalText, RecognisedApplication, RecognisedApplications } from '@vivarium/contract';
 import type { ApplicationState } from '../tracker/state.ts';
 import { problemsOf } from './problems.ts';
@@ -14,7 +14,7 @@ export const KIND_NAMES: Readonly<Record<string, LocalText>> = Object.fromEntrie
 const rolesOf = ({ words }: Application): [string, LocalText][] =>
   Object.keys(words.en.roles).map((role) => [
     role,
-    say((_, language) => words[language].roles[role]?.label ?? role),
+    localize((_, language) => words[language].roles[role]?.label ?? role),
   ]);
 
 /** Of applications that share a role, the first one names it. */
@@ -62,7 +62,7 @@ export function listOf(
 
 function impactOf({ application, model }: ApplicationState, { role, name }: Process): LocalText {
   const led = (model.leaders ?? []).filter(({ holder }) => holder.is === 'held' && holder.by === name);
-  return say((t, language) => {
+  return localize((t, language) => {
     const { roles, leaders } = application.words[language];
     const own = roles[role]?.impact;
     return t.sentences([

@@ -2,10 +2,10 @@ import {
   type Cells,
   isUnitProblem,
   isWorking,
+  localize,
   type Model,
   nounsOf,
   type Process,
-  say,
   stateOfCopy,
   type Unit,
 } from '@vivarium/applications';
@@ -87,10 +87,10 @@ export function processRows(state: ApplicationState, query: Query, { aliasOf, me
     return {
       name,
       path,
-      role: hasRoles ? say((_, language) => words[language].roles[role]?.noun ?? role) : null,
+      role: hasRoles ? localize((_, language) => words[language].roles[role]?.noun ?? role) : null,
       state: process.state,
       leads: ledBy(process).map((each) =>
-        say((_, language) => words[language].leaders?.[each.role] ?? each.role),
+        localize((_, language) => words[language].leaders?.[each.role] ?? each.role),
       ),
       session,
       member: session && memberOf(session),
@@ -150,7 +150,7 @@ function statusText(
   working: number,
 ): LocalText {
   const { needs, note, copies, wanted = copies.length } = unit;
-  return say((t, language) => {
+  return localize((t, language) => {
     const { copy } = nounsOf(application.words[language], t);
     const texts: Record<UnitStatus, string> = {
       noCopy: t.status.noCopy(copy),

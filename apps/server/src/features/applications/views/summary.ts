@@ -1,11 +1,11 @@
-import { type en, type Leadership, MANY_NAMES, type Model, nounsOf, say } from '@vivarium/applications';
+import { type en, type Leadership, localize, MANY_NAMES, type Model, nounsOf } from '@vivarium/applications';
 import type { LocalText, UnitStatus } from '@vivarium/contract';
 import { memoized } from '../../../base/memoized.ts';
 import { type ApplicationState, isComplete, isOverdue } from '../tracker/state.ts';
 
 /** Says who is live and who leads. */
 export function summaryOf({ application, model, coverage }: ApplicationState): LocalText {
-  return say((t, language) => {
+  return localize((t, language) => {
     const { summary, process, leaders: roles } = application.words[language];
     const own = summary?.(model);
     if (own !== undefined) return own;
@@ -56,17 +56,17 @@ export const hasHiddenZnodes = ({ hasMaskedValues, coverage }: ApplicationState)
 export function unreadOf(state: ApplicationState): LocalText | null {
   const { application, model, coverage, statuses, isOutdated, age, readAtMs } = state;
   const { parts, unreadParts } = coverage;
-  if (isOutdated) return say((t) => t.unread.outdated);
-  if (unreadParts > 0) return say((t) => t.unread.parts(parts - unreadParts, parts));
+  if (isOutdated) return localize((t) => t.unread.outdated);
+  if (unreadParts > 0) return localize((t) => t.unread.parts(parts - unreadParts, parts));
   if (age !== null && isOverdue(state))
-    return say((t) => t.unread.stale(Math.ceil((readAtMs - age.sinceMs) / 1_000)));
+    return localize((t) => t.unread.stale(Math.ceil((readAtMs - age.sinceMs) / 1_000)));
   const [unlisted] = coverage.unlisted.filter((path) => !state.refusals.has(path)).sort();
-  if (unlisted !== undefined) return say((t) => t.unread.tooMany(unlisted, MANY_NAMES));
+  if (unlisted !== undefined) return localize((t) => t.unread.tooMany(unlisted, MANY_NAMES));
   if (model.whyUnknown !== undefined && !hasHiddenZnodes(state)) return model.whyUnknown;
   const unknown = unknownAmong(statuses);
-  if (unknown > 0) return say((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
+  if (unknown > 0) return localize((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
   const lacksZnodes = hasHiddenZnodes(state) || lacksEssentials(model) || unreadBacklogs(model).length > 0;
-  return lacksZnodes ? say((t) => t.unread.znodes) : null;
+  return lacksZnodes ? localize((t) => t.unread.znodes) : null;
 }
 
 /** Whether an outage could lie in what a current model lacks. A model that explains the lack has a finding for it. */

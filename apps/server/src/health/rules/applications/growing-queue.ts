@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { queues } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Nobody has said how long such a queue should be, so slower growth is not reported, items a second. */
 const MAY_GROW_BY = 0.05;
@@ -11,7 +11,7 @@ const MAY_GROW_BY = 0.05;
 export const growingQueue = defineRule({
   id: 'growing-queue',
   level: 'soon',
-  title: say((t) => t.growingQueue.title),
+  title: localize((t) => t.growingQueue.title),
   when: 'a queue with at least as many items as the limit keeps growing',
   limit: 50,
   holdMs: GROWS_FOR_MS,
@@ -29,14 +29,14 @@ export const growingQueue = defineRule({
           ...shellLine('stat', path),
           value: depth,
           sinceMs,
-          words: say((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),
+          words: localize((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),
         },
       ];
     });
     const isEarly = long.length > 0 && watchedMs < GROWS_FOR_MS;
     return {
       found,
-      gaps: isEarly ? [{ code: 'tooEarly', reason: say((t) => t.growingQueue.tooEarly) }] : [],
+      gaps: isEarly ? [{ code: 'tooEarly', reason: localize((t) => t.growingQueue.tooEarly) }] : [],
     };
   },
 });

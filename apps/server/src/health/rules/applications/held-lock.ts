@@ -2,7 +2,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { HELD_MS, heldLocks } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** The holder of a lock that changes hands must also have held it this many times as long as the previous one. */
 const UNUSUAL = 10;
@@ -12,7 +12,7 @@ const REGULAR_HOLDS = 10;
 export const heldLock = defineRule({
   id: 'held-lock',
   level: 'now',
-  title: say((t) => t.heldLock.title),
+  title: localize((t) => t.heldLock.title),
   when: 'clients wait for a lock that is held ten times longer than before; advice unless it was seen to change hands regularly',
   holdMs: HELD_MS,
   isOrdinaryAtFirst: true,
@@ -31,7 +31,7 @@ export const heldLock = defineRule({
           sinceMs,
           isDated: true,
           holdMs: Math.max(HELD_MS, UNUSUAL * usualMs),
-          words: say((t) =>
+          words: localize((t) =>
             t.heldLock[isRegular ? 'found' : 'unclear']({ path, name: holder.name, waiting }),
           ),
           ...shellLine('ls', path),

@@ -2,7 +2,7 @@ import { backlogCheck, type FailedCheck } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { checkApplications } from './unit-checks.ts';
 
 const ID = 'replication-queue';
@@ -11,7 +11,7 @@ const ID = 'replication-queue';
 export const replicationQueue = defineRule({
   id: ID,
   level: 'now',
-  title: say((t) => t.replicationQueue),
+  title: localize((t) => t.replicationQueue),
   when: 'a ClickHouse replica is as many entries behind as the limit, or 100 that do not shrink for 5 min, or its queue is stuck',
   limit: 1_000,
   needs: { applicationStates },

@@ -12,7 +12,7 @@ import type { EnsemblePast } from '../../../source/ensemble/past/ensemble-past.t
 import { defineRule, type FindingDraft, type Rule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { ensemblePast } from '../../facts/ensemble-past.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { checkApplications } from './unit-checks.ts';
 
 /** The checks that a lost session can make fail. */
@@ -46,7 +46,7 @@ function sharedRule(kind: CheckKind, level: FindingLevel, when: string): Rule {
   return defineRule({
     id,
     level,
-    title: say((t) => t.titles[kind]),
+    title: localize((t) => t.titles[kind]),
     when,
     // The finding has lasted already.
     alert: { forMs: 0, calmMs: 60_000 },

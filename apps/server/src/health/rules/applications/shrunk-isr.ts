@@ -2,7 +2,7 @@ import type { FailedCheck } from '@vivarium/applications';
 import type { ApplicationState } from '../../../features/applications/tracker/state.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { checkApplications } from './unit-checks.ts';
 
 const ID = 'shrunk-isr';
@@ -13,7 +13,7 @@ const LAG_MIN_MS = 60_000;
 export const shrunkIsr = defineRule({
   id: ID,
   level: 'now',
-  title: say((t) => t.shrunkIsr),
+  title: localize((t) => t.shrunkIsr),
   when: 'replicas of Kafka partitions are out of sync for 5 min',
   needs: { applicationStates },
   check({ applicationStates: all }, context) {

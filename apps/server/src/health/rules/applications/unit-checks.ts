@@ -15,7 +15,7 @@ import { aboutOf, RULE_IDS, ruleOf } from '../../../features/applications/views/
 import type { FindingDraft, RuleContext, RuleOutcome, UnitCheck } from '../../engine/rule.ts';
 import { gapsOf } from '../../facts/applications.ts';
 import { isHidden } from './hidden-checks.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** A holder that keeps its role for less than this does not end a vacancy, ms. */
 const SETTLE_MS = 5_000;
@@ -128,7 +128,7 @@ function leftovers(
     subject: { kind: 'znode', name: root === '/' ? root : parentOf(root) },
     link: { page: 'applications', search: {} },
     level: group.every(({ check }) => nowMs - check.sinceMs >= RETIRED_MS) ? 'advice' : 'now',
-    words: say((t, language) => t.leftovers(productOf(application)[language], group.length, roots)),
+    words: localize((t, language) => t.leftovers(productOf(application)[language], group.length, roots)),
     value: group.length,
   };
 }

@@ -3,7 +3,7 @@ import type { Collector } from '../../engine/collector.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { applicationStates } from '../../facts/applications.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Null if the dashboard has a single user, for whom nothing is masked. */
 const secretsMasked: Collector<boolean | null> = {
@@ -15,7 +15,7 @@ const secretsMasked: Collector<boolean | null> = {
 export const unmaskedSecrets = defineRule({
   id: 'unmasked-secrets',
   level: 'advice',
-  title: say((t) => t.unmaskedSecrets.title),
+  title: localize((t) => t.unmaskedSecrets.title),
   when: 'under `serve`, an application that can store keys or passwords is found and `maskSecrets` is not set',
   isAboutDashboard: true,
   needs: { secretsMasked },
@@ -26,7 +26,7 @@ export const unmaskedSecrets = defineRule({
     if (secretsMasked === null || first === undefined) return { isUnused: true };
     if (secretsMasked) return {};
     const names = [...new Set(holders.map(({ application }) => productOf(application).en))];
-    const words = say((t) => t.unmaskedSecrets.found(names));
+    const words = localize((t) => t.unmaskedSecrets.found(names));
     return { found: [{ ...aboutZnode(first.root), isSummary: true, words, copy: 'maskSecrets: true' }] };
   },
 });

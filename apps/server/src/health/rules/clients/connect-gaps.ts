@@ -1,6 +1,6 @@
 import type { MissingData } from '../../engine/collector.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import type { RuleContext } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import type { MemberAnswer } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { notReported } from '../../facts/status.ts';
@@ -19,7 +19,7 @@ const AWAITED_MS = 120_000;
 /** Returns a gap that makes a check-up watch for longer. A dashboard keeps watching anyway. */
 export function awaitingRepeat({ waitMs, watchedMs }: RuleContext): MissingData[] {
   const isAwaited = Number.isFinite(waitMs(Infinity)) && watchedMs < AWAITED_MS;
-  return isAwaited ? [{ code: 'measuring', reason: sayCommon((t) => t.measuring) }] : [];
+  return isAwaited ? [{ code: 'measuring', reason: localizeCommon((t) => t.measuring) }] : [];
 }
 
 /** Returns why the connection attempts of some members are unknown. */
@@ -30,5 +30,7 @@ export function connectGaps(
 ): MissingData[] {
   const lacking = (answers ?? []).flatMap((answer) => (countsResumed(answer) ? [] : answer.member));
   const gaps = [...gapsOf(mntr), ...notReported(RESUMED, lacking)];
-  return gaps.length > 0 || hasRate ? gaps : [{ code: 'measuring', reason: sayCommon((t) => t.measuring) }];
+  return gaps.length > 0 || hasRate
+    ? gaps
+    : [{ code: 'measuring', reason: localizeCommon((t) => t.measuring) }];
 }

@@ -8,7 +8,7 @@ import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
 import { byHost, closedConnections, namesOfClients, processesOf, STORM_MS, shareOf } from './busy-hosts.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { originOf, serviceCopies } from './service-copies.ts';
 import { canBeFailing, writeFailures } from './write-failures.ts';
 
@@ -18,7 +18,7 @@ const FAILED = /^NA$/;
 export const failedWrites = defineRule({
   id: 'failed-writes',
   level: 'soon',
-  title: say((t) => t.failedWrites.title),
+  title: localize((t) => t.failedWrites.title),
   when: 'more writes fail in a second than the limit, and they are most writes of a client or of the ensemble, and not spread over sessions of a moderate pace; without `cons` and `mntr`, as many transactions change no znode',
   limit: 10,
   hasSpikes: true,
@@ -66,7 +66,7 @@ export const failedWrites = defineRule({
     const total = failures.isWhole ? estimated : null;
     const link = { page: 'load', search: {} };
     const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
-      const words = say((t) =>
+      const words = localize((t) =>
         t.failedWrites.found({
           host,
           processes: namesOfClients(clients, nameOf),
@@ -84,7 +84,7 @@ export const failedWrites = defineRule({
       };
     });
     if (found.length === 0 && failed !== null) {
-      const words = say((t) => t.failedWrites.unnamed(failed));
+      const words = localize((t) => t.failedWrites.unnamed(failed));
       found.push({
         ...aboutEnsemble(members),
         link,
@@ -97,14 +97,14 @@ export const failedWrites = defineRule({
         ...aboutEnsemble(members),
         level: empty.isWhole ? 'soon' : 'advice',
         value: Math.round(empty.perSecond),
-        words: say((t) => t.failedWrites.unchanged(empty)),
+        words: localize((t) => t.failedWrites.unchanged(empty)),
         ...closedConnections(members),
       });
     const gaps = [...gapsOf(traffic)];
     if (found.length === 0 && estimated !== null && origin === 'unattributed')
       gaps.push({
         code: 'unattributed',
-        reason: say((t) => t.failedWrites.unattributed(estimated)),
+        reason: localize((t) => t.failedWrites.unattributed(estimated)),
         ...(clients !== undefined && { setting: '--tap' }),
       });
     return { found, gaps };

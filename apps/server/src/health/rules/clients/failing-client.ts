@@ -7,8 +7,8 @@ import { notReported, status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
 import { writeErrors } from '../../facts/write-errors.ts';
 import { byHost, namesOfClients, processesOf } from './busy-hosts.ts';
+import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
-import { say } from './say.ts';
 import { serviceCopies } from './service-copies.ts';
 import { canBeFailing, writeFailures } from './write-failures.ts';
 
@@ -23,7 +23,7 @@ const USUAL = /^(NodeExists|NoNode|BadVersion|NotEmpty)$/;
 export const failingClient = defineRule({
   id: 'failing-client',
   level: 'soon',
-  title: say((t) => t.failingClient.title),
+  title: localize((t) => t.failingClient.title),
   when: 'the last request of a client is a failed write nearly every time; advice below the limit, in requests a second, or for errors that recipes expect; nothing for three or more sessions that fail alike at a moderate pace, unless the tap shows another error than NodeExists',
   limit: 2,
   command: 'echo cons | nc HOST PORT',
@@ -57,18 +57,18 @@ export const failingClient = defineRule({
           ? 'soon'
           : 'advice',
         value: Math.round(perSecond),
-        words: say((t) => t.failingClient.found(facts)),
+        words: localize((t) => t.failingClient.found(facts)),
         ...processesOf(clients),
       };
     });
     const names = hosts.map(({ host }) => host);
-    const reason = say((t) => t.failingClient.alike(unsure.length));
+    const reason = localize((t) => t.failingClient.alike(unsure.length));
     return {
       gaps: unsure.length === 0 ? [] : [{ code: 'alike', reason, setting: '--tap' }],
       found: inOneLine(
         found,
         names,
-        say((t) => t.failingClient.many(names)),
+        localize((t) => t.failingClient.many(names)),
       ),
     };
   },

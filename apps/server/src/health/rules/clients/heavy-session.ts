@@ -9,7 +9,7 @@ import { owners } from '../../facts/owners.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { status } from '../../facts/status.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const NOW_MS = 48 * HOUR_MS;
 /** Members read records of up to `jute.maxbuffer` plus an extra size, which by default is the same again. */
@@ -20,7 +20,7 @@ const parentOfAll = memoized(commonParent);
 export const heavySession = defineRule({
   id: 'heavy-session',
   level: 'soon',
-  title: say((t) => t.heavySession.title),
+  title: localize((t) => t.heavySession.title),
   when: 'the ephemeral paths of one session total this percentage of `jute.maxbuffer`',
   limit: 50,
   needs: { owners, status },
@@ -58,7 +58,7 @@ export const heavySession = defineRule({
             level:
               size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
             value: Math.round((100 * size) / limit),
-            words: say((t) => t.heavySession.found(facts)),
+            words: localize((t) => t.heavySession.found(facts)),
             ...shellLine('getAllChildrenNumber', path),
             ...due,
           },

@@ -11,8 +11,8 @@ import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, notReported, status } from '../../facts/status.ts';
 import { aboutWriters, distinct, type LogFacts } from '../logs/logged.ts';
 import { portOf, processesOf } from './busy-hosts.ts';
+import { localize } from './localize.ts';
 import { locksUsOut, loggedRefusals, REFUSED_MIN, WINDOW_MS } from './own-host.ts';
-import { say } from './say.ts';
 
 /** Default of `maxClientCnxns`. */
 const USUAL_LIMIT = 60;
@@ -20,7 +20,7 @@ const USUAL_LIMIT = 60;
 export const hostConnections = defineRule({
   id: 'host-connections',
   level: 'soon',
-  title: say((t) => t.hostConnections.title),
+  title: localize((t) => t.hostConnections.title),
   when: 'a host has at least this percentage of the connections that `maxClientCnxns` allows at one member, or a member keeps refusing connections',
   limit: 80,
   needs: { status },
@@ -51,7 +51,7 @@ export const hostConnections = defineRule({
           key: name,
           level: connections >= limit ? 'now' : 'soon',
           value: Math.round((100 * connections) / limit),
-          words: say((t) =>
+          words: localize((t) =>
             t.hostConnections.found({ host, name, connections, limit, refused: refusedBy(id) }),
           ),
           ...processesOf([{ member }]),
@@ -74,7 +74,7 @@ export const hostConnections = defineRule({
       const isRefusing = facts.refused >= REFUSED_MIN;
       const isExplained = found.some(({ key, level }) => key === name && level === 'now');
       if (isExplained || !(isRefusing || (facts.isBlocked && facts.connections >= USUAL_LIMIT))) continue;
-      const words = say((t) => t.hostConnections.hint(facts));
+      const words = localize((t) => t.hostConnections.hint(facts));
       const level = !isRefusing ? 'advice' : facts.isBlocked ? 'now' : 'soon';
       found.push({ ...aboutMember(member), level, words, ...lookAt(`ss -Htn 'sport = :${portOf(member)}'`) });
     }
@@ -92,7 +92,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
       ...(host === null ? about : aboutClient(host)),
       ...common,
       key: name,
-      words: say((t) => t.hostConnections.logged({ host, name, limit })),
+      words: localize((t) => t.hostConnections.logged({ host, name, limit })),
     }));
   const own = all.filter(locksUsOut);
   if (own[0] === undefined) return found;
@@ -102,5 +102,8 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
     limit: own[0].event.limit,
     hosts: distinct(own.flatMap(({ event }) => event.client ?? [])),
   };
-  return [...found, { ...about, ...common, key: 'own-host', words: say((t) => t.hostConnections.own(seen)) }];
+  return [
+    ...found,
+    { ...about, ...common, key: 'own-host', words: localize((t) => t.hostConnections.own(seen)) },
+  ];
 }

@@ -5,7 +5,7 @@ import { aboutClient, aboutZnode } from '../../engine/subjects.ts';
 import type { EphemeralRecreation } from '../../facts/owner-changes.ts';
 import { distinct, hasLogs, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const RECENT_MS = 600_000;
 /** Sessions of one host that come back within this time were lost in the same pause, ms. */
@@ -42,7 +42,7 @@ export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
       ...aboutClient(host),
       level: Math.max(...times) - Math.min(...times) > SAME_PAUSE_MS ? 'soon' : 'advice',
       value: seen.n,
-      words: say((t) => t.sessionExpired.late(seen)),
+      words: localize((t) => t.sessionExpired.late(seen)),
       ...lookAt(inServerLog('Expiring session|Invalid session')),
     };
   });
@@ -74,7 +74,7 @@ export function changingOwners(
     isCrowd: true,
     units: recurring.map(([each]) => each),
     value: seen.n,
-    words: say((t) => t.sessionExpired.owners(seen)),
+    words: localize((t) => t.sessionExpired.owners(seen)),
     ...lookAt(inServerLog('Expiring session')),
   };
   return { found: [found], gaps: [] };

@@ -4,7 +4,7 @@ import { aboutZnode } from '../../engine/subjects.ts';
 import { rise } from '../../facts/member-history.ts';
 import { type Metrics, mntr } from '../../facts/mntr.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const WINDOW_MS = 120_000;
 /** The names of the default metrics provider, and those of the Prometheus provider. Both exist from ZooKeeper 3.8 on. */
@@ -14,7 +14,7 @@ const PROMETHEUS_NAME = /^zk_quota_(?<what>\w+)_per_namespace\{key="(?<top>.+)",
 export const quota = defineRule({
   id: 'quota',
   level: 'now',
-  title: say((t) => t.quota.title),
+  title: localize((t) => t.quota.title),
   when: 'a hard quota has refused a write in the last 2 minutes; advice if a subtree uses this percentage of its quota',
   limit: 90,
   needs: { mntr },
@@ -31,7 +31,7 @@ export const quota = defineRule({
           .sort((a, b) => b.used / b.limit - a.used / a.limit);
         const value = fullest === null ? 0 : Math.round((100 * fullest.used) / fullest.limit);
         if (refused === 0 && (value < percent || found.has(path))) continue;
-        const words = say((t) => t.quota.found({ path, refused, usage: fullest }));
+        const words = localize((t) => t.quota.found({ path, refused, usage: fullest }));
         found.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, words });
       }
     return { found: [...found.values()] };

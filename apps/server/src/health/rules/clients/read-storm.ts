@@ -15,7 +15,7 @@ import {
   STORM_MS,
   shareOf,
 } from './busy-hosts.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** The names of reads in `cons`, of ZooKeeper and of ClickHouse Keeper. */
 const READ = /^(GET|EXIS|MLTR|MultiRead|(Simple|Filtered)?List)/i;
@@ -25,7 +25,7 @@ const STANDS_OUT = 10;
 export const readStorm = defineRule({
   id: 'read-storm',
   level: 'soon',
-  title: say((t) => t.readStorm.title),
+  title: localize((t) => t.readStorm.title),
   when: 'a host sends more reads a second than the limit, and ten times as many as the median client',
   limit: 200,
   hasSpikes: true,
@@ -65,7 +65,7 @@ export const readStorm = defineRule({
           // With nobody to compare it to, this may be the ensemble's usual load.
           level: typical === null ? 'advice' : 'soon',
           value: Math.round(perSecond),
-          words: say((t) =>
+          words: localize((t) =>
             t.readStorm.found({
               host,
               processes: namesOfClients(clients, nameOf),

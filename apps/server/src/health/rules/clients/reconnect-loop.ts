@@ -11,8 +11,8 @@ import { traffic } from '../../facts/traffic.ts';
 import { hasLogs, isRecent, logged } from '../logs/logged.ts';
 import { byHost } from './busy-hosts.ts';
 import { awaitingRepeat, connectGaps, LOGGED_MS } from './connect-gaps.ts';
+import { localize } from './localize.ts';
 import { countedCuts, loggedCuts, mayBeCut } from './repeated-cuts.ts';
-import { say } from './say.ts';
 
 /** A session that had this many connections in the last five answers to `cons` is in a loop. */
 const CONNECTIONS = 4;
@@ -23,7 +23,7 @@ const SEARCH = lookAt("grep -sE 'Len error|Unreasonable length|Packet len|Detect
 export const reconnectLoop = defineRule({
   id: 'reconnect-loop',
   level: 'now',
-  title: say((t) => t.reconnectLoop.title),
+  title: localize((t) => t.reconnectLoop.title),
   when: 'sessions keep reconnecting, more often in a minute than the limit; soon if a third as many reconnect together twice in 200 s, or if the logs show a session losing its connection three times in 15 minutes',
   limit: 10,
   needs: { status },
@@ -66,7 +66,7 @@ export const reconnectLoop = defineRule({
       status.members.filter(({ id }) => [...pauses, ...late].some(({ member }) => member?.id === id)),
     );
     const about = (host: string | null): Pick<FindingDraft, 'words'> => ({
-      words: say((t) =>
+      words: localize((t) =>
         t.reconnectLoop.found({ host, rate, reply, paused, hasLogs: hasLogs(serverLogs, status.members) }),
       ),
       ...SEARCH,
@@ -82,7 +82,7 @@ export const reconnectLoop = defineRule({
       const isSuspected = gaps.length === 0 && mayBeCut(answers ?? [], traffic, least, context.nowMs);
       return { gaps: isSuspected ? awaitingRepeat(context) : gaps };
     }
-    const words = say((t) => t.reconnectLoop.cut(cuts));
+    const words = localize((t) => t.reconnectLoop.cut(cuts));
     return { gaps, found: [{ ...aboutEnsemble(status.members), level: 'soon', words, ...SEARCH }] };
   },
 });

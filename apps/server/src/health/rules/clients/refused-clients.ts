@@ -7,7 +7,7 @@ import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { hasLogs, isRecent, logged } from '../logs/logged.ts';
 import { connectGaps, countsResumed, LOGGED_MS } from './connect-gaps.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Vivarium's own sessions try about this often at most while they are refused. */
 const OWN_PER_MINUTE = 120;
@@ -15,7 +15,7 @@ const OWN_PER_MINUTE = 120;
 export const refusedClients = defineRule({
   id: 'refused-clients',
   level: 'now',
-  title: say((t) => t.refusedClients.title),
+  title: localize((t) => t.refusedClients.title),
   when: 'most requests for a session keep being refused, more in a minute than the limit',
   limit: 10,
   needs: { connects, mntr, status },
@@ -36,7 +36,7 @@ export const refusedClients = defineRule({
       rate.perMinute >= context.limit &&
       rate.perMinute < OWN_PER_MINUTE
     )
-      return { gaps: [{ code: 'maybeOwn', reason: say((t) => t.refusedClients.maybeOwn) }] };
+      return { gaps: [{ code: 'maybeOwn', reason: localize((t) => t.refusedClients.maybeOwn) }] };
     if (rate === null || rate.perMinute < context.limit) return { gaps };
     const asked = members.filter(({ id }) =>
       steps.some((each) => each.member.id === id && each.requests > each.resumed),
@@ -47,7 +47,7 @@ export const refusedClients = defineRule({
         {
           ...aboutEnsemble(members),
           value: Math.round(rate.perMinute),
-          words: say((t) =>
+          words: localize((t) =>
             t.refusedClients.found({ ...rate, names: namesOf(asked), hasLogs: hasLogs(serverLogs, asked) }),
           ),
           ...lookAt(inServerLog('Refusing session')),

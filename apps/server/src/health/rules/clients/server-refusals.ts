@@ -10,8 +10,8 @@ import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { aboutCrowd, aboutWriters, distinct, isRecent, type LogFacts, logged } from '../logs/logged.ts';
 import { LOGGED_MS } from './connect-gaps.ts';
+import { localize } from './localize.ts';
 import { counterOf, isKnown, type RefusalCounter } from './refusal-counters.ts';
-import { say } from './say.ts';
 
 const WINDOW_MS = 60_000;
 const LOGGED_MIN = 3;
@@ -29,7 +29,7 @@ interface CounterIncrease {
 export const serverRefusals = defineRule({
   id: 'server-refusals',
   level: 'soon',
-  title: say((t) => t.serverRefusals.title),
+  title: localize((t) => t.serverRefusals.title),
   when: 'a counter of refusals or errors in `mntr` that no other rule covers has risen in the last minute, or a log keeps showing failed TLS handshakes',
   needs: { status },
   uses: { mntr, serverLogs },
@@ -55,7 +55,7 @@ export const serverRefusals = defineRule({
             key: name,
             level: counter.level,
             value: by,
-            words: say((t) => t.serverRefusals.found(facts)),
+            words: localize((t) => t.serverRefusals.found(facts)),
             ...SEARCH,
           },
         ];
@@ -112,7 +112,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
     return all.slice(-1).map(({ where }) => ({
       ...(hosts.length === 0 ? about : aboutCrowd(hosts)),
       key: known,
-      words: say((t) => t.serverRefusals.logged({ ...where, name, known, hosts })),
+      words: localize((t) => t.serverRefusals.logged({ ...where, name, known, hosts })),
       ...SEARCH,
     }));
   });

@@ -7,7 +7,7 @@ import { status } from '../../facts/status.ts';
 import { aboutClients } from '../logs/logged.ts';
 import { closedConnections } from './busy-hosts.ts';
 import { connectGaps } from './connect-gaps.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Below this many times the limit, probes or a large deployment may be the cause, and the finding is advice. */
 const SOON_FACTOR = 3;
@@ -15,7 +15,7 @@ const SOON_FACTOR = 3;
 export const sessionChurn = defineRule({
   id: 'session-churn',
   level: 'soon',
-  title: say((t) => t.sessionChurn.title),
+  title: localize((t) => t.sessionChurn.title),
   when: 'more sessions are opened and closed in a minute than three times the limit; advice above the limit',
   limit: 120,
   needs: { shortSessions, status },
@@ -28,7 +28,7 @@ export const sessionChurn = defineRule({
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',
       value: Math.round(rate.perMinute),
-      words: say((t) => t.sessionChurn.found({ ...rate, hosts })),
+      words: localize((t) => t.sessionChurn.found({ ...rate, hosts })),
       ...closedConnections(members),
     };
     return { found: [found], gaps };

@@ -20,9 +20,9 @@ import {
 import { sessions } from '../../facts/sessions.ts';
 import { status } from '../../facts/status.ts';
 import { awaitingRepeat } from './connect-gaps.ts';
+import { localize } from './localize.ts';
 import { changingOwners, lateClients } from './lost-sessions.ts';
 import { inOneLine } from './one-line.ts';
-import { say } from './say.ts';
 
 /** A short run of `doctor` waits for a silent session that expires within this time, ms. */
 const AWAITED_MS = 12_000;
@@ -40,7 +40,7 @@ const SEARCH = lookAt(inServerLog('Expiring session'));
 export const sessionExpired = defineRule({
   id: 'session-expired',
   level: 'soon',
-  title: say((t) => t.sessionExpired.title),
+  title: localize((t) => t.sessionExpired.title),
   when: 'the session of a client that stayed connected while it was silent expired in the last 10 minutes, or those of one host keep expiring, or sessions keep expiring whose clients did not close their connections, or the logs show that a host came back too late twice, or an ephemeral znode came back with another session 4 times; advice for other expiries; sessions without a connection and without ephemeral znodes are advice only if 15 expire in 80 s',
   alert: { forMs: 0, calmMs: 60_000 },
   needs: { sessionEnds, status },
@@ -63,7 +63,7 @@ export const sessionExpired = defineRule({
     if (signs.ends === null && signs.expired === null) {
       const gaps = [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
       if (gaps.length === 0)
-        gaps.push({ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) });
+        gaps.push({ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) });
       if (late.some(({ level }) => level === 'soon')) return { found: summed(late, [], nameOf), gaps };
       return { found: [...owners.found, ...summed(late, [], nameOf)], gaps: [...gaps, ...owners.gaps] };
     }
@@ -93,7 +93,7 @@ export const sessionExpired = defineRule({
     const isCutOff = isUnclosed && readingsOf(rises) - own >= RECURRING.readings;
     if (isCutOff) {
       const value = expiriesIn(signs, context.nowMs - RECURRING.withinMs);
-      const words = say((t) => t.sessionExpired.unclosed(value));
+      const words = localize((t) => t.sessionExpired.unclosed(value));
       found.push({
         ...aboutEnsemble(members),
         key: 'closed-by-member',
@@ -107,7 +107,7 @@ export const sessionExpired = defineRule({
     if (isUnexplained && owners.found.length > 0) found.push(...owners.found);
     else if (counted > explained) {
       const value = counted - explained;
-      const words = say((t) => t.sessionExpired.unnamed(value));
+      const words = localize((t) => t.sessionExpired.unnamed(value));
       found.push({
         ...aboutEnsemble(members),
         level: 'advice',
@@ -124,7 +124,7 @@ export const sessionExpired = defineRule({
     );
     const gaps: MissingData[] = isUnclosed && !isCutOff && rises.length > own ? awaitingRepeat(context) : [];
     if (isCheckUp && isAwaited && found.length === 0)
-      gaps.push({ code: 'awaited', reason: say((t) => t.sessionExpired.awaited), isPending: true });
+      gaps.push({ code: 'awaited', reason: localize((t) => t.sessionExpired.awaited), isPending: true });
     return { found, gaps };
   },
 });
@@ -145,7 +145,7 @@ function summed(
     open: ends.filter(({ silence }) => silence === 'open').length,
     isLogged: ends.length === 0,
   };
-  const words = say((t) => t.sessionExpired.many(many));
+  const words = localize((t) => t.sessionExpired.many(many));
   return [...inOneLine(parts, many.hosts, words)];
 }
 
@@ -226,7 +226,7 @@ function ofHost(
         ? 'soon'
         : 'advice',
     value: ends.length,
-    words: say((t) => ({
+    words: localize((t) => ({
       ...t.sessionExpired.found(facts),
       ...(isRepeating && { fix: t.sessionExpired.recurring }),
     })),

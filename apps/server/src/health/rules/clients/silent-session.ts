@@ -3,13 +3,13 @@ import { aboutClient } from '../../engine/subjects.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { isUnheard, silenceOf } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
+import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
-import { say } from './say.ts';
 
 export const silentSession = defineRule({
   id: 'silent-session',
   level: 'now',
-  title: say((t) => t.silentSession.title),
+  title: localize((t) => t.silentSession.title),
   when: 'a session with a timeout of at least 15 s was not heard for two thirds of it; advice if its connection has closed and it owns ephemeral znodes',
   // The session is gone within seconds, so an alert cannot wait.
   alert: { forMs: 0, calmMs: 60_000 },
@@ -18,7 +18,7 @@ export const silentSession = defineRule({
   uses: { processNames },
   check({ sessions: { sessions, expiriesAtMs: atMs }, processNames: nameOf = () => null }, { nowMs }) {
     if (atMs === null)
-      return { gaps: [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }] };
+      return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
     const found = sessions.flatMap((session): FindingDraft[] => {
       const { alias, isOwn, address, timeoutMs, expiresMs } = session;
       if (isOwn || timeoutMs === null || expiresMs === null || expiresMs <= nowMs) return [];
@@ -42,12 +42,12 @@ export const silentSession = defineRule({
           link: { page: 'sessions', search: { id: alias } },
           sinceMs: lastSeenMs,
           dueMs: expiresMs,
-          words: say((t) => t.silentSession.found(facts)),
+          words: localize((t) => t.silentSession.found(facts)),
         },
       ];
     });
     const hosts = found.map(({ subject }) => subject.name);
-    const words = say((t) => t.silentSession.many(hosts));
+    const words = localize((t) => t.silentSession.many(hosts));
     return { found: inOneLine(found, hosts, words) };
   },
 });

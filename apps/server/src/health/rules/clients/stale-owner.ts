@@ -5,8 +5,8 @@ import { cons } from '../../facts/commands.ts';
 import { owners } from '../../facts/owners.ts';
 import { processNames } from '../../facts/process-names.ts';
 import { shellLine } from '../shell-line.ts';
+import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
-import { say } from './say.ts';
 
 /** A client that moves to another member is connected again within this time, ms. */
 const ABSENT_MS = 8_000;
@@ -16,13 +16,13 @@ const LINGERS_MS = 45_000;
 export const staleOwner = defineRule({
   id: 'stale-owner',
   level: 'now',
-  title: say((t) => t.staleOwner.title),
+  title: localize((t) => t.staleOwner.title),
   when: 'the owner of an ephemeral znode has no connection and is not heard for 8 s, and has at least 45 s left',
   needs: { owners, cons },
   uses: { processNames },
   check({ owners: { owners, hasExpiries }, processNames: nameOf = () => null }, { nowMs }) {
     if (!hasExpiries)
-      return { gaps: [{ code: 'noExpiries', reason: say((t) => t.silentSession.noExpiries) }] };
+      return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
     const missing = owners.flatMap(({ absent, expiresMs, ...owner }) =>
       absent !== null && expiresMs !== null && expiresMs > Math.max(nowMs, absent.sinceMs + LINGERS_MS)
         ? [{ ...owner, ...absent, expiresMs }]
@@ -38,7 +38,7 @@ export const staleOwner = defineRule({
         process: nameOf(alias),
         n: ephemerals.length,
       };
-      const words = say((t) => t.staleOwner.found(facts));
+      const words = localize((t) => t.staleOwner.found(facts));
       return {
         ...aboutZnode(path),
         level: 'now',
@@ -49,7 +49,7 @@ export const staleOwner = defineRule({
       };
     });
     const hosts = stale.flatMap(({ address }) => (address === null ? [] : hostOf(address)));
-    const words = say((t) => t.staleOwner.many(found.map(({ subject }) => subject.name)));
+    const words = localize((t) => t.staleOwner.many(found.map(({ subject }) => subject.name)));
     return { found: inOneLine(found, hosts, words) };
   },
 });

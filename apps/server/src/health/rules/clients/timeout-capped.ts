@@ -11,7 +11,7 @@ import {
 import { sessionEnds } from '../../facts/session-ends.ts';
 import { status } from '../../facts/status.ts';
 import { traffic } from '../../facts/traffic.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const LIMITS = ['maxSessionTimeout', 'minSessionTimeout'] as const;
 const SEARCH = lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log");
@@ -19,7 +19,7 @@ const SEARCH = lookAt("grep -sE 'sessionTimeout=|negotiated timeout' *.out *.log
 export const timeoutCapped = defineRule({
   id: 'timeout-capped',
   level: 'soon',
-  title: say((t) => t.timeoutCapped.title),
+  title: localize((t) => t.timeoutCapped.title),
   when: 'sessions have exactly the timeout `maxSessionTimeout`, and one of them expired while it was connected; advice for a `maxSessionTimeout` below 40 s, or a `minSessionTimeout` above 10 s',
   needs: { status },
   uses: { traffic, conf, sessionEnds, servedSettings },
@@ -49,7 +49,7 @@ export const timeoutCapped = defineRule({
           key: setting,
           level: expired.length > 0 ? 'soon' : 'advice',
           value: held.length,
-          words: say((t) => t.timeoutCapped.found(facts)),
+          words: localize((t) => t.timeoutCapped.found(facts)),
           ...SEARCH,
         },
       ];
@@ -64,7 +64,7 @@ function granted(served: readonly ServedSettings[], members: readonly MemberIden
     const [limitMs] = served.flatMap((each) => each[setting] ?? []);
     if (limitMs === undefined) return [];
     const names = namesOf(served.flatMap((each) => (each[setting] === limitMs ? each.member : [])));
-    const words = say((t) => ({
+    const words = localize((t) => ({
       ...t.timeoutCapped.found({ setting, limitMs, hosts: [], expired: 0 }),
       ...t.timeoutCapped.granted({ setting, limitMs, names }),
     }));

@@ -1,7 +1,7 @@
 import { bytes, plain } from '@vivarium/base';
 import { defineRule } from '../../engine/rule.ts';
 import { freeSpace } from '../../facts/free-space.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const MIB = 1_048_576;
 /** With less, the undo record of one large znode does not fit. */
@@ -10,7 +10,7 @@ const FULL_BYTES = 2 * MIB;
 export const dashboardDisk = defineRule({
   id: 'dashboard-disk',
   level: 'soon',
-  title: say((t) => t.title),
+  title: localize((t) => t.title),
   when: 'the disk of the dashboard’s data folder has fewer MiB free than the limit; urgent below 2 MiB',
   limit: 100,
   isAboutDashboard: true,
@@ -25,7 +25,7 @@ export const dashboardDisk = defineRule({
           subject: { kind: 'ensemble', name: 'Vivarium' },
           level: isFull ? 'now' : 'soon',
           value: Math.floor(freeBytes / MIB),
-          words: say((t) => t.found(freeBytes, isFull)),
+          words: localize((t) => t.found(freeBytes, isFull)),
         },
       ],
     };

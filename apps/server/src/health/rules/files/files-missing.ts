@@ -6,7 +6,7 @@ import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease } from '../../facts/releases.ts';
 import { isServing, status } from '../../facts/status.ts';
 import { type StoredFiles, storedFiles } from '../../facts/stored-files.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** More than the epoch files, and less than any snapshot. */
 const SNAPSHOT_BYTES_MIN = 64;
@@ -54,7 +54,7 @@ function looksEmptied(files: StoredFiles): boolean {
 export const filesMissing = defineRule({
   id: 'files-missing',
   level: 'now',
-  title: say((t) => t.title),
+  title: localize((t) => t.title),
   when: 'a member of Apache ZooKeeper serves, but its data folders are too small to hold its tree',
   command: 'ls -l DATA_DIR/version-2 DATA_LOG_DIR/version-2',
   needs: { status },
@@ -74,7 +74,7 @@ export const filesMissing = defineRule({
       .filter((each) => !looksEmptied(each))
       .map(({ member: { name } }) => ({
         code: 'undecided',
-        reason: say((t) => t.undecided(name)),
+        reason: localize((t) => t.undecided(name)),
         members: [name],
         withholdsVerdict: true,
       }));
@@ -82,13 +82,13 @@ export const filesMissing = defineRule({
     const doubts = small.filter(looksEmptied).map(({ member, logBytes }) => ({
       ...aboutMember(member),
       level: 'soon' as const,
-      words: say((t) => t.doubt(member.name, logBytes)),
+      words: localize((t) => t.doubt(member.name, logBytes)),
       ...lookAt('ls version-2/log.*'),
     }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;
     if (only === undefined) return { found: doubts, gaps };
-    const words = say((t) =>
+    const words = localize((t) =>
       t.found(
         namesOf(members),
         emptied.map(({ member, dataBytes, logBytes }) => t.sizes(member.name, dataBytes, logBytes)),

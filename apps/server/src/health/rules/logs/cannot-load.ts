@@ -2,15 +2,15 @@ import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { outcome, unresolved } from './logged.ts';
-import { say } from './say.ts';
 
 const lacksSnapshot = ({ cause }: { cause: string }): boolean => cause.includes('No snapshot found');
 
 export const cannotLoad = defineRule({
   id: 'cannot-load',
   level: 'now',
-  title: say((t) => t.cannotLoad.title),
+  title: localize((t) => t.cannotLoad.title),
   when: 'a member does not serve, and its log says that it cannot load a transaction log or snapshot',
   command: OPEN_FILES,
   needs: { status, serverLogs },
@@ -21,7 +21,7 @@ export const cannotLoad = defineRule({
     const isDown = facts.status.members.length > 0 && !facts.status.members.some(isServing);
     const found = all.map(({ about, where, event }): FindingDraft => {
       const hasNoSnapshot = lacksSnapshot(event);
-      const words = say(({ cannotLoad: t }) =>
+      const words = localize(({ cannotLoad: t }) =>
         hasNoSnapshot ? t.noSnapshot(where) : t.found({ ...where, ...event }),
       );
       return { ...about, words, procedure: isDown ? 'restore' : 'replace' };

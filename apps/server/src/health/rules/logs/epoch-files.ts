@@ -2,13 +2,13 @@ import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { outcome, unresolved } from './logged.ts';
-import { say } from './say.ts';
 
 export const epochFiles = defineRule({
   id: 'epoch-files',
   level: 'now',
-  title: say((t) => t.epochFiles.title),
+  title: localize((t) => t.epochFiles.title),
   when: 'a member does not serve, and its log says that currentEpoch or acceptedEpoch does not fit',
   command: OPEN_FILES,
   procedure: 'replace',
@@ -16,7 +16,7 @@ export const epochFiles = defineRule({
   check(facts) {
     const found = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
       ({ about, where, event }): FindingDraft => {
-        const words = say(({ epochFiles: t }) =>
+        const words = localize(({ epochFiles: t }) =>
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),
         );
         return { ...about, words };

@@ -2,8 +2,8 @@ import { inServerLog } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { aboutCrowd, distinct, isRecent, logged, outcome } from './logged.ts';
-import { say } from './say.ts';
 
 const RECENT_MS = 120_000;
 /** A single refusal is normal when a client moves to a follower that is a moment behind. */
@@ -12,7 +12,7 @@ const REFUSALS_MIN = 2;
 export const laterZxid = defineRule({
   id: 'later-zxid',
   level: 'now',
-  title: say((t) => t.laterZxid.title),
+  title: localize((t) => t.laterZxid.title),
   when: "a member's log says that it keeps refusing a client that has seen a later zxid than the member has",
   holdMs: 10_000,
   command: inServerLog('Refusing session'),
@@ -28,7 +28,7 @@ export const laterZxid = defineRule({
       .map(
         ({ where, event }): FindingDraft => ({
           ...aboutCrowd(clients),
-          words: say((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
+          words: localize((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );
     return outcome(facts, found);

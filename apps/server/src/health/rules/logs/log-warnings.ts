@@ -5,6 +5,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import type { Warning } from './en.ts';
+import { localize } from './localize.ts';
 import {
   aboutWriters,
   distinct,
@@ -16,7 +17,6 @@ import {
   outcome,
   recurring,
 } from './logged.ts';
-import { say } from './say.ts';
 
 const RECENT_MS = 600_000;
 /** Health checks send HTTP or text to the client port, and a scanner sends TLS once. Only a client keeps sending it. */
@@ -48,7 +48,7 @@ const isTls = ({ event }: LogFindingInput<Warning>): boolean =>
 export const logWarnings = defineRule({
   id: 'log-warnings',
   level: 'advice',
-  title: say((t) => t.logWarnings.title),
+  title: localize((t) => t.logWarnings.title),
   when: "a member's log has a known warning in the last 10 minutes, such as a slow fsync, a pause, a failed TLS handshake or TLS on the plain port; it needs action if it keeps coming, for a digest mismatch, and for a stall of at least 4 s",
   command: LAST_ERRORS,
   needs: { status, serverLogs },
@@ -72,7 +72,9 @@ export const logWarnings = defineRule({
           ...about,
           key: kind,
           level: isProof(entry) || (rate && HARMFUL.includes(kind)) ? 'soon' : 'advice',
-          words: say((t) => t.logWarnings.found(kind, { ...entry.where, name, ms: lengthOf(entry) }, rate)),
+          words: localize((t) =>
+            t.logWarnings.found(kind, { ...entry.where, name, ms: lengthOf(entry) }, rate),
+          ),
           ...(kind === 'purge-off' && { procedure: 'restart', ...lookAt("grep '^autopurge' zoo.cfg") }),
         }),
       );
@@ -92,6 +94,6 @@ function tlsOnPlainPort(
     ...about,
     key: event.kind,
     level: 'soon',
-    words: say((t) => t.logWarnings.tlsOnPlainPort({ ...where, name, hosts }, rate)),
+    words: localize((t) => t.logWarnings.tlsOnPlainPort({ ...where, name, hosts }, rate)),
   }));
 }

@@ -13,7 +13,7 @@ import { aboutClient, aboutEnsemble, aboutMember, namesOf } from '../../engine/s
 import type { MemberLogFact } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, type StatusFact } from '../../facts/status.ts';
 import type { LogLocation } from './en.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 type Kind = LogProblem['kind'];
 type FindingTarget = Pick<FindingDraft, 'subject' | 'link' | 'key' | 'isSummary' | 'units' | 'isCrowd'>;
@@ -182,6 +182,6 @@ export function outcome({ status, serverLogs }: LogFacts, found: readonly Findin
   if (missing.length === 0) return { found };
   const isUnmatched = serverLogs.some(({ member }) => member === null);
   const setting = `--server-log ${isUnmatched ? `${missing[0]?.address}=` : ''}FILE`;
-  const reason = say((t) => t.noLog(namesOf(missing)));
+  const reason = localize((t) => t.noLog(namesOf(missing)));
   return { found, gaps: [{ code: 'noLog', reason, members: missing.map(({ name }) => name), setting }] };
 }

@@ -2,6 +2,7 @@ import { type DiagnosticCommand, HEAP_FLAGS, SERVER_LINES } from '../../engine/d
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import {
   isRecent,
   isUnresolved,
@@ -11,7 +12,6 @@ import {
   outcome,
   recurring,
 } from './logged.ts';
-import { say } from './say.ts';
 
 /** A member can keep answering after a snapshot has failed or a thread has died. */
 const RECENT_MS = 300_000;
@@ -19,7 +19,7 @@ const RECENT_MS = 300_000;
 export const memberFault = defineRule({
   id: 'member-fault',
   level: 'now',
-  title: say((t) => t.memberFault.title),
+  title: localize((t) => t.memberFault.title),
   when: "a member's log reports a full disk, a full heap or a port that it cannot open, in the last 5 minutes, again and again, or since it last served",
   needs: { status, serverLogs },
   check(facts, { nowMs }) {
@@ -32,7 +32,7 @@ export const memberFault = defineRule({
             isRecent(each, nowMs, lifetimeOf(repeats, each.event.kind, RECENT_MS))),
       )
       .map(({ about, where, event }): FindingDraft => {
-        const words = say(({ memberFault: t }) => {
+        const words = localize(({ memberFault: t }) => {
           if (event.kind === 'cannot-listen') return t.cannotListen({ ...where, ...event });
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);
         });

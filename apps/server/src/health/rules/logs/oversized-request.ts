@@ -3,15 +3,15 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { isRecent, lifetimeOf, logged, outcome, recurring } from './logged.ts';
-import { say } from './say.ts';
 
 const RECENT_MS = 300_000;
 
 export const oversizedRequest = defineRule({
   id: 'oversized-request',
   level: 'now',
-  title: say((t) => t.oversizedRequest.title),
+  title: localize((t) => t.oversizedRequest.title),
   when: "a member's log says that it dropped a client for a request above jute.maxbuffer, in the last 5 minutes or again and again",
   command: inServerLog('Len error'),
   needs: { status, serverLogs },
@@ -28,7 +28,7 @@ export const oversizedRequest = defineRule({
       ({ about, where, count, event: { client, bytes } }): FindingDraft => ({
         ...(client === null ? about : aboutClient(client)),
         value: bytes,
-        words: say((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
+        words: localize((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
       }),
     );
     return outcome(facts, found);

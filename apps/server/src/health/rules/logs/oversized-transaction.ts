@@ -2,8 +2,8 @@ import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { aboutWriters, isRecent, isUnresolved, logged, outcome } from './logged.ts';
-import { say } from './say.ts';
 
 /** A member that fails on the transaction may rejoin and fail again, so a recent entry counts even after a recovery. */
 const RECENT_MS = 60_000;
@@ -11,7 +11,7 @@ const RECENT_MS = 60_000;
 export const oversizedTransaction = defineRule({
   id: 'oversized-transaction',
   level: 'now',
-  title: say((t) => t.oversizedTransaction.title),
+  title: localize((t) => t.oversizedTransaction.title),
   when: "a member's log says that a transaction exceeds jute.maxbuffer, in the last minute or since it last served",
   command: OPEN_FILES,
   needs: { status, serverLogs },
@@ -24,7 +24,7 @@ export const oversizedTransaction = defineRule({
       ({ where, event: { bytes } }): FindingDraft => ({
         ...about,
         value: bytes,
-        words: say((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
+        words: localize((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
       }),
     );
     return outcome(facts, found);

@@ -4,6 +4,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import {
   aboutWriters,
   distinct,
@@ -13,7 +14,6 @@ import {
   outcome,
   unresolved,
 } from './logged.ts';
-import { say } from './say.ts';
 
 /** An electing member calls the others at least once a minute, and each call makes them dial it. */
 const DIALLED_MS = 90_000;
@@ -48,7 +48,7 @@ function unreachedBy(
   const name = distinct(all.map(({ where }) => where.name)).join(', ');
   return all.slice(-1).map(({ where, event: { address, cause } }) => ({
     ...aboutMember(target),
-    words: say(({ peerUnreachable: t }) => ({
+    words: localize(({ peerUnreachable: t }) => ({
       ...t.found({ ...where, addresses: address, cause }),
       ...t.inbound({ ...where, name, target: target.name, address }),
     })),
@@ -58,7 +58,7 @@ function unreachedBy(
 export const peerUnreachable = defineRule({
   id: 'peer-unreachable',
   level: 'now',
-  title: say((t) => t.peerUnreachable.title),
+  title: localize((t) => t.peerUnreachable.title),
   when: 'a member runs without serving for 10 s, and its log says that it cannot connect to other members, or theirs that they cannot connect to it',
   // Members that start together log this until the last one listens.
   holdMs: 10_000,
@@ -78,7 +78,7 @@ export const peerUnreachable = defineRule({
     const found = (shown === undefined ? [] : [shown]).map(
       ({ where, event: { cause } }): FindingDraft => ({
         ...about,
-        words: say((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
+        words: localize((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
       }),
     );
     const unreached = facts.status.members

@@ -4,8 +4,8 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { outcome } from './logged.ts';
-import { say } from './say.ts';
 
 const CALM_MS = 600_000;
 
@@ -13,7 +13,7 @@ const CALM_MS = 600_000;
 export const repeatedElections = defineRule({
   id: 'repeated-elections',
   level: 'soon',
-  title: say((t) => t.repeatedElections.title),
+  title: localize((t) => t.repeatedElections.title),
   when: 'the logs of most members show at least as many elections within an hour as the limit, and they have not stopped',
   // A rolling restart of five members takes a process through four elections at most.
   limit: 5,
@@ -28,7 +28,7 @@ export const repeatedElections = defineRule({
     const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
       if (rate === null) return [];
-      const words = say((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
+      const words = localize((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
       return [{ ...aboutEnsemble(members), value: rate.count, words }];
     });
     // A single follower that keeps losing the leader logs elections too; see `join-loop`.

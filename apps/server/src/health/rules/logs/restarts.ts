@@ -3,8 +3,8 @@ import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
+import { localize } from './localize.ts';
 import { aboutLog, outcome } from './logged.ts';
-import { say } from './say.ts';
 
 /** Kubernetes waits up to five minutes before it starts a container again. */
 const CALM_MS = 600_000;
@@ -12,7 +12,7 @@ const CALM_MS = 600_000;
 export const restarts = defineRule({
   id: 'restarts',
   level: 'soon',
-  title: say((t) => t.restarts.title),
+  title: localize((t) => t.restarts.title),
   when: "a member's log shows at least as many starts within an hour as the limit, and they have not stopped",
   limit: 4,
   command: LAST_ERRORS,
@@ -21,7 +21,7 @@ export const restarts = defineRule({
     const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
       if (rate === null) return [];
-      const words = say((t) => t.restarts.found(member?.name ?? path, path, rate));
+      const words = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
       return [{ ...aboutLog(facts.status, path, member), value: rate.count, words }];
     });
     return outcome(facts, found);

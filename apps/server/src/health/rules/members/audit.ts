@@ -1,11 +1,11 @@
 import { defineRule } from '../../engine/rule.ts';
 import { canAudit } from '../../facts/audit-state.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const audit = defineRule({
   id: 'audit',
   level: 'now',
-  title: say((t) => t.audit.title),
+  title: localize((t) => t.audit.title),
   when: 'the dashboard’s audit log cannot be written',
   alert: { forMs: 0, calmMs: 60_000 },
   isAboutDashboard: true,
@@ -13,6 +13,6 @@ export const audit = defineRule({
   check: ({ canAudit }) => ({
     found: canAudit
       ? []
-      : [{ subject: { kind: 'ensemble', name: 'Vivarium' }, words: say((t) => t.audit.found) }],
+      : [{ subject: { kind: 'ensemble', name: 'Vivarium' }, words: localize((t) => t.audit.found) }],
   }),
 });

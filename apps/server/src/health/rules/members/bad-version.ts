@@ -4,14 +4,14 @@ import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { apacheRelease, isOurs, isWithin, ordinal } from '../../facts/releases.ts';
 import { status, unanswered } from '../../facts/status.ts';
 import { LISTED_IN, LOSES_DATA, OLDEST_SUPPORTED, VULNERABILITIES } from './known-faults.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const lineOf = (release: string): number => Math.floor(ordinal(release) / 1_000);
 
 export const badVersion = defineRule({
   id: 'bad-version',
   level: 'soon',
-  title: say((t) => t.badVersion.title),
+  title: localize((t) => t.badVersion.title),
   when: `a member runs ${LOSES_DATA}, or an older release line than another; as advice, its release is unsupported, vulnerable or behind (list of ${LISTED_IN})`,
   alert: { forMs: HOUR_MS, calmMs: 60_000 },
   command: 'https://zookeeper.apache.org/releases.html',
@@ -40,7 +40,7 @@ export const badVersion = defineRule({
           ...(only !== undefined && running.length === 1 ? aboutMember(only) : aboutEnsemble(running)),
           key: release,
           level: faults.losesData || lineOf(release) < lineOf(newest) ? 'soon' : 'advice',
-          words: say((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
+          words: localize((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
         },
       ];
     });
@@ -49,11 +49,11 @@ export const badVersion = defineRule({
     const unlisted =
       others.length === 0
         ? []
-        : [{ code: 'unlisted', reason: say((t) => t.badVersion.unlisted(namesOf(others))) }];
+        : [{ code: 'unlisted', reason: localize((t) => t.badVersion.unlisted(namesOf(others))) }];
     return {
       found,
       gaps: [...unanswered('srvr', unknown), ...unlisted],
-      summary: say((t) => t.badVersion.passed(newest)),
+      summary: localize((t) => t.badVersion.passed(newest)),
     };
   },
 });

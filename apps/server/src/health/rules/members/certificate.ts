@@ -2,14 +2,14 @@ import { span } from '@vivarium/base';
 import { DAY_MS } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { certificates } from '../../facts/certificates.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const URGENT_DAYS = 2;
 
 export const certificate = defineRule({
   id: 'certificate',
   level: 'soon',
-  title: say((t) => t.certificate.title),
+  title: localize((t) => t.certificate.title),
   when: 'the TLS certificate of a server, or the dashboard’s own, has fewer days left than the limit',
   limit: 14,
   alert: { forMs: 0, calmMs: 0 },
@@ -27,7 +27,7 @@ export const certificate = defineRule({
           level: left < URGENT_DAYS ? 'now' : 'soon',
           value: days,
           ...(left < 0 ? { sinceMs: endsMs } : { dueMs: endsMs }),
-          words: say((t) => t.certificate.found(name, days, new Date(endsMs).toISOString())),
+          words: localize((t) => t.certificate.found(name, days, new Date(endsMs).toISOString())),
         },
       ];
     });

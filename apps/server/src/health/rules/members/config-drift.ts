@@ -1,12 +1,12 @@
 import { bytes } from '@vivarium/base';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { conf, envi } from '../../facts/commands.ts';
 import { outliers } from '../../facts/majority.ts';
 import { heapBytes } from '../../facts/releases.ts';
 import { status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Settings that must be equal; the last four are Keeper's. `member-set-up` compares the server lists. */
 const SETTINGS = [
@@ -37,7 +37,7 @@ interface Drift {
 export const configDrift = defineRule({
   id: 'config-drift',
   level: 'soon',
-  title: say((t) => t.configDrift.title),
+  title: localize((t) => t.configDrift.title),
   when: 'a member’s timeouts, connection limit or heap differ from those of the others',
   command: "grep -E '^(tick|init|sync|min|max|election)' zoo.cfg",
   procedure: 'restart',
@@ -76,12 +76,12 @@ export const configDrift = defineRule({
       const own = drifts.filter((each) => each.member === member);
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
-      const words = say((t) => t.configDrift.found(member.name, own));
+      const words = localize((t) => t.configDrift.found(member.name, own));
       return [{ ...aboutMember(member), level, words }];
     });
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
     if (gaps.length === 0 && confs.length < 2)
-      gaps.push({ code: 'pending', reason: sayCommon((t) => t.pending('conf')) });
+      gaps.push({ code: 'pending', reason: localizeCommon((t) => t.pending('conf')) });
     return { found, gaps };
   },
 });

@@ -1,15 +1,15 @@
 import { count, plain } from '@vivarium/base';
 import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const evenVoters = defineRule({
   id: 'even-voters',
   level: 'advice',
-  title: say((t) => t.evenVoters.title),
+  title: localize((t) => t.evenVoters.title),
   when: 'the number of voters is even',
   command: SERVER_LINES,
   needs: { status },
@@ -17,10 +17,12 @@ export const evenVoters = defineRule({
     const { verdict, reasons } = standing;
     const even = reasons.find((each) => each.kind === 'evenVoters');
     if (even !== undefined)
-      return { found: [{ ...aboutEnsemble(members), words: say((t) => t.evenVoters.found(even.voters)) }] };
+      return {
+        found: [{ ...aboutEnsemble(members), words: localize((t) => t.evenVoters.found(even.voters)) }],
+      };
     if ('voters' in verdict) return { summary: plain(count(verdict.voters)) };
     return members.length < 2
       ? { isUnused: true }
-      : { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      : { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
   },
 });

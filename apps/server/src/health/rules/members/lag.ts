@@ -1,8 +1,8 @@
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Tolerated lag in seconds of writes. Members are polled at different times, so a healthy one seems to lag too. */
 const POLL_SKEW_S = 10;
@@ -10,7 +10,7 @@ const POLL_SKEW_S = 10;
 export const lag = defineRule({
   id: 'lag',
   level: 'now',
-  title: say((t) => t.lag.title),
+  title: localize((t) => t.lag.title),
   when: 'a member lacks more transactions than the limit, and more than 10 s of writes',
   limit: 500,
   hasSpikes: true,
@@ -20,7 +20,7 @@ export const lag = defineRule({
   check({ status: { members, standing, writesPerSecond } }, { limit }) {
     if (members.length < 2) return { isUnused: true };
     if (standing.verdict.kind !== 'led')
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const tolerated = Math.max(limit, POLL_SKEW_S * writesPerSecond);
     const found = members.filter(isServing).flatMap((member): FindingDraft[] => {
       const { name, lagTxns: txns } = member;
@@ -29,7 +29,7 @@ export const lag = defineRule({
         {
           ...aboutMember(member),
           value: txns,
-          words: say((t) => t.lag.found(name, txns, tolerated)),
+          words: localize((t) => t.lag.found(name, txns, tolerated)),
         },
       ];
     });

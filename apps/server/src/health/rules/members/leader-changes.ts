@@ -5,7 +5,7 @@ import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status, unanswered } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Time in which leader changes are counted, ms. */
 const WINDOW_MS = 600_000;
@@ -13,7 +13,7 @@ const WINDOW_MS = 600_000;
 export const leaderChanges = defineRule({
   id: 'leader-changes',
   level: 'now',
-  title: say((t) => t.leaderChanges.title),
+  title: localize((t) => t.leaderChanges.title),
   when: 'more leader changes in 10 min than the limit, apart from those caused through Vivarium; only soon if members that were stopped explain them',
   limit: 2,
   alert: { forMs: 0, calmMs: 60_000 },
@@ -41,12 +41,14 @@ export const leaderChanges = defineRule({
             link: { page: 'failover', search: {} },
             value,
             level: unplanned.length > limit ? 'now' : 'soon',
-            words: say((t) => t.leaderChanges.found(value, limit, counts)),
+            words: localize((t) => t.leaderChanges.found(value, limit, counts)),
           },
         ],
       };
     if (members.every(isSilent)) return { gaps: unanswered('srvr', members) };
-    return { summary: say((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS))) };
+    return {
+      summary: localize((t) => t.leaderChanges.summary(changes.length, Math.min(watchedMs, WINDOW_MS))),
+    };
   },
 });
 

@@ -9,7 +9,7 @@ import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { longestWait, POLLS_KEPT_MS, polls, stallsIn } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { stallFinding } from './stall-finding.ts';
 
 const PAUSES = 'jvm_pause_time_ms';
@@ -24,7 +24,7 @@ const AWAITED_POLLS = 20;
 export const memberPauses = defineRule({
   id: 'member-pauses',
   level: 'now',
-  title: say((t) => t.memberPauses.title),
+  title: localize((t) => t.memberPauses.title),
   when: 'a member is paused for a higher percentage of the time than the limit, or once for 4 s; without its pause monitor, it answers 1 s late twice in 2 min, or 4 s late once, which is advice if all members do',
   limit: 8,
   needs: { polls },
@@ -50,17 +50,17 @@ export const memberPauses = defineRule({
         most = Math.max(most, pauses?.percent ?? 0);
         const stall = stallOf(stalled, member, 'pause');
         if (pauses !== null && (pauses.isHarmful || (pauses.isLong && pauses.percent > limit))) {
-          const words = say((t) => t.memberPauses.monitored({ name, ...pauses }));
+          const words = localize((t) => t.memberPauses.monitored({ name, ...pauses }));
           found.push({ ...aboutMember(member), value: Math.round(pauses.percent), words, ...COLLECTIONS });
         } else if (stall !== undefined) found.push({ ...stallFinding(stall), ...COLLECTIONS });
         else if (pauses === null)
           gaps.push({
             code: 'measuring',
-            reason: say((t) => t.memberPauses.measuring(name)),
+            reason: localize((t) => t.memberPauses.measuring(name)),
             members: [name],
           });
       } else if (late.length > 1 || (late.length === 1 && waitedMs >= STALL_MS && !isLink)) {
-        const words = say((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
+        const words = localize((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
         found.push({
           ...aboutMember(member),
           level: late.length > 1 ? 'now' : 'soon',
@@ -74,7 +74,7 @@ export const memberPauses = defineRule({
         // A short run of `doctor` waits a little longer for a second stall.
         gaps.push({
           code: 'lateOnce',
-          reason: say((t) => t.memberPauses.lateOnce(name)),
+          reason: localize((t) => t.memberPauses.lateOnce(name)),
           members: [name],
           isPending: true,
         });
@@ -83,7 +83,7 @@ export const memberPauses = defineRule({
       else
         gaps.push({
           code: 'off',
-          reason: say((t) => t.memberPauses.off(name)),
+          reason: localize((t) => t.memberPauses.off(name)),
           members: [name],
           setting: 'jvm.pause.monitor=true',
         });
@@ -94,7 +94,7 @@ export const memberPauses = defineRule({
         level: 'advice',
         isGuess: true,
         value: Math.round(sharedMs),
-        words: say((t) => t.memberPauses.allLate(sharedMs)),
+        words: localize((t) => t.memberPauses.allLate(sharedMs)),
       });
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>

@@ -8,12 +8,12 @@ import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { type ServedSettings, servedSettings } from '../../facts/served-settings.ts';
 import { status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const memberSetUp = defineRule({
   id: 'member-set-up',
   level: 'soon',
-  title: say((t) => t.memberSetUp.title),
+  title: localize((t) => t.memberSetUp.title),
   when: 'members have different server lists, use one id twice, or refuse each other',
   holdMs: 5_000,
   command: SERVER_LINES,
@@ -32,18 +32,18 @@ export const memberSetUp = defineRule({
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);
       switch (reason.kind) {
         case 'listsDiffer': {
-          const words = say((t) =>
+          const words = localize((t) =>
             t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers }),
           );
           return [{ ...about, key: `server.${reason.sid}`, words }];
         }
         case 'sidTwice': {
-          const words = say((t) => t.memberSetUp.sidTwice(reason.sid, seers));
+          const words = localize((t) => t.memberSetUp.sidTwice(reason.sid, seers));
           return [{ ...about, key: `myid=${reason.sid}`, level: 'now', words }];
         }
         case 'memberRefused': {
           const why = reasonText(reason.reason);
-          const words = say((t, language) => t.memberSetUp.refused(reason.at, seers, why[language]));
+          const words = localize((t, language) => t.memberSetUp.refused(reason.at, seers, why[language]));
           return [{ ...about, key: reason.at, level: 'now', words }];
         }
         default:

@@ -24,7 +24,7 @@ import {
   unanswered,
 } from '../../facts/status.ts';
 import { mayBeAtLimit } from '../clients/own-host.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Grace period for a member that times out, ms: its machine may be busy or just back from sleep. */
 const SLOW_MS = 15_000;
@@ -32,7 +32,7 @@ const SLOW_MS = 15_000;
 export const memberSilent = defineRule({
   id: 'member-silent',
   level: 'now',
-  title: say((t) => t.memberSilent.title),
+  title: localize((t) => t.memberSilent.title),
   when: 'a member is down or not reachable from here; 15 s if it accepts connections and the others have not left it out',
   // Enough for a member to restart or join.
   holdMs: 5_000,
@@ -62,7 +62,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   const isUnobserved = isUnreachable(member);
   const isCounted = isUnobserved && isCountedByOthers(member, fact);
   const state = stateName(member.condition);
-  const words = say((t, language) => {
+  const words = localize((t, language) => {
     const why = reason === null || isStoppedOnRequest(reason) ? null : reasonText(reason)[language];
     const found = t.memberSilent.found({ name, state, why, losable });
     return {
@@ -97,7 +97,7 @@ function missingFollowers(fact: StatusFact): FindingDraft[] {
   const unpolled = fact.members.filter((each) => isVoter(each) && isUnseen(each));
   const n = missedUnseen(fact) ?? 0;
   if (unpolled.length === 0 || n <= 0) return [];
-  const words = say((t) => t.memberSilent.missing(n, namesOf(unpolled)));
+  const words = localize((t) => t.memberSilent.missing(n, namesOf(unpolled)));
   const someOf = { names: unpolled.map((each) => aboutMember(each).subject.name), n };
   return [{ ...aboutEnsemble(fact.members), someOf, words, isUnobserved: true, holdMs: SLOW_MS }];
 }

@@ -8,18 +8,18 @@ import {
   lacksOtherAddresses,
 } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { acceptsWrites, isUnresolved, type StatusFact, status } from '../../facts/status.ts';
 import { mayBeAtLimit } from '../clients/own-host.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const noLeader = defineRule({
   id: 'no-leader',
   level: 'now',
-  title: say((t) => t.noLeader.title),
+  title: localize((t) => t.noLeader.title),
   when: 'there is no leader, or the ensemble is not observed',
   holdMs: 5_000,
   alert: { forMs: 10_000, calmMs: 5_000 },
@@ -33,12 +33,12 @@ export const noLeader = defineRule({
     const { kind } = verdict;
     if (acceptsWrites(verdict) && !isPartlySeen(verdict)) return {};
     if (kind === 'unknown' || kind === 'leaderUnseen' || isStarting)
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader), isPending: true }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader), isPending: true }] };
     // The usual alert speaks of a leader, which a single server does not have.
     const isUnobserved = isPartlySeen(verdict) || members.length === 1;
     const general = wordsOf(fact);
     const words = members.every((each) => mayBeAtLimit(each, fact, logs))
-      ? say((t, language) => ({
+      ? localize((t, language) => ({
           ...general[language],
           text: t.maybeAtLimit.text,
           fix: [t.maybeAtLimit.fix, general[language].fix].join(language === 'zh' ? '' : ' '),
@@ -54,7 +54,7 @@ function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
   const silent = namesOf(down);
   const electing = namesOf(members.filter((each) => !isSilent(each) && each.mode === 'looking'));
   const isEnough = !isUncertain && ((verdict.kind === 'electing' && !verdict.unobserved) || silent === '');
-  return say(({ noLeader: t, embedded }, language) => {
+  return localize(({ noLeader: t, embedded }, language) => {
     if (lacksOtherAddresses(verdict, members)) {
       const alone = t.alone(namesOf(members));
       return { ...alone, fix: t.giveOthers + alone.fix };

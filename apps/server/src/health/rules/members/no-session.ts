@@ -1,14 +1,14 @@
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { acceptsWrites, isUnresolved, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const noSession = defineRule({
   id: 'no-session',
   level: 'now',
-  title: say((t) => t.noSession.title),
+  title: localize((t) => t.noSession.title),
   when: 'Vivarium cannot open a session, or read through it',
   holdMs: 15_000,
   isOutage: true,
@@ -22,9 +22,9 @@ export const noSession = defineRule({
     const tellingSteps = isDnsReported ? ['tls', 'login'] : ['resolve', 'tls', 'login'];
     const isTelling = problem !== undefined && tellingSteps.includes(problem.step);
     if (!acceptsWrites(standing.verdict) && !isTelling)
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
-    const words = say((t) => t.noSession.found(step ?? null));
+    const words = localize((t) => t.noSession.found(step ?? null));
     return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, words }] };
   },
 });

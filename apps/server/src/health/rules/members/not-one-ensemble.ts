@@ -3,12 +3,12 @@ import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, aboutMember, namesOf } from '../../engine/subjects.ts';
 import { status, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const notOneEnsemble = defineRule({
   id: 'not-one-ensemble',
   level: 'now',
-  title: say((t) => t.notOneEnsemble.title),
+  title: localize((t) => t.notOneEnsemble.title),
   when: 'one of several servers runs standalone',
   command: SERVER_LINES,
   procedure: 'restore',
@@ -21,13 +21,13 @@ export const notOneEnsemble = defineRule({
       return {
         found: alone.map((member) => ({
           ...aboutMember(member),
-          words: say((t) => ({
+          words: localize((t) => ({
             ...t.notOneEnsemble.found(member.name),
             ...t.notOneEnsemble.stray(member.name),
           })),
         })),
       };
-    const words = say((t) => ({
+    const words = localize((t) => ({
       ...t.notOneEnsemble.found(namesOf(alone)),
       ...(members.length === 1 ? t.notOneEnsemble.shared(namesOf(alone)) : {}),
     }));

@@ -1,17 +1,17 @@
 import { isSilent } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { hasLogs } from '../logs/logged.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const notServing = defineRule({
   id: 'not-serving',
   level: 'now',
-  title: say((t) => t.notServing.title),
+  title: localize((t) => t.notServing.title),
   when: 'a member answers but does not serve, although there is a leader',
   holdMs: 15_000,
   isOutage: true,
@@ -21,14 +21,14 @@ export const notServing = defineRule({
   check({ status: { members, standing }, serverLogs: logs }) {
     if (members.length < 2) return { isUnused: true };
     if (standing.verdict.kind !== 'led' && standing.verdict.kind !== 'leaderUnseen')
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const outside = members.filter(
       (each) => !isSilent(each) && (each.mode === 'looking' || each.mode === 'read-only'),
     );
     return {
       found: outside.map((member) => ({
         ...aboutMember(member),
-        words: say((t) => ({
+        words: localize((t) => ({
           ...t.notServing.found(member.name, hasLogs(logs, [member])),
           ...(member.embedded ? { fix: t.embedded } : {}),
         })),

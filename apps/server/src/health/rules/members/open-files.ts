@@ -3,7 +3,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { notReported } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** From this percentage on, the next clients may be refused. */
 const FULL = 98;
@@ -11,7 +11,7 @@ const FULL = 98;
 export const openFiles = defineRule({
   id: 'open-files',
   level: 'soon',
-  title: say((t) => t.openFiles.title),
+  title: localize((t) => t.openFiles.title),
   when: 'a member uses a higher percentage of its file descriptors than the limit',
   limit: 85,
   alert: { forMs: 60_000, calmMs: 300_000 },
@@ -31,7 +31,7 @@ export const openFiles = defineRule({
           ...aboutMember(member),
           level: use.percent >= FULL ? 'now' : 'soon',
           value: Math.round(use.percent),
-          words: say((t) => t.openFiles.found({ name: member.name, ...use })),
+          words: localize((t) => t.openFiles.found({ name: member.name, ...use })),
         }),
       );
     const others = mntr.flatMap(({ member }) => (uses.some((each) => each.member === member) ? [] : member));

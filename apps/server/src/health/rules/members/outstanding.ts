@@ -2,12 +2,12 @@ import { count, plain } from '@vivarium/base';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const outstanding = defineRule({
   id: 'outstanding',
   level: 'now',
-  title: say((t) => t.outstanding.title),
+  title: localize((t) => t.outstanding.title),
   when: 'more requests wait at a member than the limit',
   limit: 10,
   hasSpikes: true,
@@ -20,7 +20,11 @@ export const outstanding = defineRule({
       const value = member.outstanding ?? 0;
       if (value <= limit) return [];
       return [
-        { ...aboutMember(member), value, words: say((t) => t.outstanding.found(member.name, value, limit)) },
+        {
+          ...aboutMember(member),
+          value,
+          words: localize((t) => t.outstanding.found(member.name, value, limit)),
+        },
       ];
     });
     return {

@@ -1,12 +1,12 @@
 import { reasonText } from '@vivarium/base';
 import { defineRule } from '../../engine/rule.ts';
 import { proxy } from '../../facts/proxy.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const proxyDown = defineRule({
   id: 'proxy-down',
   level: 'now',
-  title: say((t) => t.proxyDown.title),
+  title: localize((t) => t.proxyDown.title),
   when: 'the SOCKS proxy, the jump host or the Kubernetes cluster does not answer, or refuses Vivarium',
   holdMs: 3_000,
   isOutage: true,
@@ -16,7 +16,7 @@ export const proxyDown = defineRule({
     const { failure, connectString: name } = proxy;
     if (failure === null) return {};
     const why = reasonText(failure);
-    const words = say(({ proxyDown: t }, language) => {
+    const words = localize(({ proxyDown: t }, language) => {
       const wording = t[failure.tunnel === undefined ? 'found' : 'tunnel'](
         failure.at,
         why[language],

@@ -1,12 +1,12 @@
 import { defineRule } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const sharedAddress = defineRule({
   id: 'shared-address',
   level: 'advice',
-  title: say((t) => t.sharedAddress.title),
+  title: localize((t) => t.sharedAddress.title),
   when: 'several servers answer at one address, as behind a load balancer',
   command: 'getent ahosts HOST',
   needs: { status },
@@ -17,7 +17,7 @@ export const sharedAddress = defineRule({
       .filter(({ isShared }) => isShared)
       .map((member) => ({
         ...aboutMember(member),
-        words: say((t) => t.sharedAddress.found(member.address)),
+        words: localize((t) => t.sharedAddress.found(member.address)),
       })),
   }),
 });

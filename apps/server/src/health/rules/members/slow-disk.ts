@@ -7,7 +7,7 @@ import { rise } from '../../facts/member-history.ts';
 import { mntr, summary } from '../../facts/mntr.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { notReported } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { stallFinding } from './stall-finding.ts';
 
 const WINDOW_MS = 60_000;
@@ -18,7 +18,7 @@ const DISK_LOAD = lookAt('iostat -x 1');
 export const slowDisk = defineRule({
   id: 'slow-disk',
   level: 'now',
-  title: say((t) => t.slowDisk.title),
+  title: localize((t) => t.slowDisk.title),
   when: 'the average fsync of the last minute takes more ms than the limit, or one fsync took at least 4 s',
   limit: 90,
   alert: { name: 'fsync', forMs: 300_000, calmMs: 300_000 },
@@ -46,10 +46,12 @@ export const slowDisk = defineRule({
       else if (n === null || sumMs === null) gaps.push(...notReported('fsynctime', [member]));
       else if (ms <= limit) continue;
       else if (isSlow) {
-        const words = say((t) => t.slowDisk.found({ name: member.name, ms, n, spanMs: syncs.spanMs, limit }));
+        const words = localize((t) =>
+          t.slowDisk.found({ name: member.name, ms, n, spanMs: syncs.spanMs, limit }),
+        );
         found.push({ ...aboutMember(member), value: ms, words, ...DISK_LOAD });
       } else {
-        const reason = say((t) => t.slowDisk.tooFew(member.name, ms));
+        const reason = localize((t) => t.slowDisk.tooFew(member.name, ms));
         gaps.push({ code: 'tooFew', reason, members: [member.name], isPending: syncs === null });
       }
     }

@@ -5,7 +5,7 @@ import { mntr, summary } from '../../facts/mntr.ts';
 import { type Poll, polls } from '../../facts/polls.ts';
 import { stallOf, stalls } from '../../facts/stalls.ts';
 import { isServing, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { stallFinding } from './stall-finding.ts';
 
 const POLLS_MIN = 4;
@@ -13,7 +13,7 @@ const POLLS_MIN = 4;
 export const slowRequests = defineRule({
   id: 'slow-requests',
   level: 'now',
-  title: say((t) => t.slowRequests.title),
+  title: localize((t) => t.slowRequests.title),
   when: 'recent requests took more ms than the limit, at a member that does not report its fsync time; or one request took at least 4 s, at any member',
   limit: 300,
   hasSpikes: true,
@@ -33,7 +33,7 @@ export const slowRequests = defineRule({
     const found = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
       const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
       if (ms <= limit) return [];
-      const words = say((t) => t.slowRequests.found(member.name, ms, limit));
+      const words = localize((t) => t.slowRequests.found(member.name, ms, limit));
       return [{ ...aboutMember(member), value: ms, words, ...lookAt('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));

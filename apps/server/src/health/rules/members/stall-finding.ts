@@ -1,7 +1,7 @@
 import type { FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import type { Stall } from '../../facts/stalls.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Describes a stall. One of unknown age may be long over, so it is advice and explains no other finding. */
 export function stallFinding(stall: Stall): FindingDraft {
@@ -10,6 +10,6 @@ export function stallFinding(stall: Stall): FindingDraft {
     ...(stall.withinMs === null ? { level: 'advice', isGuess: true } : { level: 'soon' }),
     value: stall.ms,
     holdMs: 0,
-    words: say((t) => t.stall({ ...stall, name: stall.member.name })),
+    words: localize((t) => t.stall({ ...stall, name: stall.member.name })),
   };
 }

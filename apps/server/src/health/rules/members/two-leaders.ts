@@ -3,12 +3,12 @@ import { SERVER_LINES } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble, namesOf } from '../../engine/subjects.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const twoLeaders = defineRule({
   id: 'two-leaders',
   level: 'now',
-  title: say((t) => t.twoLeaders.title),
+  title: localize((t) => t.twoLeaders.title),
   when: 'two members claim to be the leader',
   // Longer than syncLimit (10 s by default), after which a leader that is cut off from its followers steps down.
   holdMs: 15_000,
@@ -21,7 +21,7 @@ export const twoLeaders = defineRule({
       (each) => isAnswering(each) && each.mode === 'leader' && (each.thread ?? 'running') === 'running',
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
-    const words = say((t) => t.twoLeaders.found(namesOf(leaders)));
+    const words = localize((t) => t.twoLeaders.found(namesOf(leaders)));
     return { found: [{ ...aboutEnsemble(members), value: leaders.length, words }] };
   },
 });

@@ -9,7 +9,7 @@ import { cons, envi } from '../../facts/commands.ts';
 import { heapsOf } from '../../facts/heaps.ts';
 import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Estimated heap for a watch with its path. */
 const WATCH_BYTES = 250;
@@ -25,7 +25,7 @@ const WATCHING = /^(?:EXIS|GETD|GETC|ADDW)/i;
 export const heapUse = defineRule({
   id: 'heap-use',
   level: 'soon',
-  title: say((t) => t.title),
+  title: localize((t) => t.title),
   when: 'by estimate, tree and watches take 80 % of a member’s heap; or watches take 20 %, and they grow or the sum is above the limit',
   limit: 50,
   command: HEAP_FLAGS,
@@ -61,7 +61,7 @@ export const heapUse = defineRule({
         value: percent,
         level: isUrgent ? 'soon' : 'advice',
         ...(leftMs < DUE_WITHIN_MS && { dueMs: Math.round(nowMs + leftMs) }),
-        words: say((t) =>
+        words: localize((t) =>
           t.found({ ...parts, name: member.name, percent, heap, isOfWatches, perSecond, host }),
         ),
       });

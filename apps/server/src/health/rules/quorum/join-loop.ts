@@ -12,7 +12,7 @@ import { type Metrics, metric, mntr } from '../../facts/mntr.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isAwaited, isServing, status } from '../../facts/status.ts';
 import type { JoinFailure } from './en.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const RECENT_MS = 600_000;
 const FAILURES_MIN = 2;
@@ -25,7 +25,7 @@ const OF_LIMIT_IN_COUNTS = 0.6;
 export const joinLoop = defineRule({
   id: 'join-loop',
   level: 'now',
-  title: say((t) => t.joinLoop.title),
+  title: localize((t) => t.joinLoop.title),
   when: 'a member has failed twice in a row to join the leader, or has lost the same leader 3 times in 10 minutes',
   // During one election, a member can fail to join two candidates.
   holdMs: 5_000,
@@ -66,7 +66,7 @@ export const joinLoop = defineRule({
       const all = finding ? [finding] : ledMs === null ? [] : dropped(member, log, own, ledMs, nowMs);
       found.push(...all);
       if (all.length > 0 || isServing(member) || log !== undefined) continue;
-      const reason = say((t) => t.joinLoop.noLog(member.name));
+      const reason = localize((t) => t.joinLoop.noLog(member.name));
       gaps.push({ code: 'noLog', reason, members: [member.name], setting: '--server-log FILE' });
     }
     return { found, gaps: [...gaps, ...(leader !== undefined && metrics === undefined ? gapsOf(mntr) : [])] };
@@ -96,7 +96,9 @@ function failing(
   const { address, tookMs, quote } = last;
   const values = { name, path: log.path, times: failed.length, address, tookMs, limitMs };
   const line = quote.replaceAll('\n', ' ');
-  return [{ ...about, words: say((t) => t.joinLoop.logged(failureOf(last, limitMs), { ...values, line })) }];
+  return [
+    { ...about, words: localize((t) => t.joinLoop.logged(failureOf(last, limitMs), { ...values, line })) },
+  ];
 }
 
 function failureOf({ stage, isTimeout, tookMs }: LeaderLoss, limitMs: number | null): JoinFailure {
@@ -113,7 +115,7 @@ function counted(
   if (attempts?.address !== member.address || attempts.everyMs === null) return [];
   const { everyMs } = attempts;
   const isAtLimit = limitMs !== null && everyMs >= OF_LIMIT_IN_COUNTS * limitMs;
-  const words = say((t) =>
+  const words = localize((t) =>
     t.joinLoop.counted({ ...attempts, name: member.name, everyMs, limitMs, isAtLimit }),
   );
   return [{ ...aboutMember(member), words }];
@@ -133,6 +135,8 @@ function dropped(
   const times = Math.max(logged.length, elections && elections.spanMs < ledMs ? elections.by : 0);
   if (times < DROPS_MIN) return [];
   const line = logged.at(-1)?.quote.replaceAll('\n', ' ') ?? null;
-  const words = say((t) => t.joinLoop.dropped({ name: member.name, times, line, path: log?.path ?? '' }));
+  const words = localize((t) =>
+    t.joinLoop.dropped({ name: member.name, times, line, path: log?.path ?? '' }),
+  );
   return [{ ...aboutMember(member), level: 'soon', words }];
 }

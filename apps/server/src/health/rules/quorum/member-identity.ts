@@ -6,14 +6,14 @@ import { conf } from '../../facts/commands.ts';
 import { type ElectionServerLine, isWildcard, serverLines } from '../../facts/election-ports.ts';
 import { newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const SERVER_LINES = lookAt("grep '^server\\.' zoo.cfg");
 
 export const memberIdentity = defineRule({
   id: 'member-identity',
   level: 'soon',
-  title: say((t) => t.memberIdentity.title),
+  title: localize((t) => t.memberIdentity.title),
   when: 'two members have the same myid, or a server line leads to another machine than the member with that id',
   holdMs: 5_000,
   needs: { status },
@@ -33,7 +33,7 @@ export const memberIdentity = defineRule({
       const isReported = standing.reasons.some((each) => each.kind === 'sidTwice' && each.sid === sid);
       // Two addresses at which a member serves with one id are usually two names of one server.
       if (holders.length < 2 || isReported || holders.every(isServing)) continue;
-      const words = say((t) => t.memberIdentity.twice(sid, namesOf(holders)));
+      const words = localize((t) => t.memberIdentity.twice(sid, namesOf(holders)));
       found.push({ ...aboutEnsemble(holders), key: `myid=${sid}`, level: 'now', words });
     }
     for (const { member, sid, settings } of claims) {
@@ -57,13 +57,14 @@ function wrongLine(
   for (const line of lines.filter((each) => each !== own)) {
     const twin = lines.find((each) => each !== line && whereOf(each) === whereOf(line));
     const values = { name, sid: line.sid, at: whereOf(line) };
-    if (twin !== undefined) return say((t) => t.memberIdentity.sameAddress({ ...values, twin: twin.sid }));
+    if (twin !== undefined)
+      return localize((t) => t.memberIdentity.sameAddress({ ...values, twin: twin.sid }));
     if (isWildcard(line.host) && line.electionPort === own.electionPort)
-      return say((t) => t.memberIdentity.dialsItself(values));
+      return localize((t) => t.memberIdentity.dialsItself(values));
   }
   const hosts = members.map((each) => hostOf(each.address));
   const other = members.find((each) => each.id !== id && hostOf(each.address) === own.host);
   const listed = lines.find(({ host }) => host === hostOf(address));
   if (new Set(hosts).size < hosts.length || other === undefined || listed === undefined) return null;
-  return say((t) => t.memberIdentity.swapped({ name, sid, other: other.name, listed: listed.sid }));
+  return localize((t) => t.memberIdentity.swapped({ name, sid, other: other.name, listed: listed.sid }));
 }

@@ -2,13 +2,13 @@ import { hostOf, type MemberView } from '@vivarium/contract';
 import { hostOf as loggedHost } from '../../../source/server-logs/java-address.ts';
 import type { MissingData } from '../../engine/collector.ts';
 import { lookAt } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutMember, namesOf } from '../../engine/subjects.ts';
 import { type ElectionPort, electionPorts, isApacheVoter, isLoopback } from '../../facts/election-ports.ts';
 import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-logs.ts';
 import { isServing, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const RECENT_MS = 600_000;
 /** After a member's start, its name may need this long to resolve everywhere, and clocks differ. */
@@ -18,7 +18,7 @@ const LISTENERS = lookAt('ss -ltnp');
 export const nextElection = defineRule({
   id: 'next-election',
   level: 'soon',
-  title: say((t) => t.nextElection.title),
+  title: localize((t) => t.nextElection.title),
   when: 'a voter serves, but its peers cannot connect to its election port, or it could not open its quorum port',
   holdMs: 5_000,
   needs: { status, electionPorts },
@@ -26,7 +26,7 @@ export const nextElection = defineRule({
   check({ status: { members }, electionPorts: ports, serverLogs: logs }, { nowMs }) {
     const voters = members.filter((each) => isServing(each) && isApacheVoter(each));
     if (members.length < 2 || (voters.length === 0 && members.some(isServing))) return { isUnused: true };
-    if (voters.length < 2) return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+    if (voters.length < 2) return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const found: FindingDraft[] = [];
     const untested: MemberView[] = [];
     for (const member of voters) {
@@ -40,7 +40,7 @@ export const nextElection = defineRule({
       if (finding !== null) found.push({ ...aboutMember(member), ...LISTENERS, ...finding });
       else if (port?.state !== 'open') untested.push(member);
     }
-    const reason = say((t) => t.nextElection.untested(namesOf(untested)));
+    const reason = localize((t) => t.nextElection.untested(namesOf(untested)));
     const gaps: MissingData[] =
       untested.length === 0 ? [] : [{ code: 'untested', reason, members: untested.map(({ name }) => name) }];
     return { found, gaps };
@@ -53,7 +53,7 @@ type Finding = Pick<FindingDraft, 'words' | 'level' | 'isGuess'> | null;
 function cannotLead({ name, mode }: MemberView, log: MemberLogFact | undefined): Finding {
   const at = log?.failedQuorumAddress ?? null;
   if (log === undefined || at === null || mode === 'leader') return null;
-  return { words: say((t) => t.nextElection.cannotLead({ name, at, path: log.path })) };
+  return { words: localize((t) => t.nextElection.cannotLead({ name, at, path: log.path })) };
 }
 
 /** Another member has failed to connect while this one was serving. */
@@ -70,7 +70,9 @@ function fromPeers(
       if (event.cause === 'refused' && port?.state === 'open') continue;
       if (!recentAtMs.some((atMs) => Math.abs(nowMs - atMs) < spanMs)) continue;
       const line = excerpt.replaceAll('\n', ' ');
-      return { words: say((t) => t.nextElection.byPeer({ name, peer: member?.name ?? path, path, line })) };
+      return {
+        words: localize((t) => t.nextElection.byPeer({ name, peer: member?.name ?? path, path, line })),
+      };
     }
   return null;
 }
@@ -86,7 +88,7 @@ function fromOwnLog(
   if (log === undefined || at === null || !isLoopback(loggedHost(at)) || port?.state === 'open') return null;
   const host = hostOf(address);
   if (isLoopback(host) || voters.every((each) => hostOf(each.address) === host)) return null;
-  return { words: say((t) => t.nextElection.onLoopback({ name, at, path: log.path })) };
+  return { words: localize((t) => t.nextElection.onLoopback({ name, at, path: log.path })) };
 }
 
 /** If no port is open, a firewall or a tunnel lies between Vivarium and the members, and a refusal says nothing. */
@@ -99,6 +101,6 @@ function fromPorts(
   if (port?.state !== 'refused' || open === 0) return null;
   // Only on this machine can no firewall of that one member be the cause.
   const isSure = isLoopback(hostOf(address));
-  const words = say((t) => t.nextElection.refuses({ name, at: port.at ?? '', open, isSure }));
+  const words = localize((t) => t.nextElection.refuses({ name, at: port.at ?? '', open, isSure }));
   return isSure ? { words } : { words, level: 'advice', isGuess: true };
 }

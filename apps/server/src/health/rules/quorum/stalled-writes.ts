@@ -1,9 +1,9 @@
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { stalledQueues } from '../../facts/stalled-queues.ts';
 import { acceptsWrites, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Longer than syncLimit (10 s by default), after which a leader without followers steps down. */
 const STALL_MS = 12_000;
@@ -13,7 +13,7 @@ const GROWTH_MIN = 2;
 export const stalledWrites = defineRule({
   id: 'stalled-writes',
   level: 'now',
-  title: say((t) => t.stalledWrites.title),
+  title: localize((t) => t.stalledWrites.title),
   when: 'the members serve, but nothing is committed while requests pile up',
   holdMs: STALL_MS,
   isOrdinaryAtFirst: true,
@@ -21,12 +21,12 @@ export const stalledWrites = defineRule({
   needs: { status, stalledQueues },
   check({ status: { members, standing }, stalledQueues: queues }, { nowMs }) {
     if (!acceptsWrites(standing.verdict))
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const stalled = queues.filter(({ from, to }) => to > from);
     const sum = (part: 'from' | 'to'): number => stalled.reduce((total, each) => total + each[part], 0);
     if (sum('to') - sum('from') < GROWTH_MIN) return {};
     const sinceMs = Math.min(...stalled.map((each) => each.sinceMs));
-    const words = say((t) =>
+    const words = localize((t) =>
       t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: nowMs - sinceMs }),
     );
     return { found: [{ ...aboutEnsemble(members), sinceMs, isDated: true, words }] };

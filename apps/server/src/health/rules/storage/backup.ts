@@ -1,7 +1,7 @@
 import type { BackupStanding } from '../../../backups/backup-service.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { backups } from '../../facts/backups.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const ABOUT = {
   subject: { kind: 'ensemble', name: 'backups' },
@@ -12,7 +12,7 @@ const timeOf = (ms: number): string => `${new Date(ms).toISOString().slice(0, 16
 export const backup = defineRule({
   id: 'backup',
   level: 'now',
-  title: say((t) => t.backup.title),
+  title: localize((t) => t.backup.title),
   when: 'with a schedule: no backup was verified for two intervals and an hour, or its tree was lost, replaced or has shrunk; soon if the last one failed, a stored one is damaged, or the transactions are 2 minutes late',
   isAboutDashboard: true,
   needs: { backups },
@@ -27,12 +27,12 @@ export const backup = defineRule({
     if (!isOld && failure === null) {
       if (others.length > 0) return { found: others };
       return typeof lastMs === 'number'
-        ? { summary: say((t) => t.backup.summary(Math.max(0, nowMs - lastMs))) }
-        : { gaps: [{ code: 'first', reason: say((t) => t.backup.first) }] };
+        ? { summary: localize((t) => t.backup.summary(Math.max(0, nowMs - lastMs))) }
+        : { gaps: [{ code: 'first', reason: localize((t) => t.backup.first) }] };
     }
     const last = typeof lastMs === 'number' ? timeOf(lastMs) : null;
     const kind = lastMs === undefined || !isOld ? 'failed' : last === null ? 'missing' : 'old';
-    const words = say((t, language) =>
+    const words = localize((t, language) =>
       t.backup.found(kind, last, store, failure?.problem.text[language] ?? null),
     );
     return { found: [{ ...ABOUT, level: isOld ? 'now' : 'soon', words }, ...others] };
@@ -43,7 +43,7 @@ export const backup = defineRule({
 function aboutStored({ treeChange, damaged, damagedManifests, transactions, store }: BackupStanding) {
   const found = [];
   if (treeChange !== null) {
-    const words = say((t, language) => t.backup.changed(treeChange.problem.text[language], store));
+    const words = localize((t, language) => t.backup.changed(treeChange.problem.text[language], store));
     found.push({ ...ABOUT, key: 'tree', level: 'now', words } as const);
   }
   if (damaged.length > 0)
@@ -51,16 +51,16 @@ function aboutStored({ treeChange, damaged, damagedManifests, transactions, stor
       ...ABOUT,
       key: 'damaged',
       level: 'soon',
-      words: say((t) => t.backup.damaged(damaged, store)),
+      words: localize((t) => t.backup.damaged(damaged, store)),
     } as const);
   if (damagedManifests.length > 0) {
-    const words = say((t) => t.backup.manifests(damagedManifests, store));
+    const words = localize((t) => t.backup.manifests(damagedManifests, store));
     found.push({ ...ABOUT, key: 'manifests', level: 'soon', words } as const);
   }
   if (transactions?.isLate === true) {
     const { copiedAtMs, problem } = transactions;
     const last = copiedAtMs === null ? null : timeOf(copiedAtMs);
-    const words = say((t, language) => t.backup.late(last, problem?.text[language] ?? null, store));
+    const words = localize((t, language) => t.backup.late(last, problem?.text[language] ?? null, store));
     found.push({ ...ABOUT, key: 'transactions', level: 'soon', words } as const);
   }
   return found;

@@ -1,13 +1,13 @@
 import type { MemberView } from '@vivarium/contract';
 import type { MissingData } from '../../engine/collector.ts';
 import { OPEN_FILES } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble, aboutMember, type MemberIdentity, namesOf } from '../../engine/subjects.ts';
 import { hash } from '../../facts/commands.ts';
 import { type Differences, differences } from '../../facts/differences.ts';
 import { isServing, status, unanswered } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Znodes that a finding names. */
 const NAMED_MAX = 10;
@@ -15,7 +15,7 @@ const NAMED_MAX = 10;
 export const dataDiffers = defineRule({
   id: 'data-differs',
   level: 'now',
-  title: say((t) => t.dataDiffers.title),
+  title: localize((t) => t.dataDiffers.title),
   when: 'members have different digests or znode counts at one zxid, or different znodes after a sync',
   command: OPEN_FILES,
   procedure: 'replace',
@@ -29,17 +29,19 @@ export const dataDiffers = defineRule({
     const found = findingsOf(facts, members);
     const gaps: MissingData[] = [];
     if (isComparing && comparison === null)
-      gaps.push({ code: 'comparing', reason: say((t) => t.dataDiffers.comparing), isPending: true });
+      gaps.push({ code: 'comparing', reason: localize((t) => t.dataDiffers.comparing), isPending: true });
     if (found.length > 0 || gaps.length > 0) return { found, gaps };
     if (kind !== 'led' && kind !== 'leaderUnseen')
-      return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const read = comparison?.isWhole === true ? comparison.members.map(({ name }) => name) : [];
     const open = members.filter(({ name }) => !agreeing.includes(name) && !read.includes(name));
     if (open.some(isServing)) {
-      const reason = say((t) => t.dataDiffers.undecided(namesOf(open.filter(isServing)), comparison?.znodes));
+      const reason = localize((t) =>
+        t.dataDiffers.undecided(namesOf(open.filter(isServing)), comparison?.znodes),
+      );
       gaps.push(...gapsOf(hash), { code: 'undecided', reason });
       if (error !== null)
-        gaps.push({ code: 'readFailed', reason: sayCommon((t) => t.readFailed('znodes', error)) });
+        gaps.push({ code: 'readFailed', reason: localizeCommon((t) => t.readFailed('znodes', error)) });
     }
     const silent = open.filter((each) => !isServing(each));
     return { gaps: [...gaps, ...unanswered('hash', silent)] };
@@ -64,7 +66,7 @@ function findingsOf(
   return [...members, null].flatMap((member): FindingDraft[] => {
     if (!cases.some((each) => isAbout(member, each))) return [];
     const own = all.filter((each) => isAbout(member, each));
-    const words = say((t) =>
+    const words = localize((t) =>
       t.dataDiffers.found({
         name: member?.name ?? null,
         sign,

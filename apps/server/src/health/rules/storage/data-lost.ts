@@ -1,15 +1,15 @@
 import { lookAt } from '../../engine/diagnostic-command.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Needs an earlier view of the tree, so `doctor` reports only a loss that happens while it watches. */
 export const dataLost = defineRule({
   id: 'data-lost',
   level: 'now',
-  title: say((t) => t.dataLost.title),
+  title: localize((t) => t.dataLost.title),
   when: 'the servers hold another tree than the one that Vivarium saw before',
   alert: { forMs: 0, calmMs: 0 },
   procedure: 'restore',
@@ -17,13 +17,13 @@ export const dataLost = defineRule({
   check({ status: { members, standing, client } }, { watchedMs }) {
     const { otherTree } = standing;
     if (otherTree !== undefined) {
-      const words = say((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
+      const words = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
       const folders = lookAt("grep -E '^data(Log)?Dir' zoo.cfg");
       return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, words, ...folders }] };
     }
     // Trees are compared when a session is established.
     if (client.state !== 'connected')
-      return { gaps: [{ code: 'noSession', reason: sayCommon((t) => t.noSession) }] };
-    return { summary: say((t) => t.dataLost.summary(watchedMs)) };
+      return { gaps: [{ code: 'noSession', reason: localizeCommon((t) => t.noSession) }] };
+    return { summary: localize((t) => t.dataLost.summary(watchedMs)) };
   },
 });

@@ -7,7 +7,7 @@ import { type MemberAnswer, rise } from '../../facts/member-history.ts';
 import { type Metrics, metric, mntr, summary } from '../../facts/mntr.ts';
 import { apacheRelease, isWithin } from '../../facts/releases.ts';
 import { notReported, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const MIB = 2 ** 20;
 /** Bytes of a znode in a snapshot, without its path and data. */
@@ -35,7 +35,7 @@ const totalOf = ({ dataBytes, logBytes }: Sizes): number =>
 export const noPurge = defineRule({
   id: 'no-purge',
   level: 'soon',
-  title: say((t) => t.noPurge.title),
+  title: localize((t) => t.noPurge.title),
   when: 'a member’s files amount to more snapshots than the limit, and nothing shows that any are deleted',
   limit: 20,
   command: "grep '^autopurge' zoo.cfg",
@@ -56,7 +56,7 @@ export const noPurge = defineRule({
       if (!isGrowing && pile.snapshotBytes < NOTABLE_BYTES) continue;
       const growth = rise(sizes, totalOf, DAY_MS);
       const perDay = growth === null ? 0 : (growth.by * DAY_MS) / growth.spanMs;
-      const words = say((t) =>
+      const words = localize((t) =>
         t.noPurge.found({ ...pile, name: member.name, total: totalOf(sizes.value), perDay }),
       );
       found.push({

@@ -5,12 +5,12 @@ import { aboutMember } from '../../engine/subjects.ts';
 import { envi } from '../../facts/commands.ts';
 import { heapsOf } from '../../facts/heaps.ts';
 import { mntr } from '../../facts/mntr.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const smallHeap = defineRule({
   id: 'small-heap',
   level: 'advice',
-  title: say((t) => t.smallHeap.title),
+  title: localize((t) => t.smallHeap.title),
   when: 'the tree needs a higher percentage of a member’s Java heap than the limit, by estimate',
   limit: 50,
   command: HEAP_FLAGS,
@@ -24,7 +24,7 @@ export const smallHeap = defineRule({
       const percent = Math.round((100 * treeBytes) / heap);
       most = Math.max(most, percent);
       if (percent <= limit) continue;
-      const words = say((t) => t.smallHeap.found({ name: member.name, percent, znodes, data, heap }));
+      const words = localize((t) => t.smallHeap.found({ name: member.name, percent, znodes, data, heap }));
       found.push({
         ...aboutMember(member),
         value: percent,

@@ -2,7 +2,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
 import { conf } from '../../facts/commands.ts';
 import { notReported, status } from '../../facts/status.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const FOLDERS = ['dataDir', 'dataLogDir', 'snapshot_storage_path', 'log_storage_path'];
 const TEMPORARY = /^((\/private)?(\/var)?\/tmp|\/dev\/shm|[a-z]:\\(tmp|temp))([/\\]|$)/i;
@@ -12,7 +12,7 @@ const isTemporary = (folder: string): boolean => TEMPORARY.test(folder);
 export const temporaryFolder = defineRule({
   id: 'temporary-folder',
   level: 'advice',
-  title: say((t) => t.temporaryFolder.title),
+  title: localize((t) => t.temporaryFolder.title),
   when: 'a member keeps snapshots or logs in `/tmp` or a similar folder',
   command: "grep '^data' zoo.cfg",
   procedure: 'restart',
@@ -27,7 +27,7 @@ export const temporaryFolder = defineRule({
         isTemporary(folder) && folders.indexOf(folder) === at ? `${FOLDERS[at]}=${folder}` : [],
       );
       if (lines.length === 0) return [];
-      const words = say((t) => t.temporaryFolder.found(member.name, lines.join(', ')));
+      const words = localize((t) => t.temporaryFolder.found(member.name, lines.join(', ')));
       return [{ ...aboutMember(member), words }];
     });
     const silent = conf.flatMap(({ member, value }) =>

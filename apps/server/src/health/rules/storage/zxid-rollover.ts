@@ -1,12 +1,12 @@
 import { plain } from '@vivarium/base';
 import { type FindingLevel, keeperReleaseOf } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule } from '../../engine/rule.ts';
-import { sayCommon } from '../../engine/say.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
 import { zxids } from '../../facts/zxid-counter.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const END = 2 ** 32;
 /** A rate needs this much history, ms. */
@@ -19,7 +19,7 @@ const LAST = 1_000_000;
 export const zxidRollover = defineRule({
   id: 'zxid-rollover',
   level: 'soon',
-  title: say((t) => t.zxidRollover.title),
+  title: localize((t) => t.zxidRollover.title),
   when: 'a higher percentage of the zxid’s 32-bit counter is used than the limit, or it ends within 30 days',
   limit: 90,
   command: 'vivarium status --connect HOST:PORT',
@@ -30,7 +30,8 @@ export const zxidRollover = defineRule({
     if (standing.verdict.kind === 'standalone' || keeperReleaseOf(members) !== null)
       return { isUnused: true };
     const last = zxids.at(-1);
-    if (last === undefined) return { gaps: [{ code: 'noLeader', reason: sayCommon((t) => t.noLeader) }] };
+    if (last === undefined)
+      return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const first = zxids.find(({ value }) => value >> 32n === last.value >> 32n) ?? last;
     const left = END - Number(BigInt.asUintN(32, last.value));
     const percent = 100 * (1 - left / END);
@@ -43,7 +44,7 @@ export const zxidRollover = defineRule({
     else if (percent >= limit || leftMs <= 30 * 24 * HOUR_MS) level = 'soon';
     else return { summary: plain(`${Math.floor(percent)} %`) };
     const zxid = `0x${last.value.toString(16)}`;
-    const words = say((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
+    const words = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     return {
       found: [
         {

@@ -5,7 +5,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { treeTrends } from '../../facts/tree-trends.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const COUNTER_MAX = 2 ** 31 - 1;
 /** With fewer steps left, a counter needs action whatever its rate is. */
@@ -14,7 +14,7 @@ const NEARLY_USED_UP = 1_000_000;
 export const counterOverflow = defineRule({
   id: 'counter-overflow',
   level: 'soon',
-  title: say((t) => t.counterOverflow.title),
+  title: localize((t) => t.counterOverflow.title),
   when: 'a version or the sequence number of a znode has reached this percentage of 2^31, or will reach 2^31 within 30 days',
   limit: 90,
   needs: { treeTrends },
@@ -28,7 +28,7 @@ export const counterOverflow = defineRule({
         const level = levelOf(left, (due.dueMs ?? Number.POSITIVE_INFINITY) - atMs, percent >= limit);
         if (level === null) return [];
         const isBound = name === 'sequence' && stat.isKeeper === true;
-        const words = say((t) =>
+        const words = localize((t) =>
           t.counterOverflow.found({ path, name, left, owner, isBound, perSecond: trend?.perSecond ?? null }),
         );
         return [
@@ -44,7 +44,7 @@ export const counterOverflow = defineRule({
         ];
       }),
     );
-    return { found, summary: say((t) => t.checked(walked)) };
+    return { found, summary: localize((t) => t.checked(walked)) };
   },
 });
 

@@ -4,7 +4,7 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { type LargeZnodes, largeZnodes } from '../../facts/recipes.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Returns `jute.maxbuffer`. If it is not reported, it is the default, or at least the largest value that was accepted. */
 export function limitOf({ large, limitBytes }: LargeZnodes): number {
@@ -15,7 +15,7 @@ export function limitOf({ large, limitBytes }: LargeZnodes): number {
 export const largeZnode = defineRule({
   id: 'large-znode',
   level: 'soon',
-  title: say((t) => t.largeZnode.title),
+  title: localize((t) => t.largeZnode.title),
   when: 'a znode or the names of its children reach 75 % of `jute.maxbuffer`',
   needs: { largeZnodes },
   check({ largeZnodes }) {
@@ -33,7 +33,7 @@ export const largeZnode = defineRule({
           key: what,
           level: bytes > limitBytes ? 'now' : 'soon',
           value: bytes,
-          words: say((t) => t.largeZnode[what](size)),
+          words: localize((t) => t.largeZnode[what](size)),
           ...shellLine('stat', path),
         };
       });

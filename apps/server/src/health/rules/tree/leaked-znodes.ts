@@ -8,7 +8,7 @@ import { aboutZnode } from '../../engine/subjects.ts';
 import { type FollowedNode, type TreeTrends, treeTrends } from '../../facts/tree-trends.ts';
 import type { ScannedNode } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Longer than a day, so that the locks of a daily job are never idle for this long. */
 const IDLE_DAYS = 7;
@@ -24,7 +24,7 @@ const LENGTH_BYTES = 4;
 export const leakedZnodes = defineRule({
   id: 'leaked-znodes',
   level: 'soon',
-  title: say((t) => t.leakedZnodes.title),
+  title: localize((t) => t.leakedZnodes.title),
   when: 'outside known applications, a znode has more parents of locks than the limit that were not used for 7 days, or five times as many children that keep growing',
   limit: 1_000,
   needs: { treeTrends },
@@ -58,7 +58,7 @@ export const leakedZnodes = defineRule({
           },
           level: leak.level,
           value: stat.numChildren,
-          words: say((t) => t.leakedZnodes.found(facts)),
+          words: localize((t) => t.leakedZnodes.found(facts)),
           ...shellLine('getAllChildrenNumber', path),
           ...dueIn(room - stat.numChildren, leak.isGrowing ? growth : null, atMs),
         },
@@ -69,9 +69,9 @@ export const leakedZnodes = defineRule({
       .map(({ path }) => ({
         code: 'undated',
         about: path,
-        reason: say((t) => t.leakedZnodes.undated(path)),
+        reason: localize((t) => t.leakedZnodes.undated(path)),
       }));
-    return { found, gaps, summary: say((t) => t.checked(walked)) };
+    return { found, gaps, summary: localize((t) => t.checked(walked)) };
   },
 });
 

@@ -5,7 +5,7 @@ import { aboutZnode } from '../../engine/subjects.ts';
 import { isDemoOn } from '../../facts/demo.ts';
 import { type ScannedNode, treeWalk } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const SHOWN_MAX = 5;
 /** The rule runs every second, but a walk lasts for minutes. */
@@ -14,7 +14,7 @@ const foundByWalk = new WeakMap<readonly ScannedNode[], FindingDraft[]>();
 export const openAcls = defineRule({
   id: 'open-acls',
   level: 'advice',
-  title: say((t) => t.openAcls.title),
+  title: localize((t) => t.openAcls.title),
   when: '`world:anyone` has more than the right to read, unless the demo runs; one finding for each of the five largest such subtrees',
   needs: { treeWalk, isDemoOn },
   check({ treeWalk: { nodes }, isDemoOn }) {
@@ -22,7 +22,7 @@ export const openAcls = defineRule({
     if (isDemoOn) return { isUnused: true };
     const found = foundByWalk.get(nodes) ?? findOpen(nodes);
     foundByWalk.set(nodes, found);
-    return { found, summary: say((t) => t.checked(nodes.length)) };
+    return { found, summary: localize((t) => t.checked(nodes.length)) };
   },
 });
 
@@ -46,7 +46,7 @@ function findOpen(nodes: readonly ScannedNode[]): FindingDraft[] {
       ([path, n]): FindingDraft => ({
         ...aboutZnode(path),
         value: n,
-        words: say((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
+        words: localize((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
         ...shellLine('getAcl', path),
       }),
     );

@@ -3,7 +3,7 @@ import { isWithin } from '@vivarium/jute';
 import { defineRule } from '../../engine/rule.ts';
 import { applicationStates } from '../../facts/applications.ts';
 import { treeWalk } from '../../facts/tree-walk.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 const NAMED_MAX = 10;
 /** Gaps that somebody has chosen, and that are no fault. */
@@ -12,7 +12,7 @@ const INTENDED = ['backgroundOff', 'private'];
 export const unreadTree = defineRule({
   id: 'unread-tree',
   level: 'advice',
-  title: say((t) => t.unreadTree.title),
+  title: localize((t) => t.unreadTree.title),
   when: 'never; it names the subtrees that ACLs hide',
   needs: {},
   uses: { treeWalk, applicationStates },
@@ -23,7 +23,7 @@ export const unreadTree = defineRule({
     }
     const paths = walk.refused.filter((path) => !isWithin(path, '/zookeeper'));
     if (paths.length === 0) return {};
-    const reason = say((t) =>
+    const reason = localize((t) =>
       t.unreadTree.denied(paths.slice(0, NAMED_MAX).join(', '), paths.length - NAMED_MAX),
     );
     // A secured application protects its secrets, and no check needs them.

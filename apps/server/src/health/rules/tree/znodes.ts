@@ -4,7 +4,7 @@ import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
 import { status } from '../../facts/status.ts';
 import { znodeCount } from '../../facts/znode-count.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 /** Yesterday's tree counts as having at least this many znodes, or any new data in a small tree would be growth. */
 const ZNODES_MIN = 50_000;
@@ -12,7 +12,7 @@ const ZNODES_MIN = 50_000;
 export const znodes = defineRule({
   id: 'znodes',
   level: 'soon',
-  title: say((t) => t.znodes.title),
+  title: localize((t) => t.znodes.title),
   when: 'the number of znodes grows by a higher percentage in a day than the limit, from 50,000 znodes on',
   limit: 20,
   alert: { forMs: 0, calmMs: HOUR_MS },
@@ -21,9 +21,9 @@ export const znodes = defineRule({
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
     if (now <= factor * Math.max(dayAgo ?? 0, ZNODES_MIN)) return { summary: plain(count(now)) };
-    if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: say((t) => t.znodes.tooEarly) }] };
+    if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
-    const words = say((t) => t.znodes.found({ now, dayAgo, percent: value }));
+    const words = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
     return { found: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, words }] };
   },
 });

@@ -10,7 +10,7 @@ import { type MemberLogFact, newestLogOf, serverLogs } from '../../facts/server-
 import { isAwaited, isServing, isUnseen, status, unanswered } from '../../facts/status.ts';
 import { locksUsOut, loggedRefusals } from '../clients/own-host.ts';
 import { failedDialsTo } from '../logs/peer-unreachable.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 import { isMissed, possiblyOut } from './unseen-members.ts';
 
 /** A warning counts if it was last logged this long before the end of the log. */
@@ -28,7 +28,7 @@ const CAUSES = [
 export const lastError = defineRule({
   id: 'last-error',
   level: 'now',
-  title: say((t) => t.title),
+  title: localize((t) => t.title),
   when: 'a member does not serve, and its log has a fatal error or a repeated warning that no other rule knows; for a member that is not polled, only a fatal error counts',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
@@ -58,7 +58,7 @@ export const lastError = defineRule({
     if (killed.length > 0)
       gaps.push({
         code: 'noCause',
-        reason: say((t) => t.killed(namesOf(killed))),
+        reason: localize((t) => t.killed(namesOf(killed))),
         members: killed.map(({ name }) => name),
       });
     const lacking = out.filter(({ id }) => newestLogOf(logs, id) === undefined);
@@ -148,11 +148,11 @@ function findingOf(
       if (fatal)
         return {
           ...about,
-          words: say((t) => t.fatal({ ...fatal, ...quoted, name: names || t.writerOf(path) })),
+          words: localize((t) => t.fatal({ ...fatal, ...quoted, name: names || t.writerOf(path) })),
         };
       // A member that accepts no connection can still vote, and serve those that it has.
       const candidates = only === undefined ? members.filter((each) => !isServing(each)) : writers;
-      const words = say((t) =>
+      const words = localize((t) =>
         t.warning({
           ...quoted,
           name: names || t.writerOf(path),
@@ -166,7 +166,7 @@ function findingOf(
 
 /** A stale log may be a copy that was made before a restart, so its fatal entry is only quoted. */
 function oldErrorOf({ name }: MemberView, { quote }: Complaint): MissingData {
-  const reason = say((t) => t.oldError(name, quote.replaceAll('\n', ' ')));
+  const reason = localize((t) => t.oldError(name, quote.replaceAll('\n', ' ')));
   return { code: 'oldError', about: name, reason, members: [name] };
 }
 
@@ -179,9 +179,9 @@ function gapOf(
   if (log !== undefined)
     return {
       code: 'noCause',
-      reason: say((t) => t.quiet(name)),
+      reason: localize((t) => t.quiet(name)),
       members: [name],
     };
   const setting = `--server-log ${logs.some((each) => each.member === null) ? `${address}=` : ''}FILE`;
-  return { code: 'noLog', reason: say((t) => t.noLog(name)), members: [name], setting };
+  return { code: 'noLog', reason: localize((t) => t.noLog(name)), members: [name], setting };
 }

@@ -3,12 +3,12 @@ import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { aboutWriters, outcome, recurring } from '../logs/logged.ts';
-import { say } from './say.ts';
+import { localize } from './localize.ts';
 
 export const repeatedWarning = defineRule({
   id: 'repeated-warning',
   level: 'soon',
-  title: say((t) => t.repeatedTitle),
+  title: localize((t) => t.repeatedTitle),
   when: 'a serving member keeps logging a warning that no other rule quotes, and that is not known to be harmless',
   command: LAST_ERRORS,
   needs: { status, serverLogs },
@@ -20,7 +20,7 @@ export const repeatedWarning = defineRule({
     const found = [...byKey.values()].map(({ key, where, meaning, rate }): FindingDraft => {
       const same = all.filter((each) => each.key === key);
       const { about, name } = aboutWriters(facts, same);
-      return { ...about, key, words: say((t) => t.repeated({ ...where, name }, meaning, rate)) };
+      return { ...about, key, words: localize((t) => t.repeated({ ...where, name }, meaning, rate)) };
     });
     return outcome(facts, found);
   },

@@ -1,4 +1,4 @@
-import { sayIn, span, type TextLanguage } from '@vivarium/base';
+import { createLocalizer, span, type TextLanguage } from '@vivarium/base';
 import type { EnsembleAtChange, FailoverSummary } from '@vivarium/contract';
 import type { DisruptedPeriod, EnsemblePast } from './ensemble-past.ts';
 
@@ -78,7 +78,7 @@ type Sentences = Record<
 const until = (ago: string | null): string => (ago === null ? ' at that time' : `, until ${ago} before`);
 const ended = (ago: string | null): string => (ago === null ? '当时 ' : `此前 ${ago}，`);
 
-const say = sayIn<Sentences>({
+const localize = createLocalizer<Sentences>({
   en: {
     noQuorum: (took, ago) => `ZooKeeper had no quorum for ${took}${until(ago)}.`,
     election: (_, ago) => `ZooKeeper had an election ${ago === null ? 'at that time' : `${ago} before`}.`,
@@ -109,6 +109,6 @@ export function describeEnsembleAt({
   return {
     state,
     failover,
-    text: say((t, language) => t[state](span(forMs, language), ago(language), member)),
+    text: localize((t, language) => t[state](span(forMs, language), ago(language), member)),
   };
 }

@@ -1,6 +1,6 @@
-import { sayIn } from '@vivarium/base';
+import { createLocalizer } from '@vivarium/base';
 import { en } from './en.ts';
 import { zh } from './zh.ts';
 
 /** Renders the texts about opened files in every language. */
-export const say = sayIn({ en, zh });
+export const localize = createLocalizer({ en, zh });
