@@ -9,7 +9,7 @@ import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { manualAddress } from '../shared/ui/manual-link.tsx';
 import { Part } from '../shared/ui/part.tsx';
 import { Popup, usePopup } from '../shared/ui/popup.tsx';
-import { say } from '../shared/ui/toast.ts';
+import { showToast } from '../shared/ui/toast.ts';
 import { canNotify, switchNotifications, useNotifications } from './notifications.ts';
 import css from './preferences.module.css';
 import { chooseTheme, THEMES, useTheme } from './theme.ts';
@@ -79,7 +79,7 @@ function Notifications() {
   const isOn = useNotifications();
   const toggle = async () => {
     const isDone = await switchNotifications(!isOn);
-    say(t(!isDone ? 'notify.refused' : isOn ? 'notify.isOff' : 'notify.isOn'));
+    showToast(t(!isDone ? 'notify.refused' : isOn ? 'notify.isOff' : 'notify.isOn'));
   };
   return (
     <label>

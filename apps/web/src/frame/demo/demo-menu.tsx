@@ -9,7 +9,7 @@ import { visible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import css from './demo-menu.module.css';
 
@@ -148,7 +148,7 @@ function Remove({ view, tDemo, onClose, onDone }: RemoveProps) {
   const remove = async () => {
     onClose();
     if (!(await removeDemo())) return;
-    say(tDemo('remove.begun'));
+    showToast(tDemo('remove.begun'));
     onDone();
   };
   return (

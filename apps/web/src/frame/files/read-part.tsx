@@ -11,7 +11,7 @@ import { formatDate } from '../../shared/past/past-day.ts';
 import { PastView } from '../../shared/past/past-view.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { useAt, useTravel } from '../../shared/url/moment-search.ts';
 import { PastContext } from '../../shared/url/past-moment.ts';
 import { here } from '../../shared/wire/address.ts';
@@ -123,7 +123,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
   ];
   const go = (fields: FormData): void => {
     const at = typedMoment(String(fields.get('at')), atMs ?? Date.now());
-    if (at === null) say(t('goTo.wrong'));
+    if (at === null) showToast(t('goTo.wrong'));
     else travel(at);
   };
   const title =

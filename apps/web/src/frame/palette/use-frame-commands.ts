@@ -12,7 +12,7 @@ import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { manualAddress } from '../../shared/ui/manual-link.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { here, isHome } from '../../shared/wire/address.ts';
 import { linkBack } from '../link-back.ts';
 import { MENU, PAGES } from '../pages.ts';
@@ -119,7 +119,7 @@ function memberCommands(
     note: effectOf(ensemble, [control], t).text,
     run: () => {
       if (needsIntent(ensemble, control)) askControl(control);
-      else void send(ensemble, [control], (fault) => say(`${fault.code}: ${faultText(fault).meaning}`));
+      else void send(ensemble, [control], (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`));
     },
   });
   return ensemble.members.flatMap(({ id, thread, isolated }) => {

@@ -17,7 +17,7 @@ import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import {
@@ -125,8 +125,8 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
     submit(
       { id, process },
       {
-        onSuccess: () => say(t('forget.done', { name })),
-        onError: ({ code }) => say(t('forget.failed', { name, code })),
+        onSuccess: () => showToast(t('forget.done', { name })),
+        onError: ({ code }) => showToast(t('forget.failed', { name, code })),
       },
     );
   return (

@@ -14,7 +14,7 @@ import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { here } from '../../shared/wire/address.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
 import css from './backups.module.css';
@@ -197,7 +197,7 @@ export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProp
   const download = () =>
     void submit(id, {
       onSuccess: (address) => saveFrom(address, archiveName(id)),
-      onError: (fault) => say(`${fault.code}: ${faultText(fault).meaning}`),
+      onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`),
     });
   return (
     <Button
@@ -216,7 +216,7 @@ function DeleteDialog({ backup, view, onClose }: BackupProps & { readonly onClos
   const { submit, isPending, fault } = useSubmit(deleteBackupMutation);
   const time = formatStamp(backup.atMs, 'minutes');
   const onSuccess = (): void => {
-    say(t('delete.done', { time }));
+    showToast(t('delete.done', { time }));
     onClose();
   };
   return (

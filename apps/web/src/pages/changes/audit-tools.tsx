@@ -7,7 +7,7 @@ import { useFaultText } from '../../shared/i18n/language.ts';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useChangesTexts } from './en.ts';
 
@@ -19,12 +19,12 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
   const check = useSubmit(checkAuditMutation);
   const exporting = useSubmit(exportAuditMutation);
   const isBusy = check.isPending || exporting.isPending;
-  const onError = (fault: Fault) => say(`${fault.code}: ${faultText(fault).meaning}`);
+  const onError = (fault: Fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`);
   const save = () =>
     exporting.submit(query, {
       onSuccess: ({ text, n, more }) => {
         saveText('vivarium-audit.jsonl', text, 'application/x-ndjson');
-        say(t(more ? 'exportedSome' : 'exported', { n }));
+        showToast(t(more ? 'exportedSome' : 'exported', { n }));
       },
       onError,
     });

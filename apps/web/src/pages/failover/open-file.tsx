@@ -2,7 +2,7 @@ import type { FailoverView } from '@vivarium/contract';
 import { FolderOpen } from 'lucide-react';
 import { useRef } from 'react';
 import { IconButton } from '../../shared/ui/button.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { useFailoverTexts } from './en.ts';
 import { RecordingError, readRecording } from './recording-file.ts';
 
@@ -21,7 +21,7 @@ export function OpenFile({ onOpen }: { readonly onOpen: (opened: OpenedRecording
       onOpen({ name: file.name, view: readRecording(await file.text()) });
     } catch (error) {
       if (!(error instanceof RecordingError)) throw error;
-      say(t(error.fault));
+      showToast(t(error.fault));
     }
   };
   return (

@@ -6,7 +6,7 @@ import { ReportMenu } from '../../shared/health/report-menu.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { useHealthTexts } from './en.ts';
 
 /** Buttons that run the checks at once and download the report. */
@@ -15,13 +15,13 @@ export function HealthTools() {
   const faultText = useFaultText();
   const block = useRightBlock('operate');
   const check = useSubmit(checkNowMutation);
-  const onError = (fault: Fault) => say(`${fault.code}: ${faultText(fault).meaning}`);
+  const onError = (fault: Fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`);
   return (
     <>
       <Button
         block={block}
         aria-busy={check.isPending}
-        onClick={() => void check.submit(undefined, { onSuccess: () => say(t('checked')), onError })}
+        onClick={() => void check.submit(undefined, { onSuccess: () => showToast(t('checked')), onError })}
       >
         <RefreshCw size={14} />
         <span className="unseen-on-phone">{t(check.isPending ? 'checking' : 'check')}</span>

@@ -10,7 +10,7 @@ import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { useStore } from '../../shared/store.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { here } from '../../shared/wire/address.ts';
 import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
 import { useOverviewTexts } from './en.ts';
@@ -95,14 +95,14 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const line = view?.facts.kind === 'lock' ? [...view.facts.holders, ...view.facts.waiters] : [];
   const at = line.findIndex(({ text }) => text === MARK);
   const mine = line[at];
-  const onError = ({ code, meaning }: Fault) => say(`${code}: ${meaning}`);
+  const onError = ({ code, meaning }: Fault) => showToast(`${code}: ${meaning}`);
   const take = () =>
     create.submit(
       { path: `${LOCK}/lock-`, data: base64OfBytes(bytesOfText(MARK)), kind: 'ephemeral-sequential' },
       {
         onSuccess: (made) => {
           onSelect(made.path);
-          say(t('take.taken', { name: recipeName(made.path) }));
+          showToast(t('take.taken', { name: recipeName(made.path) }));
         },
         onError,
       },
@@ -113,7 +113,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
       {
         onSuccess: () => {
           onSelect(LOCK);
-          say(t('take.left'));
+          showToast(t('take.left'));
         },
         onError,
       },

@@ -7,7 +7,7 @@ import { isTyping } from '../../shared/ui/is-typing.ts';
 import { UnseenHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { typeInto } from '../../shared/ui/type-into.ts';
 import { useShellTexts } from './en.ts';
 import { remember } from './line-history.ts';
@@ -35,7 +35,7 @@ export function ShellPage() {
   useEffect(follow, [entries]);
   const clear = () => {
     clearEntries();
-    say(t('cleared'));
+    showToast(t('cleared'));
     field.current?.focus();
   };
   const write = (line: string) => {

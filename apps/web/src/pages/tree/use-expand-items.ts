@@ -1,7 +1,7 @@
 import { statOf } from '../../shared/stores/loaded-node.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
-import { say } from '../../shared/ui/toast.ts';
+import { showToast } from '../../shared/ui/toast.ts';
 import { NO_SEARCH } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
 import { useNodeTexts } from './en.ts';
@@ -16,7 +16,7 @@ export function useExpandItems(path: string): MenuItem[] {
     // A search hides the branches, and a row of the table may have none yet.
     await go({ ...NO_SEARCH, path }, true);
     await tree.reveal(path);
-    if (!(await tree.openAll(path))) say(t('tree.expandedPartly'));
+    if (!(await tree.openAll(path))) showToast(t('tree.expandedPartly'));
   };
   return [{ id: 'expand', text: t('tree.expandAll'), run: () => void run() }];
 }

@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { controlMutation } from '../api/members.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useRightBlock } from '../stores/write-block.ts';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
 import { useControlTexts } from './en.ts';
@@ -29,7 +29,7 @@ export function useSendControls() {
     (ensemble, controls, onError) =>
       submit(controls, {
         // Build the success message from the state that the members had before the actions.
-        onSuccess: (gapMs) => say(controlText('did', ensemble, controls, t, Math.ceil(gapMs))),
+        onSuccess: (gapMs) => showToast(controlText('did', ensemble, controls, t, Math.ceil(gapMs))),
         onError: (fault) => onError?.(fault),
       }),
     [submit, t],
@@ -43,7 +43,7 @@ export function useControl(ensemble: EnsembleView) {
   const block = useRightBlock('operate');
   const act = (...controls: readonly ControlBody[]): void => {
     reset();
-    if (block !== null) say(block);
+    if (block !== null) showToast(block);
     else if (controls.some((control) => needsIntent(ensemble, control))) askControl(...controls);
     else void send(ensemble, controls);
   };

@@ -7,7 +7,7 @@ import { useSubmit } from '../api/use-submit.ts';
 import { createStore, useStore } from '../store.ts';
 import { useCan } from '../stores/capabilities.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 
 export interface DemoState {
@@ -57,7 +57,7 @@ export function useIsDemoAbsent(): boolean {
 function useDemoSubmit<Variables>(mutation: UseMutationOptions<DemoView, Error, Variables>) {
   const onError = (error: Error): void => {
     const { code, meaning } = faultOf(error);
-    say(`${code}: ${meaning}`);
+    showToast(`${code}: ${meaning}`);
   };
   return useSubmit({ ...mutation, onSuccess: noteDemo, onError }, { isConcurrent: true }).submit;
 }

@@ -3,7 +3,7 @@ import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { readUndo, sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { readable } from '../path.ts';
-import { say, showErrorToast } from '../ui/toast.ts';
+import { showErrorToast, showToast } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';
@@ -26,7 +26,7 @@ export function useOfferUndo() {
     );
   const showOutcome = async (job: JobView | null): Promise<void> => {
     if (job === null) return showErrorToast(t('undo.unknown'));
-    if (job.state === 'done' && job.fault === null) return say(t('undone'));
+    if (job.state === 'done' && job.fault === null) return showToast(t('undone'));
     const failedItems = await failedItemsOf(job);
     if (failedItems === null) return showErrorToast(t('undo.unknown'));
     if (job.fault === null || !wroteNothing(job, failedItems)) return showErrorToast(t('undo.incomplete'));
@@ -35,14 +35,14 @@ export function useOfferUndo() {
   };
   return (text: string, offer: UndoOffer | null | undefined, guard: WriteGuard = {}, path?: string): void => {
     if (!offer) {
-      say(text);
+      showToast(text);
       return;
     }
     const undo = async (isConfirmed: boolean): Promise<void> => {
       try {
         const { wider = 0, isFinal = false } = isConfirmed ? {} : await readUndo(offer.id);
         if (wider > 0 || isFinal) {
-          say(
+          showToast(
             wider > 0 ? t(isFinal ? 'undo.widerFinal' : 'undo.wider', { n: wider }) : t('undo.final'),
             { text: t('undo.anyway'), run: () => void undo(true) },
             UNDO_OFFER_MS,
@@ -52,7 +52,7 @@ export function useOfferUndo() {
         // Undo needs no second review. The user already confirmed the original write, which includes typing the
         // path prefix if the path is protected.
         const { job } = await sendUndo({ id: offer.id, guard: { ...guard, reviewed: true } });
-        say(t(job === null ? 'undone' : 'undoing'));
+        showToast(t(job === null ? 'undone' : 'undoing'));
         if (job === null) return;
         await showOutcome(await endOf(job));
       } catch (error) {
@@ -62,6 +62,6 @@ export function useOfferUndo() {
         else showErrorToast(t('undo.failed', { code: fault.code, meaning: faultText(fault).meaning }));
       }
     };
-    say(text, { text: t('undo'), run: () => void undo(false) }, UNDO_OFFER_MS);
+    showToast(text, { text: t('undo'), run: () => void undo(false) }, UNDO_OFFER_MS);
   };
 }

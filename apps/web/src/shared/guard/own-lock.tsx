@@ -6,7 +6,7 @@ import { useRightBlock, useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { clockOf } from './clock-of.ts';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
@@ -36,7 +36,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const { unlockedUntilMs, unlock, connection } = guard;
   const leftMs = unlockedUntilMs === null ? null : unlockedUntilMs - nowMs;
   const { submit } = useGuardChange();
-  const ask = (body: GuardBody) => submit(body, { onError: (fault) => say(faultText(fault).meaning) });
+  const ask = (body: GuardBody) => submit(body, { onError: (fault) => showToast(faultText(fault).meaning) });
   const close = (): void => unlockStep.set(null);
   const isEnding = leftMs !== null && leftMs < SOON_MS;
   return (

@@ -9,7 +9,7 @@ import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Field, Select } from '../ui/field.tsx';
 import { Form } from '../ui/form.tsx';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { useLocalText } from './finding-parts.tsx';
 import { useMuteTexts } from './mute-en.ts';
 
@@ -35,7 +35,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
   const units = alike.length === 0 ? (finding.units ?? []) : [];
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
-    say(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: visible(unit) }));
+    showToast(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: visible(unit) }));
     onClose();
   };
   const onSubmit = (): void => {

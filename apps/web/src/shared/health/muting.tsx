@@ -7,7 +7,7 @@ import { visible } from '../path.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
 
 const UNITS_SHOWN = 3;
@@ -18,7 +18,7 @@ export function useMuting(onMute: (finding: Finding) => void) {
   const block = useRightBlock('operate');
   const unmute = useSubmit(unmuteMutation);
   const muting = (finding: Finding): MenuItem[] => {
-    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => say(t('unmute.done')) });
+    const end = (): void => void unmute.submit(finding.id, { onSuccess: () => showToast(t('unmute.done')) });
     const muteItem = { id: 'mute', text: t('mute'), block, run: () => onMute(finding) };
     const unmuteItem = { id: 'unmute', text: t('unmute'), block, run: end };
     if (finding.mute !== null) return [unmuteItem];

@@ -4,7 +4,7 @@ import { useSubmit } from '../api/use-submit.ts';
 import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts';
 import { Menu } from '../ui/menu.tsx';
 import { saveText } from '../ui/save-file.ts';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { here } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 
@@ -33,7 +33,7 @@ export function ReportMenu({ name, mutation }: ReportMenuProps) {
         { format, language },
         {
           onSuccess: (text) => saveText(`${name}-${here}.${ending}`, text, type),
-          onError: (fault) => say(`${fault.code}: ${faultText(fault).meaning}`),
+          onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`),
         },
       ),
   }));

@@ -9,7 +9,7 @@ import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { Name } from '../ui/name.tsx';
 import { Table } from '../ui/table/table.tsx';
-import { say } from '../ui/toast.ts';
+import { showToast } from '../ui/toast.ts';
 import { ChangeDiff } from '../undo/change-diff.tsx';
 import { useUndoTexts } from '../undo/en.ts';
 import { LossNotes } from '../undo/loss-notes.tsx';
@@ -34,7 +34,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
   const { submit, isPending, fault, data: sent } = useSubmit(undoMutation);
   const job = useJob(sent?.job ?? null);
   const finish = (): void => {
-    say(t('undone'));
+    showToast(t('undone'));
     onClose();
   };
   useJobEnd(job, (ended) => {

@@ -1,9 +1,9 @@
 import { currentTranslate } from '../i18n/language.ts';
-import { say } from './toast.ts';
+import { showToast } from './toast.ts';
 
 /** Copies text, and shows `confirmation` or the browser's refusal. */
 export async function copyText(text: string, confirmation: string): Promise<void> {
-  say((await writeClipboard(text)) ? confirmation : currentTranslate()('path.copyFailed'));
+  showToast((await writeClipboard(text)) ? confirmation : currentTranslate()('path.copyFailed'));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { Component, type ReactNode, Suspense, useEffect } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import { say } from './toast.ts';
+import { showToast } from './toast.ts';
 import { TypedAhead } from './typed-ahead.tsx';
 
 export interface LazyBoundaryProps {
@@ -36,6 +36,6 @@ class Catch extends Component<LazyBoundaryProps, { readonly isFailed: boolean }>
 
 function Missing({ children }: { readonly children: ReactNode }) {
   const t = useTranslate();
-  useEffect(() => say(t('part.fault')), [t]);
+  useEffect(() => showToast(t('part.fault')), [t]);
   return children;
 }

@@ -36,7 +36,7 @@ export function dismissToast(message: Toast | null): void {
 }
 
 /** Shows a message for `forMs`. */
-export function say(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
+export function showToast(text: string, action: ToastAction | null = null, forMs = SAID_MS): void {
   const message = { text, action };
   displayToast(message);
   setTimeout(() => dismissToast(message), forMs);

@@ -13,7 +13,7 @@ import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
 import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import { say, toast } from '../../../src/shared/ui/toast.ts';
+import { showToast, toast } from '../../../src/shared/ui/toast.ts';
 import { OPEN, PageBench, press, refusal, report, settle } from '../../page-bench.tsx';
 import { nodeOf } from './node/nodes.ts';
 
@@ -96,10 +96,10 @@ describe('the keys of a row', () => {
   it('run an offered undo once, and never confirm its warning', async () => {
     const run = vi.fn();
     await show();
-    say('Not undone yet', { text: 'Undo anyway', run });
+    showToast('Not undone yet', { text: 'Undo anyway', run });
     key('/a', { key: 'z', ctrlKey: true });
     expect(run).not.toHaveBeenCalled();
-    say('Saved', { text: 'Undo', run });
+    showToast('Saved', { text: 'Undo', run });
     key('/a', { key: 'z', ctrlKey: true });
     key('/a', { key: 'z', ctrlKey: true });
     expect(run).toHaveBeenCalledOnce();

@@ -7,7 +7,7 @@ import { useOfferUndo } from '../../../src/shared/guard/offer-undo.ts';
 import { JobActs } from '../../../src/shared/jobs/job-acts.tsx';
 import { UndoDialog } from '../../../src/shared/jobs/undo-dialog.tsx';
 import { useUndoState } from '../../../src/shared/jobs/use-job.ts';
-import { say, toast } from '../../../src/shared/ui/toast.ts';
+import { showToast, toast } from '../../../src/shared/ui/toast.ts';
 import { ToastLine } from '../../../src/shared/ui/toast-line.tsx';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from './held-job.ts';
@@ -139,7 +139,7 @@ describe('Undo in the message after a write', () => {
     await benchOf({}).show(<ToastLine />);
     const offerUndo = renderHook(useOfferUndo).result.current;
     act(() => {
-      say('Path copied');
+      showToast('Path copied');
       offerUndo('Saved', OFFER);
       vi.advanceTimersByTime(9_999);
     });

@@ -3,7 +3,7 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
-import { say, toast } from '../../../shared/ui/toast.ts';
+import { showToast, toast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected } from '../selection/selected.ts';
 import { isInCharge, NOTHING, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';
@@ -36,16 +36,16 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     if (offer?.text === undoLabel) {
       toast.set(null);
       offer.run();
-    } else if (!offer) say(t('tree.noUndo'));
+    } else if (!offer) showToast(t('tree.noUndo'));
   };
   return (what, path) => {
     const selection = isInCharge(selected.get(), path) ? selected.get() : NOTHING;
     const paths = [...selection.picked.keys()];
-    if (what === 'copy' && selection.all) return say(t('selection.inTable'));
+    if (what === 'copy' && selection.all) return showToast(t('selection.inTable'));
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;
     if (what === 'undo') undo();
-    else if (block !== null) say(block);
+    else if (block !== null) showToast(block);
     else if (what === 'delete' && selection !== NOTHING)
       asked.set({ what, scope: scopeOfSelection(selection) });
     else if (path !== '/' || what === 'create')

@@ -16,7 +16,7 @@ import { useStore } from '../../../shared/store.ts';
 import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
@@ -106,7 +106,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
     // A request names each ticked znode twice, and adds its version.
     const most = Math.min(SELECTED_NAMES_MAX, SELECTION_BYTES_MAX / (3 * (at(0)?.path.length ?? 0) + 150));
     if (first && paging.count > most) {
-      if ([...base.picked.keys()].some((each) => parentOf(each) !== path)) say(t('othersUnticked'));
+      if ([...base.picked.keys()].some((each) => parentOf(each) !== path)) showToast(t('othersUnticked'));
       return { ...NOTHING, all: { path, listing: query.listing, filter, first } };
     }
     // A filter has judged the versions of its listing. A row that has changed since may not match any more.

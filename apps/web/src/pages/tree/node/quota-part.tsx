@@ -11,7 +11,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';
@@ -93,7 +93,7 @@ function Limits({ quota, canWrite }: LimitsProps) {
   const send = (limits: QuotaLimits | null) =>
     setQuota(
       { path: quota.path, limits, guard: guard.guard },
-      { onSuccess: () => say(t(limits === null ? 'quota.gone' : 'quota.set')) },
+      { onSuccess: () => showToast(t(limits === null ? 'quota.gone' : 'quota.set')) },
     );
   const limits = limitsOf(typed);
   const isReady = canWrite && guard.isReady;

@@ -9,7 +9,7 @@ import { znodes } from '../../../shared/stores/znodes.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
@@ -41,7 +41,7 @@ export function SaveBar() {
       event.preventDefault();
       if (event.repeat || document.querySelector('dialog[open]')) return;
       const save = document.querySelector<HTMLButtonElement>('#save-all');
-      if (save?.disabled && save.title) say(save.title);
+      if (save?.disabled && save.title) showToast(save.title);
       else save?.click();
     };
     addEventListener('keydown', onKey);
@@ -155,7 +155,7 @@ function useFollowedDrafts(all: DraftMap): void {
   const resolve = useEffectEvent((path: string): void => {
     const draft = edited.get().has(path) ? drafts.get(path) : undefined;
     const version = draft === undefined ? null : resolveTrivialConflict(path, draft);
-    if (version !== null) say(t('editor.stored', { version }));
+    if (version !== null) showToast(t('editor.stored', { version }));
   });
   useEffect(
     () =>

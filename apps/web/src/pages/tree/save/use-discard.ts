@@ -1,7 +1,7 @@
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 
 /** Returns a function that discards drafts, and offers to restore them. */
@@ -13,7 +13,7 @@ export function useDiscard(): (...paths: readonly string[]) => void {
     const restore = (): void => {
       for (const [path, draft] of discarded) if (drafts.get(path) === undefined) drafts.set(path, draft);
     };
-    say(
+    showToast(
       t('editor.discarded', { n: paths.length, name: readable(nameOf(paths[0] ?? '/')) || '/' }),
       { text: t('editor.restore'), run: restore, isKept: true },
       UNDO_OFFER_MS,

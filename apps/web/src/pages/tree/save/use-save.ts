@@ -6,7 +6,7 @@ import { type MeaningGuard, useMeaningCheck, useNameGuard } from '../../../share
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
 import { useLive } from '../../../shared/stores/live.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useConflictCount } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
 import { type PreparedChange, prepareChange } from './prepare-change.ts';
@@ -73,7 +73,7 @@ export function useSave(): SaveFlow {
     setFailure(null);
     const result = await send(included, check.plan, { ...guard.guard, reviewed: showsReview });
     if (isOpen.current) saveRequest.set(result === null ? null : 'review');
-    else if (result !== null) say(t(result.outcome));
+    else if (result !== null) showToast(t(result.outcome));
     if (result === null) return;
     setSending(false);
     setFailure(result);

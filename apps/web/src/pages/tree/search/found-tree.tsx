@@ -17,7 +17,7 @@ import { ErrorNote, FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSettled } from '../../../shared/ui/use-settled.ts';
@@ -272,7 +272,7 @@ function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTa
     select(withRows(selected.get(), unseen, false));
     readUnread(body, unseen).then(
       (read) => select(withRows(selected.get(), read, true)),
-      (error: unknown) => say(faultText(faultOf(error)).meaning),
+      (error: unknown) => showToast(faultText(faultOf(error)).meaning),
     );
   };
   const [shown, setShown] = useState('');

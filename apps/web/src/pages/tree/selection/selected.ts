@@ -1,6 +1,6 @@
 import { SELECTED_NAMES_MAX } from '@vivarium/contract';
 import { createStore, useStore } from '../../../shared/store.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { countOf, NOTHING, type Selection } from './selection.ts';
 
@@ -18,7 +18,7 @@ export function useSelect(): (next: Selection) => void {
   const t = useNodeTexts();
   return (next) => {
     if (Math.max(next.picked.size, next.unticked.size) <= SELECTED_NAMES_MAX) setSelection(next);
-    else say(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
+    else showToast(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
   };
 }
 

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { isWithin, parentOf } from '../../../shared/path.ts';
 import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import type { TickAct } from '../tree-keys.ts';
@@ -26,7 +26,7 @@ export function useTicks(rows: readonly Row[], cursor: string): (act: TickAct) =
   const anchor = useRef<Anchor | null>(null);
   return ({ by, path }) => {
     const now = selected.get();
-    if (now.all !== undefined) return say(t('selection.inTable'));
+    if (now.all !== undefined) return showToast(t('selection.inTable'));
     const tickable = rows.filter(isTickable);
     const indexOf = (wanted: string): number => tickable.findIndex((row) => row.path === wanted);
     const isFleeting = by !== 'box' && (now === NOTHING || now.isFleeting === true);

@@ -8,7 +8,7 @@ import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
-import { dismissToast, say, type Toast, toast } from '../../../shared/ui/toast.ts';
+import { dismissToast, showToast, type Toast, toast } from '../../../shared/ui/toast.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { useActionKeys } from '../actions/use-action-keys.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -55,7 +55,7 @@ export function useCells(
   const hint = useRef<Toast | null>(null);
   useEffect(() => () => dismissToast(hint.current), []);
   const showHint = (text: string): void => {
-    say(text);
+    showToast(text);
     hint.current = toast.get();
   };
   const onMove = (): void => {
@@ -93,8 +93,8 @@ export function useCells(
   };
   const openOrExplain = (row: SheetRow, typed?: string): void => {
     const reason = cellDraftOf(row);
-    if (!isWritable) say(t('cell.readOnly'));
-    else if (!canWrite(row)) say(disabledReason ?? outsideRoleReason ?? t('cell.readOnly'));
+    if (!isWritable) showToast(t('cell.readOnly'));
+    else if (!canWrite(row)) showToast(disabledReason ?? outsideRoleReason ?? t('cell.readOnly'));
     else if (column === 'name') showHint(t('cell.name'));
     else if (typeof reason === 'string') showHint(t(`cell.${reason}`));
     else open(row, typed);

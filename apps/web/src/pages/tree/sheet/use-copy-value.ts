@@ -2,7 +2,7 @@ import { fetchNode } from '../../../shared/api/tree.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -20,11 +20,11 @@ export function useCopyValue(): (row: SheetRow) => Promise<void> {
     if (known != null && !row.isMasked) return copyText(known, t('cell.copied'));
     try {
       const { data, isMasked } = await fetchNode(row.path, null);
-      if (isMasked) return say(t('cell.masked'));
+      if (isMasked) return showToast(t('cell.masked'));
       const [how, text] = copyOf(bytesOfBase64(data));
       await copyText(text, tValue(`copied.${how}`));
     } catch (error) {
-      say(faultText(faultOf(error)).meaning);
+      showToast(faultText(faultOf(error)).meaning);
     }
   };
 }

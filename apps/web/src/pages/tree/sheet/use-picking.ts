@@ -2,7 +2,7 @@ import { SELECTED_NAMES_MAX } from '@vivarium/contract';
 import { useRef, useState } from 'react';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import type { RowSelection } from '../../../shared/ui/table/types.ts';
-import { say } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/toast.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { selected, useSelect, useSelection } from '../selection/selected.ts';
@@ -37,7 +37,7 @@ export function usePicking(
     if (isBusy) return;
     const mine = ++turn.current;
     setReads((n) => n + 1);
-    const next = await made().catch((error: unknown) => void say(faultText(faultOf(error)).meaning));
+    const next = await made().catch((error: unknown) => void showToast(faultText(faultOf(error)).meaning));
     setReads((n) => n - 1);
     if (next === undefined || turn.current !== mine) return;
     select(next);
@@ -62,7 +62,7 @@ export function usePicking(
       // Other rows may have appeared above the one at which the range starts.
       const at = indexOf(path) < 0 ? anchor.current.at : indexOf(path);
       if (Math.abs(to - at) >= SELECTED_NAMES_MAX)
-        return say(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
+        return showToast(t('selection.tooMany', { n: SELECTED_NAMES_MAX }));
       void pick(async () =>
         withRows(
           base,
