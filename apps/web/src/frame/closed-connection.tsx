@@ -4,7 +4,7 @@ import { useSubmit } from '../shared/api/use-submit.ts';
 import { EditConnectionLink } from '../shared/connection/edit-link.tsx';
 import { useSavedTexts } from '../shared/connection/saved-en.ts';
 import { SavedStatus } from '../shared/connection/saved-status.tsx';
-import { Button, buttonLook } from '../shared/ui/button.tsx';
+import { Button, buttonClass } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
@@ -26,11 +26,11 @@ export function ClosedConnection({ saved: { name, title, status } }: { readonly 
           {name === here ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
           <div className="row">
             {isClosed ? (
-              <Button look="primary" disabled={isPending} onClick={() => void connect()}>
+              <Button variant="primary" disabled={isPending} onClick={() => void connect()}>
                 {t('connect')}
               </Button>
             ) : (
-              <a href={pageAddress(`/c/${name}`)} className={buttonLook('primary')}>
+              <a href={pageAddress(`/c/${name}`)} className={buttonClass('primary')}>
                 {t('open')}
               </a>
             )}

@@ -25,7 +25,7 @@ export function LinkBanner() {
         <div role="alert" className={css.line}>
           <Unplug size={16} />
           <strong>{t('link.ended')}</strong>
-          <Button look="primary" onClick={signInAgain}>
+          <Button variant="primary" onClick={signInAgain}>
             {t('link.signIn')}
           </Button>
         </div>

@@ -20,25 +20,30 @@ type MenuClasses = Readonly<Record<string, string | undefined>>;
 /** Links to entries of the menu, arranged in groups. */
 export function PageGroups({
   entries,
-  look,
+  classes,
 }: {
   readonly entries: readonly MenuEntry[];
-  readonly look: MenuClasses;
+  readonly classes: MenuClasses;
 }) {
   const t = useTranslate();
   return GROUPS.filter(({ group }) => entries.some((entry) => entry.group === group)).map(
     ({ group, name }) => (
       // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
-      <div key={group} role="group" aria-label={name === null ? undefined : t(name)} className={look.group}>
+      <div
+        key={group}
+        role="group"
+        aria-label={name === null ? undefined : t(name)}
+        className={classes.group}
+      >
         {name === null ? null : (
-          <span className={`label ${look.title}`} aria-hidden="true">
+          <span className={`label ${classes.title}`} aria-hidden="true">
             {t(name)}
           </span>
         )}
         {entries
           .filter((entry) => entry.group === group)
           .map((entry) => (
-            <EntryLink key={nameOfEntry(entry)} entry={entry} look={look} />
+            <EntryLink key={nameOfEntry(entry)} entry={entry} classes={classes} />
           ))}
       </div>
     ),
@@ -52,13 +57,13 @@ export function useCurrentEntry(): MenuEntry | undefined {
 
 interface EntryLinkProps {
   readonly entry: MenuEntry;
-  readonly look: MenuClasses;
+  readonly classes: MenuClasses;
   /** In the bottom bar of phones: a larger icon, and no number unless it counts problems. */
   readonly isInBar?: boolean;
 }
 
 /** Link to the first page of an entry. It is marked as current on all pages of the entry. */
-export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
+export function EntryLink({ entry, classes, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
   const name = t(nameOfEntry(entry));
   const [page] = entry.pages;
@@ -66,15 +71,15 @@ export function EntryLink({ entry, look, isInBar = false }: EntryLinkProps) {
   return (
     <Link
       {...linkBack(page, place)}
-      className={look.entry}
+      className={classes.entry}
       // Match exactly, because the Overview's URL is a prefix of every other page's URL.
       activeOptions={{ includeSearch: false, exact: true }}
       aria-current={useCurrentEntry() === entry ? 'page' : undefined}
       title={page.letter === undefined ? name : `${name} (G ${page.letter})`}
     >
       <entry.icon size={isInBar ? 20 : 16} strokeWidth={1.75} aria-hidden="true" />
-      <span className={look.name}>{name}</span>
-      {isInBar && !entry.countsProblems ? null : <Count of={entry} className={look.count} />}
+      <span className={classes.name}>{name}</span>
+      {isInBar && !entry.countsProblems ? null : <Count of={entry} className={classes.count} />}
     </Link>
   );
 }

@@ -15,7 +15,7 @@ export function Rail() {
   const isNarrow = width === 'narrow';
   return (
     <nav aria-label={t('nav.label')} className={css.rail} data-width={width}>
-      <PageGroups entries={MENU} look={css} />
+      <PageGroups entries={MENU} classes={css} />
       <button
         type="button"
         className={css.width}

@@ -38,7 +38,7 @@ export function SignOut() {
           </p>
           {fault === null || isSignedOut(fault) ? null : <FaultNote fault={fault} />}
           <DialogActions onCancel={() => setOpen(false)}>
-            <Button look="primary" onClick={() => void signOut()}>
+            <Button variant="primary" onClick={() => void signOut()}>
               {t('signOut')}
             </Button>
           </DialogActions>

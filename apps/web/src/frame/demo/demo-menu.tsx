@@ -39,7 +39,7 @@ export function DemoMenu({ view, onClose }: DemoMenuProps) {
       </ul>
       <div className={css.foot}>
         {isIdle ? <Button onClick={() => void startDemo()}>{t('start')}</Button> : null}
-        <Button look="danger" onClick={() => setAsking(true)}>
+        <Button variant="danger" onClick={() => setAsking(true)}>
           <Trash2 size={14} />
           {t('remove')}
         </Button>

@@ -6,12 +6,12 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 
 export interface HomePagesProps {
   /** CSS class names for each link (`entry`), its text (`name`) and the number next to it (`count`). */
-  readonly look: { readonly entry?: string; readonly name?: string; readonly count?: string };
+  readonly classes: { readonly entry?: string; readonly name?: string; readonly count?: string };
   readonly iconSize: number;
 }
 
 /** Links to the pages that belong to no ensemble. */
-export function HomePages({ look, iconSize }: HomePagesProps) {
+export function HomePages({ classes, iconSize }: HomePagesProps) {
   const t = useTranslate();
   const tEnsembles = useEnsemblesTexts();
   const { data } = useEnsembles();
@@ -24,14 +24,14 @@ export function HomePages({ look, iconSize }: HomePagesProps) {
     <Link
       key={page.to}
       to={page.to}
-      className={look.entry}
+      className={classes.entry}
       activeOptions={{ exact: true, includeSearch: false }}
       title={page.text}
     >
       <page.icon size={iconSize} strokeWidth={1.75} aria-hidden="true" />
-      <span className={look.name}>{page.text}</span>
-      {'count' in page && page.count !== undefined && look.count !== undefined ? (
-        <span className={`mono ${look.count}`}>{page.count}</span>
+      <span className={classes.name}>{page.text}</span>
+      {'count' in page && page.count !== undefined && classes.count !== undefined ? (
+        <span className={`mono ${classes.count}`}>{page.count}</span>
       ) : null}
     </Link>
   ));

@@ -15,7 +15,7 @@ export function HomeRail() {
   const opened = lastOpened().flatMap((name) => (data?.ensembles ?? []).filter((each) => each.name === name));
   return (
     <nav aria-label={t('nav.label')} className={css.rail} data-width="wide">
-      <HomePages look={css} iconSize={16} />
+      <HomePages classes={css} iconSize={16} />
       {opened.length === 0 ? null : (
         // biome-ignore lint/a11y/useSemanticElements: a fieldset groups controls, not links.
         <div role="group" aria-label={tEnsembles('opened')} className={css.group}>

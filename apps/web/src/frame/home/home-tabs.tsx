@@ -13,7 +13,7 @@ export function HomeTabs() {
   const [isOpen, setOpen] = useState(false);
   return (
     <nav aria-label={t('nav.label')} className={css.tabs}>
-      <HomePages look={{ ...(css.tab === undefined ? {} : { entry: css.tab }) }} iconSize={20} />
+      <HomePages classes={{ ...(css.tab === undefined ? {} : { entry: css.tab }) }} iconSize={20} />
       <button type="button" className={css.tab} aria-haspopup="dialog" onClick={() => setOpen(true)}>
         <SettingsIcon size={20} strokeWidth={1.6} aria-hidden="true" />
         <span>{t('nav.more')}</span>

@@ -20,10 +20,10 @@ export function MorePages({ onClose }: { readonly onClose: () => void }) {
     <Dialog title={t('nav.label')} onClose={onClose}>
       {/* biome-ignore lint/a11y: only receives the clicks of its links, which Enter also causes. */}
       <div className={css.pages} onClick={closeOnLink}>
-        <PageGroups entries={MENU.filter(({ isOnPhone }) => !isOnPhone)} look={css} />
+        <PageGroups entries={MENU.filter(({ isOnPhone }) => !isOnPhone)} classes={css} />
         {sourceHas('ensembles') ? (
           <div className={css.group}>
-            <HomePages look={css} iconSize={16} />
+            <HomePages classes={css} iconSize={16} />
           </div>
         ) : null}
       </div>

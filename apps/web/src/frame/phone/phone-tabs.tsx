@@ -11,7 +11,7 @@ import css from './phone-tabs.module.css';
 const MorePages = lazyPart(async () => (await import('./more-pages.tsx')).MorePages);
 
 const TABS = MENU.filter(({ isOnPhone }) => isOnPhone);
-const LOOK = { entry: css.tab, count: css.count };
+const CLASSES = { entry: css.tab, count: css.count };
 
 /** Bottom tab bar on phones, with the main pages. The last tab opens the other pages and the settings. */
 export function PhoneTabs() {
@@ -24,7 +24,7 @@ export function PhoneTabs() {
   return (
     <nav aria-label={t('nav.label')} className={css.tabs}>
       {TABS.map((entry) => (
-        <EntryLink key={nameOfEntry(entry)} entry={entry} look={LOOK} isInBar />
+        <EntryLink key={nameOfEntry(entry)} entry={entry} classes={CLASSES} isInBar />
       ))}
       <button
         type="button"

@@ -212,7 +212,7 @@ function Helpers({ answer, search, who, on }: HelpersProps) {
           </li>
         ))}
       </ul>
-      <Button look="primary" onClick={() => void copy()}>
+      <Button variant="primary" onClick={() => void copy()}>
         <Copy size={14} />
         {t('copy')}
       </Button>

@@ -49,10 +49,10 @@ export function Lines({ lines }: Pick<AccessPage, 'lines'>) {
         rows={lines}
         empty={t('noLines')}
         columns={[
-          { head: t('column.line'), cell: ({ line }) => line, look: 'mono' },
+          { head: t('column.line'), cell: ({ line }) => line, variant: 'mono' },
           {
             head: t('column.rule'),
-            look: 'mono',
+            variant: 'mono',
             fit: 'wrap',
             cell: ({ role, to, on, below, writesNowhere }) => (
               <>
@@ -86,7 +86,7 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
         empty={t('noActions')}
         isStacked
         columns={[
-          { head: t('column.time'), value: ({ at }) => formatStamp(Date.parse(at)), look: 'mono' },
+          { head: t('column.time'), value: ({ at }) => formatStamp(Date.parse(at)), variant: 'mono' },
           {
             head: t('column.action'),
             value: ({ op }) => op,

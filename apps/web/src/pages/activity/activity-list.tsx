@@ -74,7 +74,7 @@ export function ActivityList({ entries, chosen, areUnfolded, onChoose, onTree }:
       columns={[
         {
           head: t('time'),
-          look: 'number',
+          variant: 'number',
           className: css.tight,
           cell: when,
           title: (entry) => formatStamp(timeOf(entry)),

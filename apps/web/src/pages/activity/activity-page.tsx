@@ -80,12 +80,12 @@ export function ActivityPage() {
           className={css.list}
           end={
             <>
-              <Button look="quiet" onClick={() => void copy()}>
+              <Button variant="quiet" onClick={() => void copy()}>
                 <Link2 size={14} />
                 <span className="unseen-on-phone">{t('copyLink')}</span>
               </Button>
               <Button
-                look="quiet"
+                variant="quiet"
                 disabled={page === undefined}
                 onClick={() =>
                   saveText('vivarium-activity.json', JSON.stringify(page, null, 2), 'application/json')
@@ -94,7 +94,7 @@ export function ActivityPage() {
                 <Download size={14} />
                 <span className="unseen-on-phone">{t('export')}</span>
               </Button>
-              <Button look="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
+              <Button variant="quiet" aria-pressed={areUnfolded} onClick={() => setUnfolded(!areUnfolded)}>
                 {t(areUnfolded ? 'fold' : 'unfold')}
               </Button>
             </>

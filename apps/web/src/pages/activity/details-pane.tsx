@@ -10,7 +10,7 @@ import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { Button, buttonLook } from '../../shared/ui/button.tsx';
+import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
@@ -222,7 +222,7 @@ function Acts({
           to="/c/$conn/tree"
           params={{ conn: here }}
           search={tree.search}
-          className={buttonLook('primary')}
+          className={buttonClass('primary')}
         >
           <History size={14} />
           {at('openTree', { time: formatTime(tree.atMs) })}
@@ -232,7 +232,7 @@ function Acts({
         <Link
           to="/c/$conn/failover/$id"
           params={{ conn: here, id: String(failover) }}
-          className={buttonLook()}
+          className={buttonClass()}
         >
           {at('openRecord')}
         </Link>

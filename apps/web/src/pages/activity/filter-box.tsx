@@ -37,7 +37,7 @@ export function FilterBox({ name, value, isSet, onUse, onClear, children }: Filt
             <div className={css.acts}>
               {isSet ? (
                 <Button
-                  look="quiet"
+                  variant="quiet"
                   onClick={() => {
                     onClear();
                     popup.onClose();
@@ -46,7 +46,7 @@ export function FilterBox({ name, value, isSet, onUse, onClear, children }: Filt
                   {t('clear')}
                 </Button>
               ) : null}
-              <Button type="submit" look="primary">
+              <Button type="submit" variant="primary">
                 {t('show')}
               </Button>
             </div>

@@ -81,7 +81,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
       columns={[
         {
           head: at('list.writes'),
-          look: 'number',
+          variant: 'number',
           className: css.tight,
           cell: ({ writes }) => formatCount(writes),
         },
@@ -120,7 +120,7 @@ function Writes(props: Rows & Pick<FoldGroup, 'op'> & { readonly path: string })
         )
       }
       columns={[
-        { head: t('time'), look: 'number', className: css.tight, cell: ({ time }) => time },
+        { head: t('time'), variant: 'number', className: css.tight, cell: ({ time }) => time },
         {
           head: t('event'),
           fit: 'wrap',

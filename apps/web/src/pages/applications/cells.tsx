@@ -67,7 +67,7 @@ export function useOwnColumns<Row extends ProcessRow | UnitRow>(
       if (type === 'time') return timeText(value);
       return type === 'bytes' ? formatBytes(value, t) : type === 'count' ? formatCount(value) : String(value);
     };
-    return { ...textColumn(local(title), rows, text), ...(type !== 'text' && { look: 'number' }) };
+    return { ...textColumn(local(title), rows, text), ...(type !== 'text' && { variant: 'number' }) };
   });
 }
 
@@ -78,7 +78,7 @@ export function nameColumn<Row extends { readonly name: string; readonly path: s
 ): Column<Row> {
   return {
     head,
-    look: 'mono',
+    variant: 'mono',
     cell: ({ name, path }) => <ZnodeLink path={path}>{visible(name)}</ZnodeLink>,
     title: ({ name }) => visible(name),
     width: widthOf([head, ...rows.map(({ name }) => name)], 320),
@@ -123,11 +123,11 @@ export function CopyChip({ state, process, path = null }: CopyChipProps) {
       {process === undefined ? null : <span className="unseen"> ({word})</span>}
     </State>
   );
-  const look = { className: `mono ${css.chip}`, title, 'data-state': state };
+  const chipProps = { className: `mono ${css.chip}`, title, 'data-state': state };
   return path === null ? (
-    <span {...look}>{face}</span>
+    <span {...chipProps}>{face}</span>
   ) : (
-    <ZnodeLink path={path} {...look}>
+    <ZnodeLink path={path} {...chipProps}>
       {face}
     </ZnodeLink>
   );

@@ -51,7 +51,7 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
         columns={[
           {
             head: t('changes.time'),
-            look: 'mono',
+            variant: 'mono',
             cell: ({ atMs }) => timeText(atMs, true),
             title: ({ atMs }) => formatStamp(atMs),
           },

@@ -106,11 +106,11 @@ export function useProcessColumns(
         sinceMs === null ? null : timeText(sinceMs),
       ),
       title: ({ sinceMs }) => (sinceMs === null ? undefined : formatStamp(sinceMs)),
-      look: 'mono',
+      variant: 'mono',
     },
     units !== null && {
       ...textColumn(local(units.title), rows, (row) => (row.units === null ? null : formatCount(row.units))),
-      look: 'number',
+      variant: 'number',
     },
   ];
   return columns.filter((column) => column !== false);
@@ -150,7 +150,9 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
   const part = ({ part }: UnitRow) => (part === null ? null : visible(part));
   return [
     nameColumn(local(units.name), rows),
-    ...(units.part === null ? [] : [{ ...textColumn(local(units.part), rows, part), look: 'mono' } as const]),
+    ...(units.part === null
+      ? []
+      : [{ ...textColumn(local(units.part), rows, part), variant: 'mono' } as const]),
     {
       head: t('state'),
       cell: ({ status, statusText }) => <State tone={TONE_OF_UNIT[status]}>{local(statusText)}</State>,
@@ -203,12 +205,12 @@ export function useBacklogColumns(
   return [
     name,
     ...(rows.some((row) => stateText(row) !== '') ? [state] : []),
-    { ...textColumn(tApplications('backlog.waiting'), rows, waitingText), look: 'number' },
+    { ...textColumn(tApplications('backlog.waiting'), rows, waitingText), variant: 'number' },
     {
       ...textColumn(tApplications('backlog.oldest'), rows, ({ oldestMs }) =>
         oldestMs === null || nowMs === null ? null : spanText(nowMs - oldestMs, tApplications),
       ),
-      look: 'number',
+      variant: 'number',
       // The text changes with each refresh.
       width: 112,
     },

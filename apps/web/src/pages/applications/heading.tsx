@@ -12,7 +12,7 @@ import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { isReadingOff, useRightBlock } from '../../shared/stores/write-block.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
-import { Button, buttonLook } from '../../shared/ui/button.tsx';
+import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -88,7 +88,7 @@ export function Tools({ details }: DetailsProps) {
               {t('forget.open')}
             </Button>
           ) : null}
-          <ZnodeLink path={root} className={buttonLook()} title={visible(root)}>
+          <ZnodeLink path={root} className={buttonClass()} title={visible(root)}>
             <ListTree size={13} />
             <span>
               {before}
@@ -124,7 +124,7 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>
         <Button
-          look="primary"
+          variant="primary"
           disabled={isPending}
           onClick={() => void submit({ id: details.id }, { onSuccess: onClose })}
         >

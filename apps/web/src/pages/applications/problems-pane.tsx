@@ -38,7 +38,12 @@ export function ProblemsPane({ problems }: { readonly problems: readonly ShownPr
             ))}
           </ul>
           {more > 0 ? (
-            <Button look="quiet" className={css.more} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            <Button
+              variant="quiet"
+              className={css.more}
+              aria-expanded={isOpen}
+              onClick={() => setOpen(!isOpen)}
+            >
               {isOpen ? t('findings.fewer') : t('findings.more', { n: more })}
             </Button>
           ) : null}

@@ -110,7 +110,7 @@ function Lines({ rows, hold, children }: LinesProps) {
     >
       {children}
       {hold.isBehind ? (
-        <Button look="primary" className={css.behind} onClick={hold.release}>
+        <Button variant="primary" className={css.behind} onClick={hold.release}>
           {t('behind')}
         </Button>
       ) : null}

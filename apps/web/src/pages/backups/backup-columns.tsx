@@ -28,7 +28,7 @@ export function useBackupColumns(
     const isDamaged = backup.state === 'damaged';
     return (
       <Button
-        look="quiet"
+        variant="quiet"
         tabIndex={-1}
         onClick={() => (isDamaged ? onSelect(backup.id) : onRestore(backup))}
       >
@@ -39,7 +39,7 @@ export function useBackupColumns(
   return [
     {
       head: t('column.time'),
-      look: 'mono',
+      variant: 'mono',
       value: ({ atMs }) => atMs,
       cell: ({ atMs, isPinned, isEncrypted }) => (
         <span className={css.mark}>
@@ -51,13 +51,13 @@ export function useBackupColumns(
     },
     {
       head: t('column.zxid'),
-      look: 'mono',
+      variant: 'mono',
       hideBelow: 880,
       cell: ({ zxid, isExact }) => (isExact ? zxid : `≥${zxid}`),
     },
     {
       head: t('column.size'),
-      look: 'number',
+      variant: 'number',
       value: ({ bytes }) => bytes,
       cell: ({ bytes }) => formatBytes(bytes, tCommon),
     },
@@ -69,9 +69,9 @@ export function useBackupColumns(
           backup.state === 'verified' &&
           backup.treeChange === undefined &&
           backup.transactions?.problem == null;
-        const look = isSound ? 'verified' : backup.state === 'damaged' ? 'damaged' : 'incomplete';
+        const variant = isSound ? 'verified' : backup.state === 'damaged' ? 'damaged' : 'incomplete';
         return (
-          <span className={css.mark} data-state={look}>
+          <span className={css.mark} data-state={variant}>
             {isSound ? <Check size={13} /> : <TriangleAlert size={13} />}
             {verdictOf(backup)}
           </span>

@@ -8,7 +8,7 @@ import { useKindName } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatCount, formatShortStamp, formatStamp } from '../../shared/i18n/format.ts';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
-import { Button, buttonLook } from '../../shared/ui/button.tsx';
+import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout, Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -39,7 +39,7 @@ export function BackupActions({ backup, onRestore }: BackupActionsProps) {
   const t = useBackupTexts();
   if (backup.state === 'damaged') return null;
   const at = backupMoment(backup.id);
-  const tree = { to: '/c/$conn/tree', params: { conn: here }, className: buttonLook() } as const;
+  const tree = { to: '/c/$conn/tree', params: { conn: here }, className: buttonClass() } as const;
   return (
     <div className={css.buttons}>
       {/* This server has no secret key, so it cannot show an encrypted tree. */}
@@ -117,7 +117,11 @@ export function BackupDetails({ backup, view }: BackupProps) {
           {t(isPinned ? 'unpin' : 'pin')}
         </Button>
         <DownloadButton backup={backup} view={view} />
-        <Button look="danger" block={isPinned ? t('delete.pinned') : null} onClick={() => setDeleting(true)}>
+        <Button
+          variant="danger"
+          block={isPinned ? t('delete.pinned') : null}
+          onClick={() => setDeleting(true)}
+        >
           <Trash2 size={13} />
           {t('delete')}
         </Button>

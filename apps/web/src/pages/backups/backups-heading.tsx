@@ -42,7 +42,7 @@ export function BackupsHeading({ view }: { readonly view: BackupsView }) {
           {kind === 'failed' ? t('head.lastGood', { age }) : next}
         </h1>
         {/* A disabled button would lose the keyboard focus. */}
-        <Button look="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
+        <Button variant="primary" aria-disabled={isBusy} onClick={() => isBusy || void submit(undefined)}>
           <Archive size={14} />
           {t(isBusy ? 'start.busy' : 'start')}
         </Button>

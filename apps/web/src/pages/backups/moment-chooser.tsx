@@ -44,7 +44,7 @@ export function MomentChooser() {
               required
             />
             <DialogActions onCancel={() => setTime(null)}>
-              <Button type="submit" look="primary">
+              <Button type="submit" variant="primary">
                 {t('open')}
               </Button>
             </DialogActions>

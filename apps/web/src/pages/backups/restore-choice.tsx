@@ -68,7 +68,7 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
       </p>
       {block === null ? null : <Callout tone="caution" title={block} />}
       <DialogActions onCancel={onClose}>
-        <Button type="submit" look="primary" disabled={!isPath}>
+        <Button type="submit" variant="primary" disabled={!isPath}>
           {t('subtree.review')}
         </Button>
       </DialogActions>

@@ -3,7 +3,7 @@ import type { BackupView } from '@vivarium/contract';
 import { useState } from 'react';
 import { acceptTreeMutation } from '../../shared/api/backups.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
-import { Button, buttonLook } from '../../shared/ui/button.tsx';
+import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
@@ -30,7 +30,7 @@ export function TreeChangeNotice({ backup: { id, treeChange } }: { readonly back
             params={{ conn: here }}
             search={{ id: lastGoodId }}
             replace
-            className={buttonLook('plain')}
+            className={buttonClass('plain')}
           >
             {t('change.good')}
           </Link>

@@ -37,12 +37,12 @@ export function ChangesFilter({ search, onGo }: ChangesFilterProps) {
         options={(['all', ...AUDIT_KINDS] as const).map((value) => ({ value, text: t(`kind.${value}`) }))}
       />
       {hasMore ? null : (
-        <Button look="quiet" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+        <Button variant="quiet" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
           {t('more')}
         </Button>
       )}
       {hasMore || search.path !== undefined ? (
-        <Button look="quiet" onClick={clear}>
+        <Button variant="quiet" onClick={clear}>
           {t('clear')}
         </Button>
       ) : null}

@@ -64,8 +64,8 @@ export function ChangesTable({ showsOperations, linkTo, onUndo, ...props }: Chan
             </Link>
           ),
         },
-        showsOperations && { head: tChanges('op'), look: 'mono', cell: ({ record }) => record?.op },
-        { head: tChanges('when'), look: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
+        showsOperations && { head: tChanges('op'), variant: 'mono', cell: ({ record }) => record?.op },
+        { head: tChanges('when'), variant: 'mono', cell: ({ atMs }) => formatStamp(atMs) },
         !isNarrow && hasSeveralAuthors && { head: tChanges('actor'), cell: whoOf },
         !actions.every(isDone) && {
           head: tChanges('outcome'),
@@ -124,7 +124,7 @@ function Undo({
   const isPart = record?.kind === 'write' && record.job !== null && record.job !== key;
   if (!id || isPart || record.isRunning || job?.endedAtMs === null) return null;
   return (
-    <Button look="quiet" tabIndex={-1} block={block} onClick={() => onUndo(id)}>
+    <Button variant="quiet" tabIndex={-1} block={block} onClick={() => onUndo(id)}>
       {t('undo')}
     </Button>
   );

@@ -43,7 +43,7 @@ export function ReachPane() {
             placeholder="zk-1.example:2181,zk-2.example:2181"
             onText={setHosts}
           />
-          <Button type="submit" look="primary" block={block} disabled={isPending || hosts.trim() === ''}>
+          <Button type="submit" variant="primary" block={block} disabled={isPending || hosts.trim() === ''}>
             {t(isPending ? 'testing' : 'test')}
           </Button>
         </Form>

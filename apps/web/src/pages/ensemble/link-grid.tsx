@@ -6,7 +6,7 @@ import { useControlTexts } from '../../shared/control/en.ts';
 import { useControl } from '../../shared/control/use-control.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import type { Pair } from '../../shared/ring/ring-scene.tsx';
-import { buttonLook } from '../../shared/ui/button.tsx';
+import { buttonClass } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
@@ -56,7 +56,7 @@ export function LinkGrid({ ensemble }: { readonly ensemble: EnsembleView }) {
                   <td key={column.id}>
                     <button
                       type="button"
-                      className={`${buttonLook()} ${css.linkCell}`}
+                      className={`${buttonClass()} ${css.linkCell}`}
                       data-cut={cut}
                       aria-label={`${state}: ${label}`}
                       title={label}

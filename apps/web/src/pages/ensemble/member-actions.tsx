@@ -42,7 +42,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         {actions.map(({ key, text, control }) => (
           <Button
             key={key}
-            look={needsIntent(ensemble, control) ? 'danger' : 'plain'}
+            variant={needsIntent(ensemble, control) ? 'danger' : 'plain'}
             block={block}
             disabled={isSending}
             aria-describedby={noteId}

@@ -85,7 +85,7 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
     <Pane
       title={t('members.title')}
       end={
-        <Button look="quiet" onClick={() => void copy()}>
+        <Button variant="quiet" onClick={() => void copy()}>
           <Copy size={14} />
           {t('members.copy')}
         </Button>
@@ -112,17 +112,21 @@ export function MembersPane({ ensemble, selected, panel, onSelect, onPanel }: Me
             head: tEnsemble('column.member'),
             cell: (member) => <Name {...{ member, selected, onSelect }} />,
           },
-          { head: tEnsemble('column.mode'), cell: mode, look: 'mono' },
-          { head: 'zxid', cell: (member) => <Zxid member={member} />, look: 'mono' },
+          { head: tEnsemble('column.mode'), cell: mode, variant: 'mono' },
+          { head: 'zxid', cell: (member) => <Zxid member={member} />, variant: 'mono' },
           { head: tEnsemble('column.lag'), cell: (member) => <Lag member={member} /> },
           clients,
           {
             head: tEnsemble('column.latency'),
             hint: tEnsemble('column.latency.hint'),
             cell: latency,
-            look: 'number',
+            variant: 'number',
           },
-          { head: tEnsemble('column.version'), cell: (member) => <Version member={member} />, look: 'mono' },
+          {
+            head: tEnsemble('column.version'),
+            cell: (member) => <Version member={member} />,
+            variant: 'mono',
+          },
           { head: tEnsemble('column.stop'), cell: advice, fit: 'wrap', className: css.advice },
         ]}
       />

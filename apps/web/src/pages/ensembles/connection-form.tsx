@@ -8,7 +8,7 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
-import { Button, buttonLook, Choice } from '../../shared/ui/button.tsx';
+import { Button, buttonClass, Choice } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../shared/ui/field.tsx';
@@ -112,11 +112,11 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
         <OptionGroups form={form} />
         <p className={css.note}>{saved === undefined ? t('kept') : tSaved('reconnects')}</p>
         <div className="row">
-          <Button type="submit" look="primary" disabled={isBusy || !isComplete(sent)}>
+          <Button type="submit" variant="primary" disabled={isBusy || !isComplete(sent)}>
             {isBusy ? t('testing') : t(saved === undefined ? 'add' : 'save')}
           </Button>
           {saved === undefined ? null : (
-            <Link to="/add" className={buttonLook()}>
+            <Link to="/add" className={buttonClass()}>
               {t('cancel')}
             </Link>
           )}
@@ -165,7 +165,7 @@ function NotSaved({ result: { hosts, refusal }, onTrust, onCancel }: NotSavedPro
       <Dialog title={t('trust.title')} onClose={onCancel}>
         <p className={dialogCss.note}>{t('trust.note', { addresses: refusal.addresses.join(', ') })}</p>
         <DialogActions onCancel={onCancel}>
-          <Button look="danger" onClick={() => onTrust(refusal.addresses)}>
+          <Button variant="danger" onClick={() => onTrust(refusal.addresses)}>
             {t('trust.send')}
           </Button>
         </DialogActions>

@@ -89,11 +89,11 @@ export function useEnsembleColumns(nowMs: number): (Column<EnsembleCard> | false
       cell: ({ sinceMs }) => (sinceMs === null ? <Unknown /> : lasted(nowMs - sinceMs, tEnsembles)),
     },
     { head: t('members'), isHeadUnseen: isPhone, cell: (card) => <MemberMarks card={card} lt={t} /> },
-    { head: t('leader'), cell: leader, look: 'mono', className: css.leads },
-    { head: t('lag'), value: lagOf, cell: lag, look: 'number', className: css.lag, hideBelow: 700 },
-    { head: t('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), look: 'number' },
+    { head: t('leader'), cell: leader, variant: 'mono', className: css.leads },
+    { head: t('lag'), value: lagOf, cell: lag, variant: 'number', className: css.lag, hideBelow: 700 },
+    { head: t('writes'), value: rateOf, cell: (card) => figure(rateOf(card)), variant: 'number' },
     { head: t('hour'), cell: chart, hideBelow: 1100 },
-    { head: t('alerts'), value: (card) => card.alerts.length, cell: alerts, look: 'number' },
+    { head: t('alerts'), value: (card) => card.alerts.length, cell: alerts, variant: 'number' },
   ];
 }
 

@@ -78,7 +78,7 @@ export function EnsemblesPage() {
         >
           {newAbove === 0 ? null : (
             <Button
-              look="danger"
+              variant="danger"
               className={css.newAbove}
               onClick={() => {
                 setBadBefore(bad);

@@ -56,7 +56,7 @@ function RemoveDialog({ saved, onClose }: { readonly saved: SavedConnection; rea
       <p className={dialogCss.note}>{t('removeNote')}</p>
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
-        <Button look="danger" onClick={() => void submit(saved.name, { onSuccess: onClose })}>
+        <Button variant="danger" onClick={() => void submit(saved.name, { onSuccess: onClose })}>
           {t('remove')}
         </Button>
       </DialogActions>

@@ -131,7 +131,7 @@ function PowerButton({ ensemble, member: { id, thread, isolated }, block, onCont
   const control: ControlBody = { action, member: id };
   return (
     <Button
-      look={action === 'kill' ? 'plain' : 'primary'}
+      variant={action === 'kill' ? 'plain' : 'primary'}
       className={lanesCss.power}
       block={block}
       aria-label={controlText('act', ensemble, [control], t)}

@@ -94,7 +94,7 @@ export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {
         isHeadUnseen
         onOpen={open}
         columns={[
-          { head: tFailover('column.time'), cell: time, look: 'mono' },
+          { head: tFailover('column.time'), cell: time, variant: 'mono' },
           { head: tFailover('column.cause'), cell: cause, fit: 'wrap' },
         ]}
       />

@@ -19,7 +19,7 @@ export function LaneFigures({ view }: { readonly view: FailoverView }) {
   const column = (figure: keyof NonNullable<Lane['figures']>, metric: string): Column<Lane> => ({
     head: tFailover(`figures.${figure}`),
     hint: metric,
-    look: 'number',
+    variant: 'number',
     cell: ({ figures }) => (figures?.[figure] === undefined ? '—' : formatTook(figures[figure], t)),
   });
   return (
@@ -28,7 +28,7 @@ export function LaneFigures({ view }: { readonly view: FailoverView }) {
         label={tFailover('figures')}
         rows={lanes}
         columns={[
-          { head: tFailover('figures.member'), cell: ({ member }) => nameOf(member), look: 'mono' },
+          { head: tFailover('figures.member'), cell: ({ member }) => nameOf(member), variant: 'mono' },
           column('electionMs', 'election_time'),
           column('syncMs', 'follower_sync_time'),
           column('unavailableMs', 'unavailable_time'),

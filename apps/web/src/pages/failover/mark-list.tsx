@@ -43,7 +43,7 @@ export const MarkList = memo(function MarkList({ view, marks, current, onChoose 
           {
             head: tFailover('column.time'),
             cell: ({ tMs }) => timeOf(tMs),
-            look: 'number',
+            variant: 'number',
             className: css.at,
           },
           {

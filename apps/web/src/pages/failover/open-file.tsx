@@ -37,7 +37,12 @@ export function OpenFile({ onOpen }: { readonly onOpen: (opened: OpenedRecording
           target.value = '';
         }}
       />
-      <IconButton icon={FolderOpen} label={t('open')} look="quiet" onClick={() => input.current?.click()} />
+      <IconButton
+        icon={FolderOpen}
+        label={t('open')}
+        variant="quiet"
+        onClick={() => input.current?.click()}
+      />
     </>
   );
 }

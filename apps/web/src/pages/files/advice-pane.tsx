@@ -37,7 +37,7 @@ export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVer
         <div className={css.foot}>
           <p className={repair.isAdvised ? undefined : css.soft}>{local(repair.text)}</p>
           <Button
-            look={repair.isAdvised && result === null ? 'primary' : 'plain'}
+            variant={repair.isAdvised && result === null ? 'primary' : 'plain'}
             block={block}
             onClick={() => setRepairing(true)}
           >

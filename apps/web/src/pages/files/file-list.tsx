@@ -25,23 +25,23 @@ export function FileList({ copy }: { readonly copy: CopyView }) {
       className={css.list}
       isFlush
       columns={[
-        { head: t('column.file'), value: ({ name }) => visible(name), look: 'mono' },
+        { head: t('column.file'), value: ({ name }) => visible(name), variant: 'mono' },
         {
           head: t('column.zxids'),
           cell: ({ from, to }) => (from.zxid === to.zxid ? from.zxid : `${from.zxid} – ${to.zxid}`),
-          look: 'mono',
+          variant: 'mono',
         },
         {
           head: t('column.time'),
           value: ({ to }) => to.atMs,
           cell: ({ to }) => (to.atMs === null ? t('unknown') : formatStamp(to.atMs)),
-          look: 'mono',
+          variant: 'mono',
         },
         {
           head: t('column.size'),
           value: ({ bytes }) => bytes,
           cell: ({ bytes }) => formatBytes(bytes, tCommon),
-          look: 'number',
+          variant: 'number',
         },
         { head: t('column.damage'), value: damageOf, cell: damageOf },
       ]}

@@ -4,7 +4,7 @@ import { Check, ChevronDown, ChevronRight, History, ListTree, TriangleAlert } fr
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { visible } from '../../shared/path.ts';
-import { buttonLook, Choice } from '../../shared/ui/button.tsx';
+import { buttonClass, Choice } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
 import type { FilesSearch } from '../../shared/url/page-search.ts';
@@ -122,13 +122,13 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
       </div>
       <div className={css.acts}>
         {last === null ? null : (
-          <CopyLink copy={name} page="tree" className={buttonLook()}>
+          <CopyLink copy={name} page="tree" className={buttonClass()}>
             <ListTree size={13} />
             {tCommon('nav.tree')}
           </CopyLink>
         )}
         {files.some(({ kind }) => kind === 'log') ? (
-          <CopyLink copy={name} page="activity" className={buttonLook()}>
+          <CopyLink copy={name} page="activity" className={buttonClass()}>
             <History size={13} />
             {tCommon('nav.activity')}
           </CopyLink>

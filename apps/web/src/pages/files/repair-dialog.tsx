@@ -66,7 +66,7 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
         <div className={dialogCss.actions}>
           {/* Closing the dialog does not stop a repair under way. */}
           <Button onClick={onClose}>{t(isPending ? 'close' : 'cancel')}</Button>
-          <Button type="submit" look="primary" disabled={!isPossible || isPending || to.trim() === ''}>
+          <Button type="submit" variant="primary" disabled={!isPossible || isPending || to.trim() === ''}>
             {t('repair.submit')}
           </Button>
         </div>

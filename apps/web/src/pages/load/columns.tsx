@@ -8,19 +8,19 @@ import { formatRate, formatShare, restOf } from './rates.ts';
 /** Returns the columns that can show one rate of the rows: its curve, its figure, and its share of `total`. */
 export function rateColumns<Row>(rateOf: (row: Row) => LoadRate, total: LoadRate) {
   const column =
-    (look: Partial<Column<Row>>, draw: (rate: LoadRate) => ReactNode) =>
+    (overrides: Partial<Column<Row>>, draw: (rate: LoadRate) => ReactNode) =>
     (head: string): Column<Row> => ({
       head,
-      ...look,
+      ...overrides,
       cell: (row) => draw(rateOf(row)),
       foot: (shown) => draw(restOf(total, shown.map(rateOf))),
     });
   return {
     curve: column({ hideBelow: 420 }, (rate) => <Curve rate={rate} />),
-    figure: column({ look: 'number', value: (row) => rateOf(row).perSecond }, ({ perSecond }) =>
+    figure: column({ variant: 'number', value: (row) => rateOf(row).perSecond }, ({ perSecond }) =>
       formatRate(perSecond),
     ),
-    share: column({ look: 'number' }, ({ perSecond }) => (
+    share: column({ variant: 'number' }, ({ perSecond }) => (
       <>
         <span className={css.bar} aria-hidden="true">
           <span style={{ width: `${(100 * perSecond) / (total.perSecond || 1)}%` }} />

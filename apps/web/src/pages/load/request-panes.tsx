@@ -23,7 +23,7 @@ export interface RequestPaneProps extends ClientSelection {
 
 type RowOf<Name extends 'hosts' | 'paths'> = NonNullable<LoadView[Name]>['rows'][number];
 
-const DETAIL = { look: 'mono', className: css.detail, hideBelow: 620 } as const;
+const DETAIL = { variant: 'mono', className: css.detail, hideBelow: 620 } as const;
 
 /** Returns the members that did not answer a command, whether that is all of them, and whether they block it. */
 function useBlind({ blind: all }: LoadView, word: 'cons' | 'mntr') {
@@ -109,7 +109,7 @@ export function HostsPane({ view, period, chosen }: RequestPaneProps) {
         codeColumn<RowOf<'hosts'>>(t('host'), ({ host }) => host),
         {
           head: t('clients'),
-          look: 'number',
+          variant: 'number',
           value: (row) => row.clients,
           cell: (row) => count(row.clients),
           foot: (shown) => count(shown.reduce((left, row) => left - row.clients, clients?.count ?? 0)),
@@ -167,5 +167,5 @@ export function PathsPane({ view, period }: RequestPaneProps) {
 
 /** Returns a column of paths or host names. If one is cut, the tooltip has all of it. */
 function codeColumn<Row>(head: string, textOf: (row: Row) => string): Column<Row> {
-  return { head, value: textOf, title: textOf, look: 'mono', fit: 'fill', className: css.text };
+  return { head, value: textOf, title: textOf, variant: 'mono', fit: 'fill', className: css.text };
 }

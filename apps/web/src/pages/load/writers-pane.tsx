@@ -29,7 +29,7 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
     const ratesOf = (rows: readonly WriterRow[]) => rows.filter(isOfKind).map(({ writes }) => writes);
     return {
       head: t(isFailure ? 'failed' : 'writes'),
-      look: 'number',
+      variant: 'number',
       value: (row) => (isOfKind(row) ? row.writes.perSecond : null),
       cell: (row) => (isOfKind(row) ? draw(row.writes.perSecond) : null),
       foot: (shown) => draw(restOf(isFailure ? failed : succeeded, ratesOf(shown)).perSecond),

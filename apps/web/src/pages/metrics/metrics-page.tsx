@@ -112,7 +112,7 @@ function Charts({ page, search, go, tools, error }: ChartsProps) {
         <span className="soft">{tMetrics('since', { time: momentText(sinceMs, window) })}</span>
       ) : null}
       {tools}
-      <Button look="quiet" onClick={() => alerts.current?.scrollIntoView()}>
+      <Button variant="quiet" onClick={() => alerts.current?.scrollIntoView()}>
         {tMetrics('toAlerts')}
       </Button>
     </>

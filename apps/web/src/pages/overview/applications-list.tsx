@@ -69,14 +69,14 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
           head: t('column.znodes'),
           value: ({ znodes }) => znodes,
           cell: ({ znodes }) => (znodes === null ? <Unknown /> : formatCount(znodes)),
-          look: 'number',
+          variant: 'number',
           hideBelow: 500,
         },
         {
           head: t('column.writes'),
           value: ({ writesPerMinute }) => writesPerMinute,
           cell: pace,
-          look: 'number',
+          variant: 'number',
         },
       ]}
       end={

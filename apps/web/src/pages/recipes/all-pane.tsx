@@ -52,7 +52,13 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
         current={shown}
         testId="all-recipes"
         columns={[
-          { head: tRecipe(`kind.${kind}`), value: ({ path }) => path, cell: link, look: 'mono', fit: 'wrap' },
+          {
+            head: tRecipe(`kind.${kind}`),
+            value: ({ path }) => path,
+            cell: link,
+            variant: 'mono',
+            fit: 'wrap',
+          },
           kind === 'group' && { head: tRecipe('all.application'), cell: ({ path }) => <Owner path={path} /> },
           (kind === 'lock' || kind === 'election') && {
             head: tRecipe(`all.by.${kind}`),
@@ -65,19 +71,19 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
             head: tRecipe(`all.since.${kind}`),
             value: ageOf,
             cell: (recipe) => (ageOf(recipe) === null ? <Unknown /> : spanText(ageOf(recipe) ?? 0, tRecipe)),
-            look: 'mono',
+            variant: 'mono',
           },
           kind !== 'configuration' && {
             head: tRecipe(`all.count.${kind}`),
             value: ({ summary }) => summary?.waiting,
             cell: ({ summary }) => (summary === undefined ? '…' : formatCount(summary.waiting)),
-            look: 'number',
+            variant: 'number',
           },
           kind === 'queue' && {
             head: tRecipe('all.growth'),
             value: ({ summary }) => summary?.perSecond,
             cell: ({ summary }) => growthText(summary?.perSecond ?? null, tRecipe),
-            look: 'number',
+            variant: 'number',
           },
           {
             head: tRecipe('column.confidence'),

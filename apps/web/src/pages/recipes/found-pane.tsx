@@ -46,7 +46,7 @@ export function FoundPane({ page, found, recipes, shown, tRecipe, children }: Fo
               head: tRecipe('column.path'),
               value: ({ path }) => path,
               title: ({ path }) => visible(path),
-              look: 'mono',
+              variant: 'mono',
               fit: 'wrap',
               cell: (recipe) => (
                 <Link {...linkTo(recipe)}>
@@ -58,7 +58,7 @@ export function FoundPane({ page, found, recipes, shown, tRecipe, children }: Fo
               head: tRecipe('column.size'),
               value: ({ size }) => size,
               cell: ({ size }) => formatCount(size),
-              look: 'number',
+              variant: 'number',
             },
             {
               head: tRecipe('column.confidence'),

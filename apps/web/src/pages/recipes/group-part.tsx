@@ -28,7 +28,7 @@ export function GroupPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<Gro
             {
               head: tRecipe('group.member'),
               value: ({ id }) => memberName(id).full,
-              look: 'mono',
+              variant: 'mono',
               cell: ({ id, path }) => (
                 <ZnodeLink path={path} title={path}>
                   {memberName(id).full}
@@ -39,7 +39,7 @@ export function GroupPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<Gro
               head: tRecipe('group.since'),
               value: ({ sinceMs }) => sinceMs,
               cell: ({ sinceMs }) => formatTime(sinceMs),
-              look: 'mono',
+              variant: 'mono',
             },
             {
               head: tRecipe('group.session'),
@@ -60,12 +60,12 @@ export function GroupPart({ facts, moment, hosts, tRecipe }: RecipeViewProps<Gro
         rowKey={({ atMs, id, what }) => `${atMs} ${id} ${what}`}
         empty={tRecipe('group.noMoves')}
         columns={[
-          { head: tRecipe('column.time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
+          { head: tRecipe('column.time'), cell: ({ atMs }) => formatTime(atMs), variant: 'mono' },
           {
             head: tRecipe('group.member'),
             value: ({ id }) => memberName(id).short,
             title: ({ id }) => memberName(id).full,
-            look: 'mono',
+            variant: 'mono',
           },
           { head: tRecipe('column.change'), value: ({ what }) => tRecipe(`group.${what}`), fit: 'fill' },
         ]}

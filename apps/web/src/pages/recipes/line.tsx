@@ -43,7 +43,7 @@ export function Line({ kind, label, rows, total, moment, hosts, tRecipe }: Waiti
             </g>
           ))}
           {rows.map((row, at) => (
-            <Leaf key={row.path} x={LEAF_PX} y={middleOf(at)} look={lookOf(row, moment)} />
+            <Leaf key={row.path} x={LEAF_PX} y={middleOf(at)} variant={lookOf(row, moment)} />
           ))}
         </svg>
         <ol>

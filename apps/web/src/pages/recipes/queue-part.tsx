@@ -114,7 +114,7 @@ function Items({ items, depth, nowMs, tRecipe }: ItemsProps) {
           {
             head: tRecipe('queue.item'),
             value: ({ name }) => name,
-            look: 'mono',
+            variant: 'mono',
             cell: ({ name, path }) => (
               <ZnodeLink path={path} title={path}>
                 {recipeName(name)}
@@ -125,7 +125,7 @@ function Items({ items, depth, nowMs, tRecipe }: ItemsProps) {
             head: tRecipe('queue.age'),
             value: ({ sinceMs }) => -sinceMs,
             cell: ({ sinceMs }) => spanText(nowMs - sinceMs, tRecipe),
-            look: 'mono',
+            variant: 'mono',
           },
           {
             head: tRecipe('queue.claim'),

@@ -55,7 +55,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
             {t(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
           </Button>
           {shown?.state === 'running' && stage !== null ? (
-            <Button look="quiet" onClick={() => onShow(stage)}>
+            <Button variant="quiet" onClick={() => onShow(stage)}>
               {t('show')}
             </Button>
           ) : null}
@@ -87,7 +87,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
             columns={[
               {
                 head: tTable('time'),
-                look: 'number',
+                variant: 'number',
                 cell: ({ atMs }) => offsetText(atMs - shown.startedAtMs),
               },
               { head: tTable('event'), fit: 'wrap', cell: (fact) => factSentence(fact, t) },

@@ -67,7 +67,7 @@ export function CloseDialog({ blast, role, onDone, onClose }: CloseDialogProps) 
       <GuardFields draft={draft} />
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>
-        <Button look="danger" disabled={isPending} onClick={() => void close()}>
+        <Button variant="danger" disabled={isPending} onClick={() => void close()}>
           {tSession('close')}
         </Button>
       </DialogActions>

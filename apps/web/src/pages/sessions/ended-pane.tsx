@@ -36,7 +36,7 @@ export function EndedPane({ ended, roles }: EndedPaneProps) {
         empty={t('ended.none')}
         end={today.length > ROWS_MAX && t('more', { n: today.length - ROWS_MAX })}
         columns={[
-          { head: t('ended.time'), look: 'mono', cell: ({ atMs }) => formatTime(atMs) },
+          { head: t('ended.time'), variant: 'mono', cell: ({ atMs }) => formatTime(atMs) },
           { head: t('client'), fit: 'fill', cell: (session) => <EndedClient {...{ session, present }} /> },
         ]}
       />

@@ -18,8 +18,8 @@ export function MemberConnections() {
         rowKey={({ id }) => id}
         isHeadUnseen
         columns={[
-          { head: t('member'), look: 'mono', fit: 'fill', cell: ({ id }) => nameOf(id) },
-          { head: t('members.count'), look: 'number', cell: (member) => clientCell(member) },
+          { head: t('member'), variant: 'mono', fit: 'fill', cell: ({ id }) => nameOf(id) },
+          { head: t('members.count'), variant: 'number', cell: (member) => clientCell(member) },
         ]}
         end={<span className="soft">{t('members.note')}</span>}
       />

@@ -37,29 +37,29 @@ export function useSessionColumns(
         </>
       ),
     },
-    isWide && { head: t(hasIds ? 'id' : 'alias'), look: 'mono', cell: shownId },
+    isWide && { head: t(hasIds ? 'id' : 'alias'), variant: 'mono', cell: shownId },
     isWide &&
       counts.withAddress > 0 && {
         head: t('address'),
-        look: 'mono',
+        variant: 'mono',
         hideBelow: 780,
         cell: ({ address }) => address ?? <Unknown />,
       },
     isWide &&
       counts.withAddress > 0 && {
         head: t('member'),
-        look: 'mono',
+        variant: 'mono',
         cell: ({ member }) => (member === null ? <Unknown /> : nameOfMember(member)),
       },
     isWide &&
       counts.withEphemeralCount > 0 && {
         head: t('ephemerals'),
-        look: 'number',
+        variant: 'number',
         cell: ({ ephemeralCount: n }) => (n === null ? <Unknown /> : formatCount(n)),
       },
     (timeoutsCount || counts.withExpiry > 0) && {
       head: t('expires'),
-      look: 'number',
+      variant: 'number',
       cell: (session) => (
         <span className={`${css.left} ${isLate(session) ? css.late : ''}`}>
           <span className={session.expiresMs === null ? undefined : css.bar} aria-hidden="true">

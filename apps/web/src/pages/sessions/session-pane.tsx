@@ -47,7 +47,7 @@ export function SessionPane(props: SessionPaneProps) {
       label={t('detail')}
       testId="blast"
       onClose={onBack}
-      end={<IconButton icon={RefreshCw} label={t('again')} look="quiet" onClick={onAgain} />}
+      end={<IconButton icon={RefreshCw} label={t('again')} variant="quiet" onClick={onAgain} />}
     >
       {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
         <p className="note">{t(isEndProven && !hasNoLeader ? 'gone' : 'notListed', { alias: id })}</p>
@@ -128,7 +128,7 @@ function CloseButton({ onClose }: { readonly onClose: () => void }) {
   if (!canClose) return <span className={css.aside}>{t('notOurs')}</span>;
   return (
     <>
-      <Button look="danger" block={block} onClick={onClose}>
+      <Button variant="danger" block={block} onClick={onClose}>
         {t('close')}
       </Button>
       {block === null ? null : <span className={css.aside}>{block}</span>}

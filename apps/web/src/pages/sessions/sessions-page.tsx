@@ -174,7 +174,7 @@ function ReadAt({ atMs, onAgain }: { readonly atMs: number | undefined; readonly
       {atMs === undefined ? null : (
         <span className={`label ${css.age}`}>{tSession('readAt', { age: formatAge(nowMs - atMs, t) })}</span>
       )}
-      <Button look="quiet" onClick={onAgain}>
+      <Button variant="quiet" onClick={onAgain}>
         <RefreshCw size={14} />
         {tSession('again')}
       </Button>

@@ -48,7 +48,7 @@ export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
           <WatchGaps of={data} hasLink={hasLink} />
         </>
       )}
-      <IconButton icon={X} label={t('of.close')} look="quiet" onClick={onClose} />
+      <IconButton icon={X} label={t('of.close')} variant="quiet" onClick={onClose} />
     </section>
   );
 }

@@ -44,7 +44,7 @@ export function Confirmation({ entry }: EntryProps) {
         <Choice
           entry={entry}
           text={t(`final.${final}`)}
-          look="danger"
+          variant="danger"
           onRun={() => confirm(entry, { reviewed: true }, { isFinal: true })}
         >
           {t('final.run')}
@@ -53,7 +53,7 @@ export function Confirmation({ entry }: EntryProps) {
         <Choice
           entry={entry}
           text={entry.cutValue === undefined ? t('held') : t('held.cut', { value: entry.cutValue })}
-          look="danger"
+          variant="danger"
           onRun={() => confirm(entry)}
         >
           {t('held.run')}
@@ -82,17 +82,17 @@ function submitOnce(event: MouseEvent): void {
 
 interface ChoiceProps extends EntryProps {
   readonly text: string;
-  readonly look: NonNullable<ButtonProps['look']>;
+  readonly variant: NonNullable<ButtonProps['variant']>;
   readonly onRun: () => void;
   readonly children: ReactNode;
 }
 
-function Choice({ entry, text, look, onRun, children }: ChoiceProps) {
+function Choice({ entry, text, variant, onRun, children }: ChoiceProps) {
   return (
     <>
       <p>{text}</p>
       <div className={css.permit}>
-        <Button look={look} onClick={(event) => isFirstClick(event) && onRun()}>
+        <Button variant={variant} onClick={(event) => isFirstClick(event) && onRun()}>
           {children}
         </Button>
         <Cancel entry={entry} />
@@ -125,7 +125,7 @@ function Permit({ entry, fault }: EntryProps & { readonly fault: Fault }) {
     <Choice
       entry={entry}
       text={lockOut ? meaning : t('ask.review')}
-      look={lockOut ? 'danger' : 'primary'}
+      variant={lockOut ? 'danger' : 'primary'}
       onRun={() => confirm(entry, { reviewed: true, ...(lockOut ? { lockOut } : {}) })}
     >
       {t('review')}
@@ -144,7 +144,7 @@ function Prefix({ entry, prefix }: EntryProps & { readonly prefix: string }) {
       }}
     >
       <Field className={css.confirm} label={t('confirm', { prefix })} value={typed} onText={setTyped} />
-      <Button type="submit" look="danger" onClick={submitOnce} disabled={typed !== prefix}>
+      <Button type="submit" variant="danger" onClick={submitOnce} disabled={typed !== prefix}>
         {t('confirmRun')}
       </Button>
       <Cancel entry={entry} />
@@ -164,7 +164,7 @@ function Why({ entry }: EntryProps) {
       <Field className={css.confirm} label={t('ticket')} value={ticket} onText={setTicket} />
       <Button
         type="submit"
-        look="primary"
+        variant="primary"
         onClick={submitOnce}
         disabled={reason.trim() === '' || ticket.trim() === ''}
       >

@@ -146,7 +146,7 @@ export function Prompt({ field, onClear, onResize }: PromptProps) {
           // biome-ignore lint/a11y/noAutofocus: this field is the main content of the page.
           autoFocus
         />
-        <Button type="submit" look="primary" disabled={commands.length === 0}>
+        <Button type="submit" variant="primary" disabled={commands.length === 0}>
           <CornerDownLeft size={14} />
           {t(isAsked ? 'runAll' : 'run', { n: commands.length })}
         </Button>

@@ -163,10 +163,10 @@ function EntryTools({
   return (
     <span className={css.tools}>
       {line === null ? null : (
-        <IconButton icon={CornerUpLeft} label={t('again')} look="quiet" onClick={() => onWrite(line)} />
+        <IconButton icon={CornerUpLeft} label={t('again')} variant="quiet" onClick={() => onWrite(line)} />
       )}
       {lines.length === 0 ? null : (
-        <IconButton icon={Copy} label={t('copy')} look="quiet" onClick={() => void copy()} />
+        <IconButton icon={Copy} label={t('copy')} variant="quiet" onClick={() => void copy()} />
       )}
     </span>
   );

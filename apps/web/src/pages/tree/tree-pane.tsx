@@ -137,6 +137,11 @@ function TreeMenu() {
     ...(sourceHas('writes') ? [page('nav.compare', '/c/$conn/compare')] : []),
   ];
   return (
-    <Menu look="quiet" label={tNode('tree.menu')} face={<Ellipsis size={15} aria-hidden />} items={items} />
+    <Menu
+      variant="quiet"
+      label={tNode('tree.menu')}
+      face={<Ellipsis size={15} aria-hidden />}
+      items={items}
+    />
   );
 }

@@ -54,7 +54,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
             words: ({ key }) => wordsOf(key),
             cell: ({ key }) => link(key, isByPath),
           },
-          { id: 'count', head: t('count'), look: 'number', width: 90, value: ({ names }) => names.length },
+          { id: 'count', head: t('count'), variant: 'number', width: 90, value: ({ names }) => names.length },
           {
             head: t(isByPath ? 'sessions' : 'path'),
             fit: 'wrap',

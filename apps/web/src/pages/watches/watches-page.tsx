@@ -59,7 +59,7 @@ export function WatchesPage() {
               <span className={`label ${css.age}`}>
                 {data === undefined ? null : tWatch('readAt', { age: formatAge(nowMs - data.readAtMs, t) })}
               </span>
-              <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
+              <Button variant="quiet" disabled={isFetching} onClick={() => void refetch()}>
                 <RefreshCw size={14} />
                 {tWatch('again')}
               </Button>

@@ -57,7 +57,7 @@ export interface EntryLine {
   /** The entry's sentence, with `\0` as a placeholder for `name`. */
   readonly text: string;
   readonly name: string;
-  readonly look: 'path' | 'leader' | 'plain';
+  readonly variant: 'path' | 'leader' | 'plain';
   readonly detail: string;
   readonly doer: string;
   /** Source of the entry: the client's address and session. Alerts and dashboard actions have a label instead. */
@@ -91,7 +91,7 @@ export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
   return {
     text: quota === null ? writeText(write, at) : at('op.quota'),
     name,
-    look: isSession || path === null ? 'plain' : 'path',
+    variant: isSession || path === null ? 'plain' : 'path',
     detail: details.join(' · '),
     doer: who === null ? clientName(client, texts) : authorName(who, texts.t),
     from: who === null ? clientFrom(client, at) : at('inVivarium'),
@@ -155,7 +155,7 @@ function znodeLine({ op, path, isBelow, count: n }: ZnodeEntry, t: ActivityTrans
       : isBelow || op === null
         ? t(`seen.${op ?? 'mixed'}`, { n })
         : t(`op.${op}`);
-  return { ...plainLine(text, '', t('otherClient')), name: shortened(path ?? ''), look: 'path' };
+  return { ...plainLine(text, '', t('otherClient')), name: shortened(path ?? ''), variant: 'path' };
 }
 
 /** Returns the line for an event of a recipe, or for a deleted subtree. */
@@ -165,7 +165,7 @@ function treeLine(
 ): EntryLine {
   const line = (text: string, detail = ''): EntryLine => ({
     ...plainLine(text, detail, t('otherClient')),
-    ...{ name: shortened(facts.path), look: 'path' },
+    ...{ name: shortened(facts.path), variant: 'path' },
   });
   if (facts.what === 'configured') return line(t('op.setData'), t('version', { n: facts.version }));
   if (facts.what === 'subtreeDeleted') return line(t('subtreeDeleted', { n: facts.descendants }));
@@ -184,7 +184,7 @@ function treeLine(
 const shortened = (path: string): string => shortPath(readable(path), PATH_CHARS);
 
 function withShortNames(line: EntryLine, { shorten }: EntryTexts): EntryLine {
-  if (line.look === 'path') return line;
+  if (line.variant === 'path') return line;
   const { text, name, detail, doer } = line;
   return { ...line, text: shorten(text), name: shorten(name), detail: shorten(detail), doer: shorten(doer) };
 }
@@ -225,7 +225,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
       const detail = details.join(' · ');
       if (name === '') return plainLine(at('event.elected.unseen'), detail, at('ensemble'));
       const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
-      return { text, name, look: 'leader', detail, doer: name, from: at('member') };
+      return { text, name, variant: 'leader', detail, doer: name, from: at('member') };
     }
     case 'memberDown': {
       const { name, awayMs } = facts;
@@ -271,12 +271,12 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     case 'written': {
       const text = actionSentence(facts, actions, job !== null);
       const detail = writes === null ? '' : at('event.writes', { n: writes });
-      return { text, name: readable(facts.path), look: 'path', detail, ...done };
+      return { text, name: readable(facts.path), variant: 'path', detail, ...done };
     }
     case 'controlled': {
       const text = actionSentence(facts, actions);
       const name = facts.op.startsWith('demo ') ? workloadName(facts.about, texts.demo) : facts.about;
-      return { text, name: visible(name), look: 'plain', detail: '', ...done };
+      return { text, name: visible(name), variant: 'plain', detail: '', ...done };
     }
     case 'quorumLost':
     case 'quorumBack':
@@ -292,7 +292,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
 
 /** Returns a line whose sentence has no name to set apart. */
 function plainLine(text: string, detail: string, doer: string, from = ''): EntryLine {
-  return { text, name: '', look: 'plain', detail, doer, from };
+  return { text, name: '', variant: 'plain', detail, doer, from };
 }
 
 /** Whether a change is bad for its application. A process that leaves may have been stopped on purpose. */

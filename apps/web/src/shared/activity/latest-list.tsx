@@ -40,7 +40,7 @@ export const LatestList = memo(function LatestList({
       columns={[
         {
           head: t('time'),
-          look: 'mono',
+          variant: 'mono',
           className: css.time,
           title: (entry) => formatStamp(timeOf(entry)),
           cell: (entry) => (isRecent(timeOf(entry)) ? formatTime : formatMonthDay)(timeOf(entry)),

@@ -28,7 +28,7 @@ export function Destinations({ destinations }: Pick<AlertsView, 'destinations'>)
         }
         columns={[
           { head: t('column.kind'), cell: ({ destination }) => t(`kind.${destination.kind}`) },
-          { head: t('column.host'), cell: ({ destination }) => destination.host, look: 'mono' },
+          { head: t('column.host'), cell: ({ destination }) => destination.host, variant: 'mono' },
           { head: t('column.delivery'), cell: (row) => <Test {...row} />, fit: 'wrap' },
         ]}
       />

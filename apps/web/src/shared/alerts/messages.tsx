@@ -28,7 +28,7 @@ export function Messages({ messages, destinations }: Pick<AlertsView, 'messages'
         isFlush
         isStacked
         columns={[
-          { head: t('column.time'), cell: ({ atMs }) => formatStamp(atMs), look: 'mono' },
+          { head: t('column.time'), cell: ({ atMs }) => formatStamp(atMs), variant: 'mono' },
           { head: t('column.alert'), cell: ({ alert }) => alertSentence(alert, t), fit: 'wrap' },
           {
             head: t('column.delivery'),

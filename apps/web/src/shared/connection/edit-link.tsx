@@ -1,5 +1,5 @@
 import { useTranslate } from '../i18n/language.ts';
-import { buttonLook } from '../ui/button.tsx';
+import { buttonClass } from '../ui/button.tsx';
 import { pageAddress } from '../wire/address.ts';
 import { useSavedHere } from './use-saved.ts';
 
@@ -9,7 +9,7 @@ export function EditConnectionLink() {
   const saved = useSavedHere();
   if (saved === null || saved === undefined) return null;
   return (
-    <a href={pageAddress(`/add?edit=${saved.name}`)} className={buttonLook()}>
+    <a href={pageAddress(`/add?edit=${saved.name}`)} className={buttonClass()}>
       {t('connection.edit')}
     </a>
   );

@@ -36,7 +36,7 @@ export function WithheldLogin({ addresses }: { readonly addresses: string }) {
           </p>
           <FaultNote fault={fault} />
           <DialogActions onCancel={close}>
-            <Button look="danger" disabled={isPending} onClick={() => send(saved.name)}>
+            <Button variant="danger" disabled={isPending} onClick={() => send(saved.name)}>
               {t('withheld.send')}
             </Button>
           </DialogActions>

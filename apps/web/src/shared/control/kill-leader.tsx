@@ -18,7 +18,7 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   const control = { action: 'kill', member: standing.verdict.leader } as const;
   return (
     <Button
-      look="danger"
+      variant="danger"
       block={block}
       title={effectOf(ensemble, [control], t).text}
       onClick={() => {

@@ -17,7 +17,7 @@ export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
   return (
     <>
       {controls.map((control) => (
-        <Button key={control.member} look="primary" block={block} onClick={() => act(control)}>
+        <Button key={control.member} variant="primary" block={block} onClick={() => act(control)}>
           {controlText('act', ensemble, [control], t)}
         </Button>
       ))}

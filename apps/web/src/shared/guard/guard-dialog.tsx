@@ -53,7 +53,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       {isLocked && guard.unlock !== undefined ? (
         <div className={css.row}>
           <Button
-            look="primary"
+            variant="primary"
             block={block}
             onClick={() => {
               onClose();
@@ -66,7 +66,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       ) : isLocked ? (
         <Form className={css.row} onSubmit={() => void ask({ action: 'unlock', name })}>
           <Field label={t('unlockName', { name: connection })} value={name} onText={setName} />
-          <Button type="submit" look="primary" block={block} disabled={name !== connection}>
+          <Button type="submit" variant="primary" block={block} disabled={name !== connection}>
             {t('unlock')}
           </Button>
         </Form>
@@ -89,7 +89,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
                 <IconButton
                   icon={X}
                   label={t('prefixes.drop', { path: visible(prefix) })}
-                  look="quiet"
+                  variant="quiet"
                   block={block}
                   disabled={isLocked}
                   onClick={() => void protect(prefixes.filter((each) => each !== prefix))}

@@ -85,7 +85,7 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
         )}
         <FaultNote fault={fault} />
         <DialogActions onCancel={onClose}>
-          <Button type="submit" look="primary" disabled={!isReady}>
+          <Button type="submit" variant="primary" disabled={!isReady}>
             <LockOpen size={14} />
             {t('unlock.do')}
           </Button>

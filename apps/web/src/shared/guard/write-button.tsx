@@ -16,7 +16,7 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
  * A button that starts a write to ZooKeeper. If the user must first unlock writes for this ensemble, a click opens the
  * unlock dialog. If writes are blocked for any other reason, the button is disabled.
  */
-export function WriteButton({ icon, path, onWrite, look, children, ...rest }: WriteButtonProps) {
+export function WriteButton({ icon, path, onWrite, variant, children, ...rest }: WriteButtonProps) {
   const block = useWriteBlock('edit', path);
   const hold = useHold('edit', path);
   if (!sourceHas('writes')) return null;
@@ -24,7 +24,7 @@ export function WriteButton({ icon, path, onWrite, look, children, ...rest }: Wr
   return (
     <Button
       {...rest}
-      look={hold === null ? look : undefined}
+      variant={hold === null ? variant : undefined}
       className={hold === null ? rest.className : css.held}
       block={hold === null ? block : null}
       title={block ?? undefined}

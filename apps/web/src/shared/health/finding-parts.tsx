@@ -67,7 +67,7 @@ export function Copyable({ text }: { readonly text: string }) {
   return (
     <div className={css.copyable}>
       <code className="mono">{text}</code>
-      <IconButton icon={Copy} label={t('copy')} look="quiet" onClick={() => void copy()} />
+      <IconButton icon={Copy} label={t('copy')} variant="quiet" onClick={() => void copy()} />
     </div>
   );
 }

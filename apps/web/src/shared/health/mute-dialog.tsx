@@ -75,7 +75,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
         )}
         <FaultNote fault={fault} />
         <DialogActions onCancel={onClose}>
-          <Button type="submit" look="primary" disabled={isPending || reason.trim() === ''}>
+          <Button type="submit" variant="primary" disabled={isPending || reason.trim() === ''}>
             {t('mute.submit')}
           </Button>
         </DialogActions>

@@ -32,7 +32,7 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
     const Icon = id === 'mute' ? BellOff : Bell;
     return (
       // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
-      <Button key={at === 0 ? 'first' : id} look="quiet" block={block} onClick={run}>
+      <Button key={at === 0 ? 'first' : id} variant="quiet" block={block} onClick={run}>
         <Icon size={13} />
         {text}
       </Button>

@@ -37,7 +37,7 @@ export function Approve({ job, plan }: ApproveProps) {
           {t('alone')}
         </Button>
       ) : null}
-      <Button look="primary" block={block} onClick={() => setAsked('approve')}>
+      <Button variant="primary" block={block} onClick={() => setAsked('approve')}>
         {t('approve.open')}
       </Button>
       {block === null ? null : <p className={css.why}>{block}</p>}
@@ -81,7 +81,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
           <Button onClick={onClose}>{t('keep')}</Button>
           <IntentButton
             type="submit"
-            look={isAlone ? 'danger' : 'primary'}
+            variant={isAlone ? 'danger' : 'primary'}
             disabled={isPending || (isAlone && alone.length < REASON_MIN)}
           >
             {t(isAlone ? 'alone.do' : 'approve')}

@@ -72,7 +72,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
         },
         {
           head: t('col.path'),
-          look: 'mono',
+          variant: 'mono',
           fit: 'wrap',
           value: ({ path }) => path,
           // An unreadable line of an import file has no path.
@@ -86,7 +86,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
         items.some(({ detail }) => detail !== null) && { head: t('col.detail'), fit: 'wrap', cell: detailOf },
         items.some(({ bytes, nodes }) => (bytes ?? nodes) !== null) && {
           head: t('col.size'),
-          look: 'number',
+          variant: 'number',
           width: isSizes ? 190 : 100,
           hideBelow: isSizes ? 0 : NARROW_PX,
           value: ({ bytes, nodes }) => bytes ?? nodes,

@@ -63,7 +63,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   return (
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
-        <Button look="primary" block={exportBlock} onClick={download}>
+        <Button variant="primary" block={exportBlock} onClick={download}>
           {t('download', { size: formatBytes(job.fileBytes, tCommon) })}
         </Button>
       )}
@@ -77,7 +77,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
       job.kind !== 'edit' &&
       !isRejectedTransaction(job) &&
       job.fault?.code !== 'SUBTREE_CHANGED' ? (
-        <Button look="primary" block={editBlock} onClick={() => setAsked('resume')}>
+        <Button variant="primary" block={editBlock} onClick={() => setAsked('resume')}>
           {t('resume')}
         </Button>
       ) : null}

@@ -127,7 +127,7 @@ export function PlanReview(props: PlanReviewProps) {
             // A dangerous plan must have been in view for a moment.
             <IntentButton
               key={danger ? plan?.id : null}
-              look={danger ? 'danger' : 'primary'}
+              variant={danger ? 'danger' : 'primary'}
               disabled={!isReady || isSending}
               onClick={props.onStart}
             >

@@ -32,7 +32,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
           {t('keep')}
         </Button>
         <Button
-          look="primary"
+          variant="primary"
           disabled={isPending || !(isReading || draft.isReady)}
           onClick={() => void resume()}
         >

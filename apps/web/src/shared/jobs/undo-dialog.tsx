@@ -84,10 +84,10 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
             rows={data.steps}
             end={data.writes > data.steps.length && t('more', { n: data.steps.length })}
             columns={[
-              { head: t('op'), look: 'mono', cell: ({ op }) => op },
+              { head: t('op'), variant: 'mono', cell: ({ op }) => op },
               {
                 head: t('path'),
-                look: 'mono',
+                variant: 'mono',
                 fit: 'wrap',
                 cell: ({ path, isWider }) => (
                   <>
@@ -97,7 +97,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               },
               data.steps.some(({ expectsVersion }) => expectsVersion !== null) && {
                 head: t('expects'),
-                look: 'number',
+                variant: 'number',
                 cell: ({ expectsVersion }) => expectsVersion,
               },
             ]}
@@ -126,7 +126,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       )}
       <DialogActions onCancel={onClose} autoFocus>
         <Button
-          look="primary"
+          variant="primary"
           disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
           onClick={() => void undo()}
         >

@@ -25,12 +25,12 @@ export function useClientColumn(members: readonly MemberView[]): ClientColumn {
         head: t('connections'),
         hint: t('connections.hint'),
         cell: (member) => clientCell(member),
-        look: 'number',
+        variant: 'number',
       }
     : {
         head: t('sessions'),
         cell: (member) => clientCell(member, counts.get(member.id) ?? null),
-        look: 'number',
+        variant: 'number',
       };
 }
 

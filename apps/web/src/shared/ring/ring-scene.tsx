@@ -104,12 +104,12 @@ export function RingScene(props: RingSceneProps) {
             key={`${pair.a}-${pair.b}`}
             from={bodies.get(pair.a)}
             to={bodies.get(pair.b)}
-            look={isCut(pair) ? 'cut' : lookOf(pair, members, leader)}
+            variant={isCut(pair) ? 'cut' : lookOf(pair, members, leader)}
           />
         ))}
         {members.map(({ id, votesFor }) =>
           votesFor === null || votesFor === id ? null : (
-            <LinkLine key={id} from={bodies.get(id)} to={bodies.get(votesFor)} look="vote" />
+            <LinkLine key={id} from={bodies.get(id)} to={bodies.get(votesFor)} variant="vote" />
           ),
         )}
         <circle cx={centre.x} cy={centre.y} r={HUB_RADIUS} className={css.hub} />
@@ -154,14 +154,14 @@ function lookOf(pair: Pair, members: readonly DrawnMember[], leader: number | nu
   return other.glyph === 'follower' ? 'plain' : 'silent';
 }
 
-function LinkLine({ from, to, look }: { from: Body | undefined; to: Body | undefined; look: string }) {
+function LinkLine({ from, to, variant }: { from: Body | undefined; to: Body | undefined; variant: string }) {
   if (from === undefined || to === undefined) return null;
   return (
     <line
       {...endsOf(linkLine(from, to))}
       className={css.link}
-      data-look={look}
-      markerEnd={look === 'vote' ? 'url(#ring-vote)' : undefined}
+      data-look={variant}
+      markerEnd={variant === 'vote' ? 'url(#ring-vote)' : undefined}
     />
   );
 }

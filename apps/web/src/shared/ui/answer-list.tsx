@@ -56,7 +56,7 @@ export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
           },
           {
             head: t('value'),
-            look: 'number',
+            variant: 'number',
             cell: ({ share, figure }) => (
               <span className={css.value}>
                 <span className={css.bar} aria-hidden="true">

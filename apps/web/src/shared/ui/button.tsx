@@ -4,7 +4,7 @@ import css from './button.module.css';
 import { ignoreStrayTyping } from './stray-typing.ts';
 
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  readonly look?: 'plain' | 'primary' | 'danger' | 'quiet' | undefined;
+  readonly variant?: 'plain' | 'primary' | 'danger' | 'quiet' | undefined;
   /** Why the action is not possible. Disables the button, and replaces its tooltip. */
   readonly block?: string | null;
 }
@@ -14,14 +14,15 @@ function blocked(block: string | null): { disabled?: true; title?: string } {
 }
 
 /** Returns the classes that make a link look like a button. */
-export const buttonLook = (look: ButtonProps['look'] = 'plain'): string => `${css.button} ${css[look] ?? ''}`;
+export const buttonClass = (variant: ButtonProps['variant'] = 'plain'): string =>
+  `${css.button} ${css[variant] ?? ''}`;
 
-export function Button({ look = 'plain', className, block = null, ...rest }: ButtonProps) {
+export function Button({ variant = 'plain', className, block = null, ...rest }: ButtonProps) {
   return (
     <button
       type="button"
-      className={`${buttonLook(look)} ${className ?? ''}`}
-      data-main={look === 'primary' || look === 'danger' ? true : undefined}
+      className={`${buttonClass(variant)} ${className ?? ''}`}
+      data-main={variant === 'primary' || variant === 'danger' ? true : undefined}
       onKeyDown={ignoreStrayTyping}
       {...rest}
       {...blocked(block)}

@@ -26,7 +26,7 @@ export const Diff = memo(({ before, after, beforeLabel, afterLabel, isHex = fals
     return { sections: diffSections(texts.before, texts.after), change: texts.change };
   }, [before, after]);
   // The number of a single line would read as a part of it.
-  const look = isHex || before.includes('\n') || after.includes('\n') ? '' : css.plain;
+  const variant = isHex || before.includes('\n') || after.includes('\n') ? '' : css.plain;
   return (
     <div className={css.diff} data-testid="diff">
       <div className={`label ${css.legend}`}>
@@ -35,7 +35,7 @@ export const Diff = memo(({ before, after, beforeLabel, afterLabel, isHex = fals
         {change === null ? null : <strong className={css.ends}>{t('lineEnds', { ...change })}</strong>}
       </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <pre ref={showFirstChange} className={`mono ${css.diffBody} ${look}`} tabIndex={0}>
+      <pre ref={showFirstChange} className={`mono ${css.diffBody} ${variant}`} tabIndex={0}>
         {sections.map((section, at) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a section is identified by its position.
           <Section key={at} {...{ section, isHex }} />

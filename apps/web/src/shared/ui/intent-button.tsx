@@ -14,5 +14,5 @@ export function IntentButton({ disabled, ...rest }: ButtonProps) {
     const timer = setTimeout(() => setSettled(true), SETTLE_MS);
     return () => clearTimeout(timer);
   }, []);
-  return <Button look="danger" disabled={disabled === true || !isSettled} {...rest} />;
+  return <Button variant="danger" disabled={disabled === true || !isSettled} {...rest} />;
 }

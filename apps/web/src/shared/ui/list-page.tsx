@@ -46,7 +46,7 @@ export function Details({ label, testId, end, foot, onClose, children, ...pane }
   const ends = (
     <>
       {end}
-      <IconButton icon={X} label={text} look="quiet" onClick={onClose} />
+      <IconButton icon={X} label={text} variant="quiet" onClick={onClose} />
     </>
   );
   return (

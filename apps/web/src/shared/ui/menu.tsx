@@ -31,7 +31,7 @@ export interface MenuProps {
   readonly id?: string;
   readonly label: string;
   readonly face: ReactNode;
-  readonly look?: 'quiet';
+  readonly variant?: 'quiet';
   readonly items: readonly MenuItem[];
 }
 

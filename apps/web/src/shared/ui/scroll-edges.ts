@@ -11,20 +11,20 @@ export function useScrollEdges(ref: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const box = ref.current;
     if (box === null) return;
-    const look = () => {
+    const measure = () => {
       const rest = box.scrollWidth - box.clientWidth - box.scrollLeft;
       const more = [box.scrollLeft > SLACK_PX ? 'start' : '', rest > SLACK_PX ? 'end' : ''].filter(Boolean);
       if (more.length > 0) box.dataset.more = more.join(' ');
       else delete box.dataset.more;
     };
-    const sizes = new ResizeObserver(look);
+    const sizes = new ResizeObserver(measure);
     sizes.observe(box);
     // The content can grow while the element keeps its size.
     for (const child of box.children) sizes.observe(child);
-    box.addEventListener('scroll', look, { passive: true });
+    box.addEventListener('scroll', measure, { passive: true });
     return () => {
       sizes.disconnect();
-      box.removeEventListener('scroll', look);
+      box.removeEventListener('scroll', measure);
     };
   }, [ref]);
 }

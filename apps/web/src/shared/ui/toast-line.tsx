@@ -33,7 +33,7 @@ export function ToastLine() {
           {message.action.text}
         </Button>
       )}
-      <IconButton icon={X} label={t('action.close')} look="quiet" onClick={() => close(message)} />
+      <IconButton icon={X} label={t('action.close')} variant="quiet" onClick={() => close(message)} />
     </div>
   );
   return (

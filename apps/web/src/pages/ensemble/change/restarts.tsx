@@ -27,7 +27,7 @@ export function Restarts({ addresses, extraVoter, states: { views, inSync }, sin
   if (since === undefined)
     return (
       <div className={css.act}>
-        <Button look="primary" onClick={() => onGo({ since: `${Date.now() + skewMs}` })}>
+        <Button variant="primary" onClick={() => onGo({ since: `${Date.now() + skewMs}` })}>
           {t('hand.since')}
         </Button>
         <span>{t('hand.begin')}</span>

@@ -70,7 +70,7 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   const isPossible = !seesAllVoters || step.during >= 0;
   return (
     <div className={css.act}>
-      <Button look="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
+      <Button variant="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
         {t('begin')}
       </Button>
       {block === null ? null : <span>{block}</span>}

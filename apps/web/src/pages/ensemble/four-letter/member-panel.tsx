@@ -46,7 +46,7 @@ export function MemberPanel({ member, panel, word, isRaw, className, onGo }: Mem
             <IconButton
               icon={X}
               label={t('close')}
-              look="quiet"
+              variant="quiet"
               onClick={() => onGo({ panel: undefined, as: undefined })}
             />
           </>
@@ -81,7 +81,7 @@ function MemberEvents({ name }: { readonly name: string }) {
       rowKey={({ id }) => id}
       empty={tWord('noEvents')}
       columns={[
-        { head: tWord('time'), cell: ({ atMs }) => formatTime(atMs), look: 'mono' },
+        { head: tWord('time'), cell: ({ atMs }) => formatTime(atMs), variant: 'mono' },
         {
           head: tWord('event'),
           fit: 'wrap',

@@ -67,7 +67,7 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
         {hasPairs && !isRaw ? (
           <SearchField className={css.filter} label={tWord('filter')} value={filter} onText={setFilter} />
         ) : null}
-        <Button look="quiet" disabled={isFetching} onClick={() => void refetch()}>
+        <Button variant="quiet" disabled={isFetching} onClick={() => void refetch()}>
           <RefreshCw size={14} />
           {tWord('again')}
         </Button>
@@ -109,8 +109,8 @@ function Answer({ view, isRaw, filter }: { view: WordView; isRaw: boolean; filte
         filter={filter}
         testId="word-pairs"
         columns={[
-          { head: t('name'), value: ([name]) => name, look: 'mono', fit: 'wrap' },
-          { head: t('value'), value: ([, value]) => value, look: 'number', fit: 'wrap' },
+          { head: t('name'), value: ([name]) => name, variant: 'mono', fit: 'wrap' },
+          { head: t('value'), value: ([, value]) => value, variant: 'number', fit: 'wrap' },
         ]}
       />
     </>

@@ -22,7 +22,7 @@ export function BusiestPaths({ busiest, writes }: BusiestPathsProps) {
       columns={[
         {
           head: t('routine'),
-          look: 'mono',
+          variant: 'mono',
           fit: 'wrap',
           cell: ({ path }) => <ZnodeLink path={path}>{readable(path)}</ZnodeLink>,
         },

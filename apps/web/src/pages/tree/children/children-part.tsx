@@ -174,7 +174,7 @@ function Tools({
           {t(`behind.${latest?.behind ?? 'names'}`, { age })}
         </span>
       ) : null}
-      <Button look="quiet" onClick={readAll}>
+      <Button variant="quiet" onClick={readAll}>
         <RefreshCw size={14} />
         {t('refresh')}
       </Button>

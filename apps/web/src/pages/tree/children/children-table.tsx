@@ -129,7 +129,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       name={{
         id: 'name',
         head: t('column.name'),
-        look: 'mono',
+        variant: 'mono',
         width: isPhone ? 150 : nameWidthOf(all),
         title: (row) => readable(nameOf(row.path)),
         cell: (row) => (

@@ -70,7 +70,7 @@ export function FilterBar() {
       ))}
       <TextFilter text={search.has ?? ''} onText={(has) => void go({ has }, true)} />
       <Menu
-        look="quiet"
+        variant="quiet"
         label={t('filter.add')}
         face={<ListFilter size={15} />}
         items={[...filters, ...columns]}

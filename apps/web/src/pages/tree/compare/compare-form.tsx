@@ -62,7 +62,7 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
         placeholder={ensemble === '' ? '' : path}
         onText={setOther}
       />
-      <Button type="submit" look="primary" disabled={!isReady}>
+      <Button type="submit" variant="primary" disabled={!isReady}>
         {t('start')}
       </Button>
       {search.other === undefined ? null : (

@@ -89,7 +89,7 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
     <WriteButton
       icon={ArrowDownToLine}
       path={[...chosen][0] ?? job.path}
-      look="primary"
+      variant="primary"
       disabled={chosen.size === 0 || job.state !== 'done'}
       onWrite={() => setApplying(true)}
     >

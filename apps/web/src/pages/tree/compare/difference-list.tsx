@@ -81,7 +81,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
             head: t('detail'),
             cell: ({ path }) => <Name of={relative(path, job.path)} />,
             title: ({ path }) => visible(path),
-            look: 'mono',
+            variant: 'mono',
           },
           {
             head: t('column.what'),

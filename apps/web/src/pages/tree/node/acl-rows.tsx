@@ -76,7 +76,7 @@ export function AclRows({ acl, onChange }: AclRowsProps) {
           <IconButton
             icon={X}
             label={t('acl.remove')}
-            look="quiet"
+            variant="quiet"
             onClick={() => onChange(acl.filter((_, index) => index !== at))}
           />
         </div>

@@ -23,8 +23,8 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
       rows={node.acl}
       end={tNode('acl.note')}
       columns={[
-        { head: tNode('acl.scheme'), cell: ({ scheme }) => visible(scheme), look: 'mono' },
-        { head: tNode('acl.id'), cell: ({ id }) => visible(id), look: 'mono', fit: 'wrap' },
+        { head: tNode('acl.scheme'), cell: ({ scheme }) => visible(scheme), variant: 'mono' },
+        { head: tNode('acl.id'), cell: ({ id }) => visible(id), variant: 'mono', fit: 'wrap' },
         {
           head: tNode('acl.perms'),
           fit: 'wrap',
@@ -36,7 +36,7 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
         {
           head: tNode('stat.raw'),
           cell: ({ perms }) => <span data-testid="acl-perms">{lettersOf(perms)}</span>,
-          look: 'number',
+          variant: 'number',
         },
       ]}
     />

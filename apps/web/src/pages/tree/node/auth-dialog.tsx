@@ -57,7 +57,7 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
         {field(t('auth.scheme'), scheme, setScheme)}
         <FaultNote fault={fault} />
         <DialogActions onClose={onClose}>
-          <Button type="submit" look="primary" disabled={!isReady}>
+          <Button type="submit" variant="primary" disabled={!isReady}>
             {t('auth.submit')}
           </Button>
         </DialogActions>

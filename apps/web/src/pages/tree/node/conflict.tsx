@@ -54,7 +54,7 @@ export function Conflict(props: ConflictProps) {
         <Button onClick={onDiscard}>{t('editor.takeTheirs')}</Button>
         <Button onClick={() => onKeep()}>{t('editor.rebase', { version })}</Button>
         {/* The main button is the only one that loses neither change. */}
-        <Button look="primary" onClick={() => onKeep(merged.text)}>
+        <Button variant="primary" onClick={() => onKeep(merged.text)}>
           {merged.overlaps === 0 ? t('conflict.merge') : t('conflict.overlaps', { n: merged.overlaps })}
         </Button>
       </div>

@@ -122,7 +122,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       summary={way === 'rename' && plan !== undefined && isPlainSingle(preview.job ?? plan) ? false : null}
       acts={
         isElsewhere ? (
-          <Button look="primary" disabled={!isValid} onClick={send}>
+          <Button variant="primary" disabled={!isValid} onClick={send}>
             {t('copy.continue')}
           </Button>
         ) : null

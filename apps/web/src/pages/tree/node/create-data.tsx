@@ -66,7 +66,7 @@ export function DataFile({ path, data, onData }: DataProps & { readonly path: st
         block={typeof data === 'string' && data !== '' ? t('file.typed') : null}
       />
       {typeof data === 'string' ? null : (
-        <Button look="quiet" onClick={() => onData('')}>
+        <Button variant="quiet" onClick={() => onData('')}>
           {t('file.remove')}
         </Button>
       )}

@@ -149,7 +149,7 @@ export function CreateDialog({
         ) : null}
         {acl === null ? (
           <div>
-            <Button look="quiet" title={tNode('create.aclHint')} onClick={() => setAcl(ANYONE)}>
+            <Button variant="quiet" title={tNode('create.aclHint')} onClick={() => setAcl(ANYONE)}>
               {tNode('create.acl')}
             </Button>
           </div>
@@ -189,7 +189,7 @@ export function CreateDialog({
           >
             {tNode('create.another')}
           </Button>
-          <Button type="submit" look="primary" title="Ctrl+Enter" disabled={!isReady || isRepeat}>
+          <Button type="submit" variant="primary" title="Ctrl+Enter" disabled={!isReady || isRepeat}>
             {tNode('create.submit')}
           </Button>
         </DialogActions>

@@ -241,7 +241,7 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
       </span>
       {mayFormat ? <LayOut format={format} text={draft.text} onDone={type} /> : null}
       {isFormatted && canWrite && state === 'clean' && editing.shown !== draft.text ? (
-        <Button look="quiet" onClick={editing.storeFormatted}>
+        <Button variant="quiet" onClick={editing.storeFormatted}>
           {tValue('storeFormatted')}
         </Button>
       ) : null}

@@ -55,7 +55,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
           >
             <span className="unseen-on-phone">{t('node.create')}</span>
           </WriteButton>
-          <MenuButton id="node-acts" look="quiet" label={t('more.label')} path={path} />
+          <MenuButton id="node-acts" variant="quiet" label={t('more.label')} path={path} />
         </NodeHead>
       }
     >

@@ -4,7 +4,7 @@ import type { Fault } from '@vivarium/contract';
 import { nearestAncestorQuery, nodeAccessQuery } from '../../../shared/api/tree.ts';
 import { nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { Button, buttonLook } from '../../../shared/ui/button.tsx';
+import { Button, buttonClass } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { here } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
@@ -42,7 +42,7 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
             </Button>
           ) : null}
           {isMissing && sourceHas('writes') ? (
-            <Link to="/c/$conn/audit" params={{ conn: here }} search={{ path }} className={buttonLook()}>
+            <Link to="/c/$conn/audit" params={{ conn: here }} search={{ path }} className={buttonClass()}>
               {t('history.changes')}
             </Link>
           ) : null}

@@ -50,7 +50,7 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
       <div className={css.sum}>
         <Sum at={moment.at} later={later?.at ?? null} />
         <Button
-          look="quiet"
+          variant="quiet"
           aria-pressed={isShort}
           onClick={() => void go({ only: isShort ? undefined : 'differences' }, true)}
         >

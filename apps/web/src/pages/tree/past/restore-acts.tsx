@@ -61,7 +61,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
       {acts.map(({ isWhole, text }, at) => (
         <Button
           key={text}
-          look={at === 0 ? 'primary' : 'plain'}
+          variant={at === 0 ? 'primary' : 'plain'}
           block={block}
           onClick={() => onRestore({ path, isWhole })}
         >

@@ -46,7 +46,7 @@ export function SincePane({ moment, later }: MomentPair) {
         columns={[
           {
             head: t('tree.znode'),
-            look: 'mono',
+            variant: 'mono',
             fit: 'wrap',
             cell: ({ path, what }) => (
               <>

@@ -88,7 +88,7 @@ export function ReviewRow({
             </label>
             {isLine && line}
             <IconButton
-              look="quiet"
+              variant="quiet"
               icon={Undo2}
               label={tChildren('edit.revert')}
               disabled={isSending}

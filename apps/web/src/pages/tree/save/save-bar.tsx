@@ -101,7 +101,7 @@ function Bar({ all }: { readonly all: DraftMap }) {
         <WriteButton
           id="save-all"
           icon={Check}
-          look="primary"
+          variant="primary"
           path={paths[0] ?? '/'}
           disabled={isSaving}
           onWrite={() => saveRequest.set(areAllOnScreen(all) ? 'direct' : 'review')}

@@ -91,7 +91,7 @@ export function SaveReview() {
           {check.fault !== null && <Button onClick={check.retry}>{t('retry')}</Button>}
           {/* A double click on the bar's button must not confirm the review that it opens. */}
           <Button
-            look="primary"
+            variant="primary"
             title={tNode('review.keys')}
             disabled={!flow.canSave}
             onClick={({ detail }) => detail < 2 && save()}

@@ -202,7 +202,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
           <span className="soft">{t('below', { path: readable(table.folder) })}</span>
         </p>
         {action}
-        <Menu look="quiet" label={t('menu')} face={<Ellipsis size={15} />} items={items} />
+        <Menu variant="quiet" label={t('menu')} face={<Ellipsis size={15} />} items={items} />
       </header>
       <HitTable {...table} empty="" onShow={setInTable} />
     </>

@@ -110,7 +110,7 @@ export function HitTable({
       name={{
         id: 'path',
         head: t('path'),
-        look: 'mono',
+        variant: 'mono',
         width: useIsPhone() ? 170 : 330,
         title: ({ path }) => readable(path),
         cell: (row) => (

@@ -78,7 +78,7 @@ export function SearchForm({ search, onStart, onEdited }: SearchFormProps) {
           />
         </div>
       )}
-      <Button type="submit" look="primary" disabled={!isReady}>
+      <Button type="submit" variant="primary" disabled={!isReady}>
         {t(isSizes ? 'measure' : 'start')}
       </Button>
       {isTooLong ? <p className="soft">{t('tooLong', { max: QUERY_MAX, n: query.length })}</p> : null}

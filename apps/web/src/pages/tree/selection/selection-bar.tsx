@@ -38,21 +38,21 @@ export function SelectionBar() {
             : ` ${tNode('selection.except', { n: selection.unticked.size })}`}
         </span>
       </span>
-      <Button look="quiet" block={exportBlock} onClick={() => asked.set({ what: 'export', scope })}>
+      <Button variant="quiet" block={exportBlock} onClick={() => asked.set({ what: 'export', scope })}>
         <Download size={14} />
         {tNode('more.export')}
       </Button>
       <WriteButton
         icon={Trash2}
-        look="quiet"
+        variant="quiet"
         path={scope.paths?.[0] ?? scope.path}
         onWrite={() => asked.set({ what: 'delete', scope })}
       >
         {tNode('more.delete')}
       </WriteButton>
-      <MenuButton look="quiet" label={tNode('selection.menu')} />
+      <MenuButton variant="quiet" label={tNode('selection.menu')} />
       <IconButton
-        look="quiet"
+        variant="quiet"
         icon={X}
         label={tNode('selection.clear')}
         onClick={() => selected.set(NOTHING)}

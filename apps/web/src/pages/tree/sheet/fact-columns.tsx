@@ -19,8 +19,8 @@ export function useFactColumns(shown: readonly unknown[]): Column<SheetRow>[] {
   const tCommon = useTranslate();
   const time = { width: 92, className: css.time };
   const all = {
-    size: { look: 'number', width: 92, cell: ({ facts }) => facts && formatBytes(facts.bytes, tCommon) },
-    children: { look: 'number', width: 80, cell: ({ facts }) => facts && formatCount(facts.children) },
+    size: { variant: 'number', width: 92, cell: ({ facts }) => facts && formatBytes(facts.bytes, tCommon) },
+    children: { variant: 'number', width: 80, cell: ({ facts }) => facts && formatCount(facts.children) },
     owner: {
       width: 156,
       cell: ({ path, facts }) => facts?.owner && <SessionName session={facts.owner} owns={path} />,

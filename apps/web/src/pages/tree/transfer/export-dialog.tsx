@@ -45,7 +45,7 @@ export function ExportDialog({ onClose, ...asked }: ExportDialogProps) {
       <FaultNote fault={fault} />
       <DialogActions {...(job === undefined ? { onCancel: onClose } : { onClose })}>
         {job === undefined ? (
-          <Button look="primary" onClick={() => start({ ...asked, format })}>
+          <Button variant="primary" onClick={() => start({ ...asked, format })}>
             {t('export.start')}
           </Button>
         ) : null}

@@ -154,7 +154,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       acts={
         picked === null && text?.trim() ? (
           <Button
-            look="primary"
+            variant="primary"
             onClick={() => {
               // The plan replaces this button.
               field.current?.focus();

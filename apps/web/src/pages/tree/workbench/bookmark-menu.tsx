@@ -34,7 +34,7 @@ export function BookmarkMenu() {
   const fill = useIsBookmarked(usePlace().path) ? 'currentColor' : 'none';
   return (
     <>
-      <Button look="quiet" title={useNodeTexts()('bookmarks')} {...button}>
+      <Button variant="quiet" title={useNodeTexts()('bookmarks')} {...button}>
         <Star size={14} fill={fill} />
       </Button>
       {popup && <Bookmarks {...popup} />}

@@ -39,7 +39,11 @@ export function PathBar() {
   return (
     <div className={css.bar} data-path-bar>
       {isPhone ? (
-        <Button look="quiet" aria-label={tNode('path.list')} onClick={() => void go({ pane: 'tree' }, true)}>
+        <Button
+          variant="quiet"
+          aria-label={tNode('path.list')}
+          onClick={() => void go({ pane: 'tree' }, true)}
+        >
           <ListTree size={18} />
         </Button>
       ) : null}
@@ -49,12 +53,12 @@ export function PathBar() {
         <Crumbs path={path} onGo={(next) => void go({ path: next })} onEdit={() => setEditing(true)} />
       )}
       {/* Only the keyboard cannot click the path. */}
-      <Button look="quiet" data-pane-focus onClick={() => setEditing(true)}>
+      <Button variant="quiet" data-pane-focus onClick={() => setEditing(true)}>
         <Pencil size={14} />
         <span className="unseen-on-phone">{tNode('path.go')}</span>
       </Button>
       {at === null ? null : (
-        <IconButton look="quiet" icon={Copy} label={tNode('more.copyPath')} onClick={copy} />
+        <IconButton variant="quiet" icon={Copy} label={tNode('more.copyPath')} onClick={copy} />
       )}
       <BookmarkMenu />
     </div>

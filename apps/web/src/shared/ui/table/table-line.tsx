@@ -23,8 +23,13 @@ export function spanOf<Row>({ props, model }: TableView<Row>): number {
   return model.columns.length + (props.selection ? 1 : 0) + ((props.menu ?? props.onMenu) ? 1 : 0);
 }
 
-export function classOf<Row>({ look, fit, className }: Column<Row>, isHead = false): string {
-  const classes = [look && !isHead && 'mono', look === 'number' && css.right, fit && css[fit], className];
+export function classOf<Row>({ variant, fit, className }: Column<Row>, isHead = false): string {
+  const classes = [
+    variant && !isHead && 'mono',
+    variant === 'number' && css.right,
+    fit && css[fit],
+    className,
+  ];
   return classes.filter(Boolean).join(' ');
 }
 

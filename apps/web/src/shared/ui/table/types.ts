@@ -24,7 +24,7 @@ export interface Column<Row> {
   /** The cell of a last row, which sums up or follows the shown rows. */
   readonly foot?: (shown: readonly Row[]) => ReactNode;
   /** `number` is monospaced and aligned right. */
-  readonly look?: 'mono' | 'number';
+  readonly variant?: 'mono' | 'number';
   /** `fill` takes the remaining width and cuts its text; `wrap` breaks it into lines. */
   readonly fit?: 'fill' | 'wrap';
   /** Width in a `LongTable`, px. Columns without one share the rest. */

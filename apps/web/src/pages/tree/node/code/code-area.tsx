@@ -24,7 +24,7 @@ import { hexMargins } from './hex-margins.ts';
 import { jsonFolding, toggleFolds } from './json-folding.ts';
 import { KEY_BINDINGS, passingTab } from './key-bindings.ts';
 import { grammarOf, jsonByLine, jsonGrammar } from './languages.ts';
-import { codeLook } from './theme.ts';
+import { codeTheme } from './theme.ts';
 
 /** Longest text that is passed on at every key. Joining, patching and storing 1 MB would delay each key by 150 ms. */
 const EAGER_MAX = 65_536;
@@ -126,7 +126,7 @@ let spareEditor: EditorView | undefined;
 
 /** Lays an editor out ahead of the first value. The first one restyles the whole page, and looks for its fonts. */
 export function prepareEditor(): void {
-  const extensions = [lineNumbers(), jsonFolding(String), jsonGrammar, EDITING, codeLook()];
+  const extensions = [lineNumbers(), jsonFolding(String), jsonGrammar, EDITING, codeTheme()];
   spareEditor ??= new EditorView({ doc: '{\n"a": ["b", 1]\n}', extensions, parent: document.body });
   spareEditor.coordsAtPos(0);
   spareEditor.dom.remove();
@@ -189,7 +189,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
         grammar.of(language === 'json' ? jsonColours : NO_GRAMMAR),
         readOnly.of(EditorState.readOnly.of(isReadOnly)),
-        codeLook(),
+        codeTheme(),
         extension,
       ],
     });

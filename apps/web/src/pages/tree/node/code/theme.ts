@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { styleNonce } from './nonce.ts';
 
-const look = EditorView.theme({
+const baseTheme = EditorView.theme({
   '&': { height: '100%', color: 'var(--ink)', backgroundColor: 'var(--well)', fontSize: '12px' },
   '&.cm-focused': { outline: '2px solid var(--accent)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '18px', overflow: 'auto' },
@@ -71,7 +71,7 @@ const colours = HighlightStyle.define([
 ]);
 
 /** Returns the CodeMirror theme. It uses the page's CSS variables, so an open editor follows a change of page theme. */
-export function codeLook(): Extension {
+export function codeTheme(): Extension {
   const nonce = styleNonce();
-  return [look, syntaxHighlighting(colours), ...(nonce === '' ? [] : [EditorView.cspNonce.of(nonce)])];
+  return [baseTheme, syntaxHighlighting(colours), ...(nonce === '' ? [] : [EditorView.cspNonce.of(nonce)])];
 }

@@ -64,7 +64,7 @@ export function LoadButton(props: LoadProps) {
   const { field, choose } = useFileChoice(props);
   return (
     <>
-      <Button look="quiet" block={props.block ?? null} onClick={choose}>
+      <Button variant="quiet" block={props.block ?? null} onClick={choose}>
         <Upload size={14} aria-hidden /> {useValueTexts()('file.load')}
       </Button>
       {field}
@@ -107,7 +107,7 @@ function download(path: string, stored: Bytes): void {
 export function SaveButton({ path, stored }: { readonly path: string; readonly stored: Bytes }) {
   const t = useValueTexts();
   return (
-    <Button look="quiet" onClick={() => download(path, stored)}>
+    <Button variant="quiet" onClick={() => download(path, stored)}>
       <Download size={14} aria-hidden /> <span className="unseen-on-phone">{t('file.save')}</span>
     </Button>
   );

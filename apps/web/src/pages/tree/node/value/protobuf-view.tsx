@@ -33,25 +33,25 @@ export function ProtobufView({ path, fields, hasHbaseHeader, offset }: ProtobufV
   const columns: Column<FieldRow>[] = [
     {
       head: t('column.field'),
-      look: 'mono',
+      variant: 'mono',
       cell: ({ depth, name, number }) => (
         <b style={{ paddingLeft: depth * INDENT_PX }}>{name ?? `#${number}`}</b>
       ),
     },
-    { head: t('column.number'), look: 'number', cell: ({ number }) => number },
+    { head: t('column.number'), variant: 'number', cell: ({ number }) => number },
     {
       head: t('column.type'),
-      look: 'mono',
+      variant: 'mono',
       cell: (row) => (
         <>
           {row.type} {row.name === null ? <span className={css.aside}>{t('guess')}</span> : null}
         </>
       ),
     },
-    { head: t('column.value'), look: 'mono', fit: 'wrap', cell: (row) => <Value {...row} /> },
+    { head: t('column.value'), variant: 'mono', fit: 'wrap', cell: (row) => <Value {...row} /> },
     {
       head: t('column.bytes'),
-      look: 'number',
+      variant: 'number',
       cell: ({ start, end }) => `${offset + start}–${offset + end - 1}`,
     },
   ];
