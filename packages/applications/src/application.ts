@@ -23,7 +23,7 @@ export interface RoleMessages {
 /** The captured names of a znode's path, such as `collection`, and the application's `root`. */
 export type Names = Readonly<Record<string, string>>;
 
-export interface MeaningWords {
+export interface MeaningMessages {
   /** Follows "Solr: ", as in "the state of the collection orders. Written by the overseer." */
   readonly is: string;
   /** Sentences about what the application does if the znode is deleted or moved. */
@@ -50,7 +50,7 @@ export interface ApplicationMessages<Znode extends string = string> {
   /** A sentence below the units that says how a copy's state is known. */
   readonly legend?: string;
   readonly advice: Adviser;
-  readonly znodes: Readonly<Record<Znode, (names: Names) => MeaningWords>>;
+  readonly znodes: Readonly<Record<Znode, (names: Names) => MeaningMessages>>;
   /** Warns before an older tree is restored. Absent if the application registers again by itself. */
   readonly oldTree?: string;
 }
@@ -118,7 +118,7 @@ export interface Application<Znode extends string = string> {
   readonly znodes: Readonly<Record<Znode, ZnodeKind>>;
   /** Returns its command that removes a znode which is visibly out of use, for a clean-up; null for any other. */
   readonly removalOf?: (path: string, tree: TreeSample) => Promise<string | null>;
-  readonly words: ByLanguage<ApplicationMessages<Znode>>;
+  readonly texts: ByLanguage<ApplicationMessages<Znode>>;
 }
 
 /** An application in a tree. */

@@ -43,6 +43,7 @@ export {
   reasonOf,
 } from './problems/checks.ts';
 export type { en } from './problems/en.ts';
+export { labelOf, localize, nounsOf } from './problems/finding-texts.ts';
 export {
   type ApplicationFinding,
   CHANGES_WINDOW_MS,
@@ -50,4 +51,3 @@ export {
   RETIRED_MS,
   unitName,
 } from './problems/findings.ts';
-export { labelOf, localize, nounsOf } from './problems/wording.ts';

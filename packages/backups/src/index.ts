@@ -12,6 +12,7 @@ export { checksOf } from './examine/checks.ts';
 export { copyView } from './examine/copy-views.ts';
 export type { FileTexts } from './examine/en.ts';
 export { type Examination, examine, type MemberData } from './examine/examine.ts';
+export { countOf, hex } from './examine/finding-texts.ts';
 export { type FolderFinding, findingsOf, REFUSAL_RULE } from './examine/findings.ts';
 export { localize } from './examine/localize.ts';
 export {
@@ -27,7 +28,6 @@ export {
   outliersOf,
   stopsOf,
 } from './examine/standing.ts';
-export { countOf, hex } from './examine/wording.ts';
 export { ZxidAxis } from './examine/zxid-axis.ts';
 export { pathPartsOf } from './files/archive-entry.ts';
 export { VERSION_FOLDER } from './files/find-folders.ts';

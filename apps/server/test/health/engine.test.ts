@@ -20,9 +20,11 @@ import { slowDisk } from '../../src/health/rules/members/slow-disk.ts';
 import { Hub } from '../../src/stream/hub.ts';
 import { answersOf, judge, member, metricsOf, settingOf } from './rule-bench.ts';
 
-const wording = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
+const findingText = (text: string) => ({ text, evidence: 'E', source: 'S', consequence: 'C', fix: 'F' });
 const problem = (path: string): RuleOutcome => ({
-  found: [{ ...aboutZnode(path), words: { en: wording(`${path} is bad`), zh: wording('坏') }, copy: 'a=1' }],
+  found: [
+    { ...aboutZnode(path), texts: { en: findingText(`${path} is bad`), zh: findingText('坏') }, copy: 'a=1' },
+  ],
 });
 const fact: Collector<number> = {
   name: 'fact',

@@ -23,10 +23,15 @@ const MUTE: MuteView = { reason: 'known', who: 'ann', atMs: 0, untilMs: 1 };
 /** Returns a finding about the member with the id `about`, or about the ensemble of three. */
 export function staged(rule: string, about?: number, more: Partial<FindingDraft> = {}): Staged {
   const text = [rule, about && `on zk-${about}`].filter(Boolean).join(' ');
-  const wording = { text, evidence: 'Seen.', source: 'srvr', consequence: 'Bad.', fix: `Mend ${rule}.` };
+  const findingText = { text, evidence: 'Seen.', source: 'srvr', consequence: 'Bad.', fix: `Mend ${rule}.` };
   const subject =
     about === undefined ? aboutEnsemble([1, 2, 3].map((id) => member(id))) : aboutMember(member(about));
-  return { rule, ...subject, words: { en: wording, zh: { ...wording, text: `${text} 出错` } }, ...more };
+  return {
+    rule,
+    ...subject,
+    texts: { en: findingText, zh: { ...findingText, text: `${text} 出错` } },
+    ...more,
+  };
 }
 
 /** Rules with real ids that report what the test says, and the engine's view of them. */

@@ -4,7 +4,7 @@ import { isWithin, joinPath } from '@vivarium/jute';
 import {
   type ApplicationInstance,
   idOf,
-  type MeaningWords,
+  type MeaningMessages,
   productOf,
   type ZnodeKind,
 } from '../application.ts';
@@ -70,12 +70,12 @@ function meaningOf(place: ApplicationLocation, path: string): ZnodeMeaning {
   const { application, root } = place;
   const name = productOf(application);
   const found = kindOf(place, path);
-  const words = localize((t, language): MeaningWords => {
-    const own = found && application.words[language].znodes[found.id]?.(found.names);
+  const texts = localize((t, language): MeaningMessages => {
+    const own = found && application.texts[language].znodes[found.id]?.(found.names);
     return own ?? t[path === root ? 'root' : 'other'](name[language]);
   });
   const command = found?.kind.command?.(found.names) ?? null;
-  return { id: idOf(place), root, command, ...effectsOf(name, words, found?.kind.risk ?? 'harmful') };
+  return { id: idOf(place), root, command, ...effectsOf(name, texts, found?.kind.risk ?? 'harmful') };
 }
 
 /** Returns the meaning of a znode whose application the search has not found, because it is damaged or far down. */
@@ -87,18 +87,18 @@ async function traced(path: string, owners: OwnerLookup): Promise<ZnodeMeaning |
   if (application !== undefined && isUnread({ application, root }, path)) return null;
   if (application !== undefined) return { ...meaningOf({ application, root }, path), id: null };
   const name = plain(owner.name);
-  const words = localize((t) => t.other(name.en));
-  return { id: null, root, command: null, ...effectsOf(name, words, 'harmful') };
+  const texts = localize((t) => t.other(name.en));
+  return { id: null, root, command: null, ...effectsOf(name, texts, 'harmful') };
 }
 
-function effectsOf(name: ByLanguage<string>, words: ByLanguage<MeaningWords>, risk: ZnodeKind['risk']) {
+function effectsOf(name: ByLanguage<string>, texts: ByLanguage<MeaningMessages>, risk: ZnodeKind['risk']) {
   // An application does not repair a wrong value just because it would create a missing znode again.
   const changeRisk = risk === 'safe' ? risk : 'harmful';
   return {
     name,
-    text: localize((t, l) => t.line(name[l], words[l].is)),
-    ifDeleted: { risk, text: localize((_, l) => words[l].ifDeleted) },
-    ifChanged: { risk: changeRisk, text: localize((t, l) => words[l].ifChanged ?? t.ifChanged(name[l])) },
+    text: localize((t, l) => t.line(name[l], texts[l].is)),
+    ifDeleted: { risk, text: localize((_, l) => texts[l].ifDeleted) },
+    ifChanged: { risk: changeRisk, text: localize((t, l) => texts[l].ifChanged ?? t.ifChanged(name[l])) },
     ifAclChanged: { risk: changeRisk, text: localize((t, l) => t.ifAclChanged(name[l])) },
   } satisfies Partial<ZnodeMeaning>;
 }

@@ -116,7 +116,7 @@ export interface OwnProblem {
   readonly key: string;
   readonly level: FindingLevel;
   readonly path: string;
-  readonly words: ByLanguage<FindingText>;
+  readonly texts: ByLanguage<FindingText>;
   readonly copy?: string;
   /** The names of the units or processes that it sums up. One that is added later escapes its mute. */
   readonly units?: readonly string[];

@@ -6,7 +6,7 @@ import type { Advice, Adviser, Problems, RuleInput } from '../model/problem.ts';
 import { readCommand } from '../model/read-command.ts';
 import { type CheckKind, type FailedCheck, levelOfLeader, type UnitProblem } from './checks.ts';
 import type { en } from './en.ts';
-import { labelOf, listed, localize, type Nouns, nounsOf } from './wording.ts';
+import { labelOf, listed, localize, type Nouns, nounsOf } from './finding-texts.ts';
 
 /** Leader changes are counted over this time, ms. */
 export const CHANGES_WINDOW_MS = 600_000;
@@ -19,7 +19,7 @@ export interface ApplicationFinding {
   /** Distinguishes the findings of one kind. */
   readonly key?: string;
   readonly level: FindingLevel;
-  readonly words: ByLanguage<FindingText>;
+  readonly texts: ByLanguage<FindingText>;
   /** A command that only reads: the application's own, or else one of ZooKeeper's shell. */
   readonly copy: string;
   readonly value?: number;
@@ -52,9 +52,9 @@ export function findingsOf(
     ),
     ...backlogs(subject, of('backlog'), nowMs),
     ...of('failoverOff').map((check) => failoverOff(subject, check)),
-    ...of('own').map(({ problem: { key, level, path, words, copy }, sinceMs }): ApplicationFinding => {
-      const named = localize((t, l) => ({ ...words[l], text: titled(subject, words[l].text, t, l) }));
-      return { kind: 'own', key, level, words: named, sinceMs, copy: copy ?? readCommand('stat', path) };
+    ...of('own').map(({ problem: { key, level, path, texts, copy }, sinceMs }): ApplicationFinding => {
+      const named = localize((t, l) => ({ ...texts[l], text: titled(subject, texts[l].text, t, l) }));
+      return { kind: 'own', key, level, texts: named, sinceMs, copy: copy ?? readCommand('stat', path) };
     }),
   ];
 }
@@ -73,18 +73,18 @@ function advised<Kind extends keyof Problems>(
   problem: Problems[Kind],
   general: DefaultTextBuilder,
   command: string,
-): Pick<ApplicationFinding, 'kind' | 'words' | 'copy'> {
+): Pick<ApplicationFinding, 'kind' | 'texts' | 'copy'> {
   const { application, root, model, lives } = subject;
   const own = localize((_, language): Advice | undefined => {
-    const adviser: Adviser[Kind] = application.words[language].advice[kind];
+    const adviser: Adviser[Kind] = application.texts[language].advice[kind];
     return adviser?.({ ...problem, root, model, lives });
   });
-  const words = localize((t, language): FindingText => {
-    const all = general(t, nounsOf(application.words[language], t), language);
+  const texts = localize((t, language): FindingText => {
+    const all = general(t, nounsOf(application.texts[language], t), language);
     const { text = all.text, evidence = all.evidence, consequence, fix } = own[language] ?? all;
     return { text: titled(subject, text, t, language), evidence, source: t.source(root), consequence, fix };
   });
-  return { kind, words, copy: own.en?.copy ?? command };
+  return { kind, texts, copy: own.en?.copy ?? command };
 }
 
 function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): ApplicationFinding {
@@ -99,13 +99,13 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
       evidence: t.unused.evidence(span(Math.max(0, nowMs - unusedSinceMs), language)),
     }),
   });
-  const { words, ...rest } = advised(subject, 'gone', {}, general, readCommand('ls', subject.root));
+  const { texts, ...rest } = advised(subject, 'gone', {}, general, readCommand('ls', subject.root));
   return {
     ...rest,
-    words: localize((t, l) => ({
-      ...words[l],
+    texts: localize((t, l) => ({
+      ...texts[l],
       fix: t.sentences(
-        unusedSinceMs === undefined ? [words[l].fix, t.gone.retired] : [t.unused.fix, words[l].fix],
+        unusedSinceMs === undefined ? [texts[l].fix, t.gone.retired] : [t.unused.fix, texts[l].fix],
       ),
     })),
     level: nowMs - sinceMs >= RETIRED_MS ? 'advice' : 'now',
@@ -114,7 +114,7 @@ function gone(subject: Subject, { sinceMs }: FailedCheck, nowMs: number): Applic
 }
 
 const roleOf = ({ application }: Subject, role: string, language: TextLanguage): string =>
-  application.words[language].leaders?.[role] ?? role;
+  application.texts[language].leaders?.[role] ?? role;
 
 function noLeader(subject: Subject, { leader, sinceMs }: CheckOfKind<'noLeader'>): ApplicationFinding {
   const general: DefaultTextBuilder = (t, _, language) => ({
@@ -226,7 +226,7 @@ function backlogs(
       ...(stopped === undefined ? [] : [t.backlog.stopped(stopped[language])]),
     ]),
   });
-  const { words, ...rest } = advised(
+  const { texts, ...rest } = advised(
     subject,
     'backlog',
     { backlog },
@@ -235,11 +235,11 @@ function backlogs(
   );
   const names = others.map((each) => each.backlog.name);
   const withOthers = localize((t, l) => ({
-    ...words[l],
+    ...texts[l],
     evidence: t.sentences([
-      words[l].evidence,
+      texts[l].evidence,
       ...(names.length === 0 ? [] : [t.backlog.others(listed(names, t))]),
     ]),
   }));
-  return [{ ...rest, words: withOthers, level, value, sinceMs: earliest(checks) }];
+  return [{ ...rest, texts: withOthers, level, value, sinceMs: earliest(checks) }];
 }

@@ -31,7 +31,7 @@ it('reports under-replicated ledgers, and names the bookie to start', async () =
   expect(await problemsIn(bookkeeper, tree, '/prod/ledgers')).toMatchObject([
     {
       level: 'soon',
-      words: {
+      texts: {
         en: {
           text: expect.stringMatching(/1 ledger is under-replicated/),
           fix: expect.stringContaining(`${SECOND} should run.`),

@@ -65,12 +65,12 @@ it('reports a stopped replica, whose queue is empty however far it is behind the
     .delete(`${SECOND}/queue/queue-0000000000`);
   expect(await factsOf(tree)).toMatchObject({ servers: 1, replicas: 2, inactive: 1 });
   expect(await problems(tree)).toMatchObject([
-    { kind: 'copiesMissing', words: { en: { fix: expect.stringMatching(/^ch-2 should run\./) } } },
+    { kind: 'copiesMissing', texts: { en: { fix: expect.stringMatching(/^ch-2 should run\./) } } },
     {
       kind: 'backlog',
       level: 'now',
       value: 1_157,
-      words: { en: { text: 'ClickHouse ch-2 is lagging on events' } },
+      texts: { en: { text: 'ClickHouse ch-2 is lagging on events' } },
     },
   ]);
 });
@@ -110,7 +110,7 @@ it('reports a host that does not run ON CLUSTER statements, unless it is running
   expect(await problems(stuck(), DAY_MS)).toMatchObject([
     {
       level: 'soon',
-      words: { en: { text: 'ClickHouse 127.0.0.1:28122 does not run ON CLUSTER statements' } },
+      texts: { en: { text: 'ClickHouse 127.0.0.1:28122 does not run ON CLUSTER statements' } },
     },
   ]);
   expect(await problems(stuck().add(`${entry}0/active/${host}`), DAY_MS)).toEqual([]);
@@ -122,7 +122,7 @@ it('reports a host that does not run ON CLUSTER statements, unless it is running
 
 it('advises on parts that were lost', async () => {
   expect(await problems(sample().add(`${TABLE}/lost_part_count`, { text: '3' }))).toMatchObject([
-    { level: 'advice', words: { en: { text: 'ClickHouse has lost 3 data parts' } } },
+    { level: 'advice', texts: { en: { text: 'ClickHouse has lost 3 data parts' } } },
   ]);
 });
 

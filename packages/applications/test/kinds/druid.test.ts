@@ -6,7 +6,7 @@ import { applicationsAt } from './applications-at.ts';
 
 const sample = () => RecordedTree.read('druid', '/druid');
 const texts = async (tree: RecordedTree) =>
-  (await problemsIn(druid, tree, '/druid')).map(({ words }) => words.en.text);
+  (await problemsIn(druid, tree, '/druid')).map(({ texts: messages }) => messages.en.text);
 
 it('recognizes Druid with its servers and the first participant of each election as leader', async () => {
   for (const root of ['/druid', '/prod/druid']) {

@@ -9,7 +9,7 @@ export async function findingsOf(
   root: string,
 ): Promise<string[]> {
   const reports = await problemsIn(application, tree, root);
-  return reports.map(({ level, words: { en }, copy }) => [level, en.text, en.fix, copy ?? ''].join(' | '));
+  return reports.map(({ level, texts: { en }, copy }) => [level, en.text, en.fix, copy ?? ''].join(' | '));
 }
 
 export async function certaintyOf(application: Application, tree: RecordedTree, root: string) {

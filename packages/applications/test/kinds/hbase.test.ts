@@ -46,8 +46,8 @@ it('reports that HBase has no active master', async () => {
 
 it('reports an HBase master without region servers', async () => {
   const [problem, ...others] = await problems(RecordedTree.exported('hbase').delete(`/hbase/rs/${SERVER}`));
-  expect([problem?.words.en.text, others]).toEqual(['HBase: no region server is running', []]);
-  expect(problem?.words.en.fix).toContain('localhost:26201');
+  expect([problem?.texts.en.text, others]).toEqual(['HBase: no region server is running', []]);
+  expect(problem?.texts.en.fix).toContain('localhost:26201');
 });
 
 it('does not count hbase:meta as open on a server that has restarted', async () => {
@@ -68,7 +68,7 @@ it('reports the logs that wait for a disabled HBase peer, with the command that 
   const found = await problems(RecordedTree.exported('hbase-replication-backlog'));
   const copy = 'echo list_peers | hbase shell -n';
   expect(found).toMatchObject([{ kind: 'backlog', level: 'soon', value: 118, copy }]);
-  expect(found[0]?.words.en.evidence).toContain('peer dr is disabled');
+  expect(found[0]?.texts.en.evidence).toContain('peer dr is disabled');
 });
 
 it('does not take the open logs of many idle region servers for a backlog', async () => {
@@ -87,9 +87,9 @@ it('names the dead server whose HBase queue nobody has taken over, and counts a 
   const dead = 'rs-9,16020,1';
   const log = logOf(dead, NOW_MS - 3 * HOUR_MS);
   const [left] = await problems(withPeer().add(`/hbase/replication/rs/${dead}/dr/${log}`));
-  expect(left?.words.en.fix).toContain(`stopped server ${dead}`);
+  expect(left?.texts.en.fix).toContain(`stopped server ${dead}`);
   const taken = await problems(withPeer().add(`/hbase/replication/rs/${SERVER}/dr-${dead}/${log}`));
-  expect(taken.map(({ words }) => words.en.text)).toEqual(['HBase: replication/dr is stuck']);
+  expect(taken.map(({ texts }) => texts.en.text)).toEqual(['HBase: replication/dr is stuck']);
 });
 
 it('asks HBase about an unlisted peer, and only if no running server has a queue for it', async () => {
@@ -97,8 +97,8 @@ it('asks HBase about an unlisted peer, and only if no running server has a queue
     problems(withPeer().add(`/hbase/replication/rs/${server}/old/${logOf(server, NOW_MS)}`));
   expect(await queueOf(SERVER)).toEqual([]);
   const [problem] = await queueOf('rs-9,16020,1');
-  expect(problem?.words.en.evidence).toContain('peer old is not listed');
-  expect(problem?.words.en.fix).toMatch(/^Ask HBase/);
+  expect(problem?.texts.en.evidence).toContain('peer old is not listed');
+  expect(problem?.texts.en.fix).toMatch(/^Ask HBase/);
 });
 
 it('reports a region that HBase 1 keeps in transition for long', async () => {

@@ -49,7 +49,7 @@ it('reports the missing controller, and does not believe the frozen view about a
     {
       kind: 'unitsDown',
       value: 2,
-      words: { en: { fix: expect.stringMatching(/^A controller should run/) } },
+      texts: { en: { fix: expect.stringMatching(/^A controller should run/) } },
     },
     { kind: 'copiesMissing', value: 2 },
   ]);
@@ -113,7 +113,7 @@ it.each([
     {
       kind: 'failoverOff',
       copy: `get ${ROOT}/CONTROLLER/${signal}`,
-      words: { en: { text: expect.stringContaining(text) } },
+      texts: { en: { text: expect.stringContaining(text) } },
     },
   ]);
 });

@@ -10,7 +10,7 @@ const json = (value: object) => ({ text: JSON.stringify(value) });
 const sample = () => RecordedTree.read('kafka');
 const state = (leader: number, isr: number[]) => json({ version: 1, leader, isr, leader_epoch: 4 });
 const texts = async (tree: RecordedTree, nowMs = 0) =>
-  (await problemsIn(kafka, tree, '/', nowMs)).map(({ words }) => words.en.text);
+  (await problemsIn(kafka, tree, '/', nowMs)).map(({ texts: messages }) => messages.en.text);
 
 const migrating = (brokerid: number, kraftControllerEpoch: number, offset: number) =>
   sample()
@@ -58,7 +58,7 @@ it('shows the endpoints, the epoch, and the replicas and ISR of each partition o
     { endpoints: 'PLAINTEXT://127.0.0.1:28301', rack: { en: 'no rack set' } },
     { endpoints: 'old:9092', rack: 'eu-1' },
   ]);
-  expect(kafka.words.en.summary?.(model)).toBe(
+  expect(kafka.texts.en.summary?.(model)).toBe(
     '2 brokers are online. Broker 2 is the controller, in epoch 1.',
   );
   expect(model.units?.[1]).toMatchObject({
@@ -87,7 +87,7 @@ it('reports replicas that are out of sync, and names a broker that is gone', asy
     {
       kind: 'copiesMissing',
       value: 2,
-      words: { en: { fix: expect.stringMatching(/needs broker 1, which should run/) } },
+      texts: { en: { fix: expect.stringMatching(/needs broker 1, which should run/) } },
     },
   ]);
 });
@@ -100,7 +100,7 @@ it('names the last broker that was in sync, and no other', async () => {
     {
       kind: 'unitsDown',
       level: 'now',
-      words: { en: { fix: expect.stringMatching(/need broker 8, which should run/) } },
+      texts: { en: { fix: expect.stringMatching(/need broker 8, which should run/) } },
     },
   ]);
 });
@@ -226,9 +226,9 @@ it('says when a tree was created that no broker has ever joined, and does not of
       .add('/brokers/topics')
       .add('/brokers/ids', { stat: { createdMs: HOUR_MS, childChanges } });
   const [found] = await problemsIn(kafka, tree(0), '/', HOUR_MS + 20_000);
-  expect(found?.words.en.text).toContain('no broker has ever joined');
-  expect(found?.words.en.evidence).toMatch(/created 20\ss ago/);
-  expect(found?.words.en.fix).not.toContain('Forget');
+  expect(found?.texts.en.text).toContain('no broker has ever joined');
+  expect(found?.texts.en.evidence).toMatch(/created 20\ss ago/);
+  expect(found?.texts.en.fix).not.toContain('Forget');
   for (const used of [tree(2), tree(0).add('/controller_epoch', { text: '1' })])
     expect(await texts(used)).toEqual(['Kafka: no broker is running']);
 });

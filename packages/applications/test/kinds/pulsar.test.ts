@@ -6,7 +6,7 @@ import { applicationsAt } from './applications-at.ts';
 
 const sample = () => RecordedTree.read('pulsar');
 const texts = async (tree: RecordedTree) =>
-  (await problemsIn(pulsar, tree, '/')).map(({ words }) => words.en.text);
+  (await problemsIn(pulsar, tree, '/')).map(({ texts: messages }) => messages.en.text);
 
 it('recognizes Pulsar with its leader and the bookies that accept writes', async () => {
   for (const above of ['', '/pulsar-prod']) {

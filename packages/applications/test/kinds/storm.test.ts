@@ -6,7 +6,7 @@ import { applicationsAt } from './applications-at.ts';
 import { base, healthy, ID, i32, packed, struct } from './storm-tree.ts';
 
 const texts = async (tree: RecordedTree) =>
-  (await problemsIn(storm, tree, '/storm')).map(({ words }) => words.en.text);
+  (await problemsIn(storm, tree, '/storm')).map(({ texts: messages }) => messages.en.text);
 
 it('recognizes Storm with its leading Nimbus, also below a chroot', async () => {
   for (const above of ['', '/prod'])

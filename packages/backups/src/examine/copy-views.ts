@@ -1,10 +1,10 @@
 import type { CopyView, DataFileView } from '@vivarium/contract';
 import type { Problem } from '@vivarium/host';
 import type { MemberData } from './examine.ts';
+import { countOf } from './finding-texts.ts';
 import { worstFirst } from './findings.ts';
 import { localize } from './localize.ts';
 import { isLossy } from './standing.ts';
-import { countOf } from './wording.ts';
 import { runsOf, type ZxidAxis } from './zxid-axis.ts';
 
 export function copyView(

@@ -1,6 +1,6 @@
 import { bytes, count, many } from '@vivarium/base';
 import type { Effect, HeavySession, Problem, ProblemKind, TxnMark } from '@vivarium/host';
-import { clock, countOf, hex, type MissingRange, opOf } from './wording.ts';
+import { clock, countOf, hex, type MissingRange, opOf } from './finding-texts.ts';
 
 type Names = readonly string[];
 

@@ -4,9 +4,9 @@ import type { FileFinding, FindingLevel, LocalText } from '@vivarium/contract';
 import { type Effect, type Problem, type ProblemKind, setAsideIn } from '@vivarium/host';
 import type { FileTexts } from './en.ts';
 import { type Examination, type MemberData, shownPath } from './examine.ts';
+import { hex } from './finding-texts.ts';
 import { localize } from './localize.ts';
 import { forkOf, isLossy, lackedOf, stopsOf } from './standing.ts';
-import { hex } from './wording.ts';
 
 /** A finding with its text in the two parts of a headline. */
 export interface FolderFinding extends Omit<FileFinding, 'text'> {

@@ -11,8 +11,8 @@ import {
 } from '@vivarium/host';
 import type { HistoryFiles, StoredFile } from '@vivarium/observe';
 import { en } from './en.ts';
+import { countOf } from './finding-texts.ts';
 import { hidesLater } from './standing.ts';
-import { countOf } from './wording.ts';
 
 /** The first place at which a member's files lack transactions. */
 export interface Loss {

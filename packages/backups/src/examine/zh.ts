@@ -1,6 +1,6 @@
 import { bytes, count } from '@vivarium/base';
 import type { FileTexts } from './en.ts';
-import { clock, countOf, hex, type MissingRange, opOf } from './wording.ts';
+import { clock, countOf, hex, type MissingRange, opOf } from './finding-texts.ts';
 
 const list = (names: readonly string[]): string => names.join('、');
 const missing = (range: MissingRange): string => {

@@ -1,7 +1,7 @@
 import type { ZxidPoint } from '@vivarium/contract';
 import type { FolderScan, Run, TxnMark } from '@vivarium/host';
 import { epochOf, type Zxid } from '@vivarium/jute';
-import { hex } from './wording.ts';
+import { hex } from './finding-texts.ts';
 
 const MARKS_MAX = 200;
 

@@ -14,9 +14,9 @@ import {
 } from '@vivarium/host';
 import { writeNewFolder } from '@vivarium/platform';
 import { type MemberData, shownPath } from '../examine/examine.ts';
+import { clock, hex } from '../examine/finding-texts.ts';
 import { localize } from '../examine/localize.ts';
 import { salvageableOf } from '../examine/standing.ts';
-import { clock, hex } from '../examine/wording.ts';
 import { LOST_FILE } from '../files/member-files.ts';
 
 const LOST_SHOWN_MAX = 1_000;

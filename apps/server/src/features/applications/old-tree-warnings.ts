@@ -8,12 +8,12 @@ export function oldTreeWarnings(
   path: string,
 ): RestoreWarning[] {
   return applications.flatMap(({ application, root }) => {
-    const { kind, parts, words } = application;
-    if (words.en.oldTree === undefined) return [];
+    const { kind, parts, texts } = application;
+    if (texts.en.oldTree === undefined) return [];
     // An application at `/` shares the tree with others, and owns only its parts.
     const isInside = root === '/' ? parts.includes(path.split('/')[1] ?? '') : isWithin(path, root);
     if (!isInside && !isWithin(root, path)) return [];
     const title = localize((t, language) => t.holds(productOf(application)[language], root));
-    return [{ kind, root, title, text: localize((_, language) => words[language].oldTree ?? '') }];
+    return [{ kind, root, title, text: localize((_, language) => texts[language].oldTree ?? '') }];
   });
 }

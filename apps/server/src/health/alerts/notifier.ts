@@ -131,7 +131,7 @@ export class Notifier {
     if (finding?.mute && !alert.sent) return [];
     const isDue = this.#cycle.broken(keyOf(alert), alert, nowMs).phase === 'firing' && phase === 'firing';
     if (finding?.mute) return [];
-    const { en, zh } = found.words;
+    const { en, zh } = found.texts;
     const text = hasOwnText(alert.rule) && !found.isUnobserved ? {} : { text: { en: en.text, zh: zh.text } };
     const isPartial = !isDue || check.hasPending || result.gaps.some(({ isPending }) => isPending);
     const facts = { level, value: found.value ?? null, ...text, crowd: new Set(found.isCrowd ? units : []) };

@@ -10,7 +10,7 @@ export function blockedAsOne(all: readonly MissingData[]): (gap: MissingData) =>
   const byMember = new Map<string, Set<string>>();
   for (const { about = '', members = [] } of all.filter(({ code }) => code === 'blocked'))
     for (const name of members) byMember.set(name, (byMember.get(name) ?? new Set<string>()).add(about));
-  const alike = grouped(byMember, ([, words]) => [...words].sort().join());
+  const alike = grouped(byMember, ([, texts]) => [...texts].sort().join());
   const reason = localizeCommon((t, language) =>
     [...alike]
       .map(([list, members]) => {

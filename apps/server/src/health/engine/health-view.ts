@@ -135,15 +135,15 @@ function withFinding(
 
 export function findingOf(rule: Rule, check: HealthCheck): Finding {
   const { id, found, sinceMs, units, partialMutes, isUnconfirmed } = check;
-  const { subject, words, level = rule.level } = found;
-  const part = (name: keyof FindingText): LocalText => ({ en: words.en[name], zh: words.zh[name] });
+  const { subject, texts, level = rule.level } = found;
+  const part = (name: keyof FindingText): LocalText => ({ en: texts.en[name], zh: texts.zh[name] });
   return {
     id,
     rule: rule.id,
     level,
     subject,
     text: part('text'),
-    evidence: isUnconfirmed ? localizeCommon((t, l) => t.unconfirmed(words[l].evidence)) : part('evidence'),
+    evidence: isUnconfirmed ? localizeCommon((t, l) => t.unconfirmed(texts[l].evidence)) : part('evidence'),
     source: part('source'),
     consequence: part('consequence'),
     fix: part('fix'),

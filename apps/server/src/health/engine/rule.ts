@@ -30,7 +30,7 @@ export interface FindingDraft {
   readonly isGuess?: boolean;
   /** Marks a finding whose subject Vivarium cannot see, or that has no leader to see. Its alert then has the finding's text. */
   readonly isUnobserved?: boolean;
-  readonly words: ByLanguage<FindingText>;
+  readonly texts: ByLanguage<FindingText>;
   /** Default: the rule's level. */
   readonly level?: FindingLevel;
   /** Replaces the rule's `command`. */

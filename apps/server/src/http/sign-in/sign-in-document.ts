@@ -28,9 +28,9 @@ export function texts(acceptLanguage: string | undefined): {
   readonly t: SignInTranslator;
 } {
   const isChinese = /^\s*zh\b/i.test(acceptLanguage ?? '');
-  const words = isChinese ? zh : en;
+  const messages = isChinese ? zh : en;
   const t: SignInTranslator = (key, fill = {}) =>
-    words[key].replace(/\{(\w+)\}/g, (_, name: string) => inert(String(fill[name] ?? '')));
+    messages[key].replace(/\{(\w+)\}/g, (_, name: string) => inert(String(fill[name] ?? '')));
   return { lang: isChinese ? 'zh-CN' : 'en', t };
 }
 

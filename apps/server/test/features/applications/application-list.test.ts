@@ -4,17 +4,17 @@ import { expect, it } from 'vitest';
 import { lazyCompilers } from '../../../src/http/lazy-compilers.ts';
 
 it('sends kinds, values and roles of applications that the contract does not declare', async () => {
-  const words = { en: 'Mill', zh: 'Mill' };
+  const texts = { en: 'Mill', zh: 'Mill' };
   const list: RecognisedApplications = {
     atMs: 1,
     isPartial: false,
-    roles: { worker: words },
-    kinds: { mill: words },
+    roles: { worker: texts },
+    kinds: { mill: texts },
     applications: [
       {
         id: 'mill:/mill',
-        name: words,
-        summary: words,
+        name: texts,
+        summary: texts,
         worst: null,
         root: '/mill',
         certainty: 'certain',
@@ -26,7 +26,7 @@ it('sends kinds, values and roles of applications that the contract does not dec
           chief: { is: 'held', by: '7' },
           deputy: { is: 'vacant' },
         },
-        clients: [{ session: 's-1', role: 'worker', name: '7', path: '/mill/workers/7', impact: words }],
+        clients: [{ session: 's-1', role: 'worker', name: '7', path: '/mill/workers/7', impact: texts }],
       },
     ],
   };

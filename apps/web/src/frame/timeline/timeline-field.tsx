@@ -81,7 +81,7 @@ export function TimelineField({ box, buckets, children, faults }: TimelineFieldP
     setRange((now) => ({ anchorMs: event.shiftKey && now !== null ? now.anchorMs : atMs, headMs: atMs }));
   };
   const onPage = useBarsOfPage(buckets);
-  const words = pick === null ? '' : pickWords(pick, t);
+  const words = pick === null ? '' : pickLabel(pick, t);
   return (
     <div ref={box} className={css.field}>
       {onPage === null ? null : (
@@ -172,7 +172,7 @@ function steppedBar(key: string, from: number, bars: number): number | null {
 }
 
 /** Formats the description of the selected bars: `14:02:07 – 14:02:09 · 12 txns · 0x700001a3f – 0x700001a4a`. */
-export function pickWords({ fromMs, toMs, txns, zxids }: Pick, t: Translate): string {
+export function pickLabel({ fromMs, toMs, txns, zxids }: Pick, t: Translate): string {
   const [from, to] = [formatTime(fromMs), formatTime(toMs)];
   const time = from === to ? to : `${from} – ${to}`;
   if (txns === null) return `${time} · ${t('timeline.noAnswer')}`;

@@ -7,7 +7,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { useBackupTexts } from './en.ts';
 import css from './list.module.css';
-import { useBackupWords } from './use-backup-words.ts';
+import { useBackupLabels } from './use-backup-labels.ts';
 
 /** Returns the columns of the list of backups. The Tab key skips their buttons, which the details repeat. */
 export function useBackupColumns(
@@ -18,7 +18,7 @@ export function useBackupColumns(
   const t = useBackupTexts();
   const tCommon = useTranslate();
   const local = useLocalText();
-  const { source } = useBackupWords();
+  const { source } = useBackupLabels();
   const verdictOf = ({ problem, treeChange, transactions }: BackupView) => {
     const flaw = problem ?? treeChange?.problem ?? transactions?.problem;
     return flaw == null ? t('verified') : local(flaw.title);

@@ -16,13 +16,13 @@ import { changedBackup, headlineOf, openFailure } from './backup-state.ts';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
 import { TreeChangeNotice } from './tree-change.tsx';
-import { useBackupWords } from './use-backup-words.ts';
+import { useBackupLabels } from './use-backup-labels.ts';
 
 /** Says how old the last verified backup is and when the next one starts, beside the button that starts one. */
 export function BackupsHeading({ view }: { readonly view: BackupsView }) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
-  const { period } = useBackupWords();
+  const { period } = useBackupLabels();
   const nowMs = useServerNowMs();
   const { submit, isPending, fault } = useSubmit(backUpMutation);
   const headline = headlineOf(view, nowMs);

@@ -13,7 +13,7 @@ import { groupByTier } from './backup-state.ts';
 import { useBackupTexts } from './en.ts';
 import css from './list.module.css';
 import { MomentChooser } from './moment-chooser.tsx';
-import { useBackupWords } from './use-backup-words.ts';
+import { useBackupLabels } from './use-backup-labels.ts';
 
 const PAGE_ROWS = 100;
 
@@ -64,7 +64,7 @@ export function ListPane({ onSchedule, ...table }: TableProps & { readonly onSch
 function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
   const t = useBackupTexts();
   const tCommon = useTranslate();
-  const { period } = useBackupWords();
+  const { period } = useBackupLabels();
   const [rowsMax, setRowsMax] = useState(PAGE_ROWS);
   const { backups, retention } = view;
   const columns = useBackupColumns(selectedId, onSelect, onRestore);

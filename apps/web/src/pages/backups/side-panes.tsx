@@ -9,7 +9,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
-import { useBackupWords } from './use-backup-words.ts';
+import { useBackupLabels } from './use-backup-labels.ts';
 
 const SOURCE_ICONS = { yes: Check, no: Minus, maybe: CircleHelp } as const;
 
@@ -21,7 +21,7 @@ interface SchedulePaneProps {
 export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
   const { schedule, retention, store, transactions, isEncrypting } = view;
   const t = useBackupTexts();
-  const { period } = useBackupWords();
+  const { period } = useBackupLabels();
   const button = <Button onClick={onSchedule}>{t('schedule.change')}</Button>;
   return (
     <Pane title={t('schedule')} end={button}>

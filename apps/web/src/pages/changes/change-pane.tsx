@@ -3,7 +3,7 @@ import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
-import { isHeld, jobTitle } from '../../shared/jobs/job-words.ts';
+import { isHeld, jobTitle } from '../../shared/jobs/job-labels.ts';
 import jobCss from '../../shared/jobs/jobs.module.css';
 import { visible } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';

@@ -5,7 +5,7 @@ import type { SingleEntry } from '../../shared/activity/entry-line.ts';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
-import { jobsHeading, jobTitle } from '../../shared/jobs/job-words.ts';
+import { jobsHeading, jobTitle } from '../../shared/jobs/job-labels.ts';
 import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { sourceHas } from '../../shared/source.ts';
 import { useLive } from '../../shared/stores/live.ts';

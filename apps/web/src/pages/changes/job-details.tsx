@@ -1,9 +1,9 @@
 import type { JobView } from '@vivarium/contract';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { ItemList } from '../../shared/jobs/item-list.tsx';
+import { isHeld } from '../../shared/jobs/job-labels.ts';
 import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { JobReport } from '../../shared/jobs/job-report.tsx';
-import { isHeld } from '../../shared/jobs/job-words.ts';
 import { hasPlan, isPreview } from '../../shared/jobs/plan-counts.ts';
 import { PlanView } from '../../shared/jobs/plan-view.tsx';
 import { useJobItems } from '../../shared/jobs/use-job.ts';

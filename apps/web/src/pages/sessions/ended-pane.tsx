@@ -1,5 +1,5 @@
 import type { EndedSession, EndedSessions } from '@vivarium/contract';
-import { type ProductSessionRole, roleText, useRoleWords } from '../../shared/applications/session-roles.ts';
+import { type ProductSessionRole, roleText, useRoleLabels } from '../../shared/applications/session-roles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -52,12 +52,12 @@ interface EndedClientProps {
 
 function EndedClient({ session, present }: EndedClientProps) {
   const t = useSessionTexts();
-  const words = useRoleWords();
+  const texts = useRoleLabels();
   const { client, paths, how, ephemeralCount } = session;
   const [holds] = paths;
   const held = clientName({ ...(holds === undefined ? {} : { holds }), address: null }, undefined);
   const id = shownId(session);
-  const role = client === null ? null : roleText(client, words);
+  const role = client === null ? null : roleText(client, texts);
   // Only a role with a name, such as "broker 3", shows that the same client is back. A role without a name may now
   // belong to a different client.
   const isBack = role !== null && client?.name !== '' && present.has(role);

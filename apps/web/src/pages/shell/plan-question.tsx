@@ -1,7 +1,7 @@
 import { useGuardDraft } from '../../shared/guard/guard-fields.tsx';
 import { DeleteSummary, useDeleteConsent } from '../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../shared/jobs/en.ts';
-import { countOf } from '../../shared/jobs/job-words.ts';
+import { countOf } from '../../shared/jobs/job-labels.ts';
 import { deletesOf } from '../../shared/jobs/plan-counts.ts';
 import { PlanReview } from '../../shared/jobs/plan-dialog.tsx';
 import { useJob } from '../../shared/jobs/use-job.ts';

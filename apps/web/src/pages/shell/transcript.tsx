@@ -134,7 +134,7 @@ function HelpLine({ line, onWrite }: { readonly line: ShellLine } & Pick<EntryPr
   // Drop zkCli's English comment after `#`, because a translated description is shown instead.
   const [, name, usage] = /^\t(\S+) ?(.*?)(?: # .*)?$/.exec(text) ?? [];
   if (name === undefined) return text;
-  const words = helpWords(t, name);
+  const words = helpTexts(t, name);
   return (
     <span className={css.help}>
       <span>
@@ -148,7 +148,7 @@ function HelpLine({ line, onWrite }: { readonly line: ShellLine } & Pick<EntryPr
   );
 }
 
-function helpWords(t: ShellTexts, name: string): string {
+function helpTexts(t: ShellTexts, name: string): string {
   const key = `help.${name}`;
   return t(key as Parameters<ShellTexts>[0]) ?? '';
 }

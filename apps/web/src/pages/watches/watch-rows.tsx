@@ -51,14 +51,14 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
             head: t(isByPath ? 'path' : 'session'),
             fit: 'wrap',
             value: ({ key }) => roles.get(key)?.text ?? key,
-            words: ({ key }) => wordsOf(key),
+            searchText: ({ key }) => wordsOf(key),
             cell: ({ key }) => link(key, isByPath),
           },
           { id: 'count', head: t('count'), variant: 'number', width: 90, value: ({ names }) => names.length },
           {
             head: t(isByPath ? 'sessions' : 'path'),
             fit: 'wrap',
-            words: ({ names }) => names.map(wordsOf).join(' '),
+            searchText: ({ names }) => names.map(wordsOf).join(' '),
             cell: ({ names }) => (
               <span className={css.names}>
                 {names.slice(0, namesMax).map((name) => link(name, !isByPath))}

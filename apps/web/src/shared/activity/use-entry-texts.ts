@@ -1,6 +1,6 @@
 import { useActionTexts } from '../actions/en.ts';
 import { useAlertTexts } from '../alerts/en.ts';
-import { useRoleWords } from '../applications/session-roles.ts';
+import { useRoleLabels } from '../applications/session-roles.ts';
 import { useDemoTexts } from '../demo/en.ts';
 import { useExplain, useLanguage, useTranslate } from '../i18n/language.ts';
 import { useShorten } from '../stores/member-names.ts';
@@ -11,7 +11,7 @@ export function useEntryTexts(): EntryTexts {
   return {
     at: useActivityTexts(),
     t: useTranslate(),
-    roles: useRoleWords(),
+    roles: useRoleLabels(),
     actions: useActionTexts(),
     alerts: useAlertTexts(),
     demo: useDemoTexts(),

@@ -21,7 +21,7 @@ export interface RoleLabels {
   readonly t: Translate;
 }
 
-export function useRoleWords(): RoleLabels {
+export function useRoleLabels(): RoleLabels {
   return { roles: useRoleNames(), language: useLanguage(), t: useTranslate() };
 }
 

@@ -4,7 +4,7 @@ import { nameOf, visible } from '../path.ts';
 import { Checkbox, Field } from '../ui/field.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
-import { countOf } from './job-words.ts';
+import { countOf } from './job-labels.ts';
 import css from './plan.module.css';
 import { deletesOf, isCount } from './plan-counts.ts';
 

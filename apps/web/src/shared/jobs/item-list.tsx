@@ -10,7 +10,7 @@ import { LongTable } from '../ui/table/long-table.tsx';
 import { Table } from '../ui/table/table.tsx';
 import { ZnodeLink } from '../ui/znode-link.tsx';
 import { useJobTexts } from './en.ts';
-import { countName, whatName } from './job-words.ts';
+import { countName, whatName } from './job-labels.ts';
 import css from './jobs.module.css';
 import { isChangedItem } from './outcome.ts';
 import { changeText, reasonText } from './reason-text.ts';

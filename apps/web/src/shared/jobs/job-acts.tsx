@@ -9,7 +9,7 @@ import { Button } from '../ui/button.tsx';
 import { Part } from '../ui/part.tsx';
 import { Approve } from './approve.tsx';
 import { useJobTexts } from './en.ts';
-import { cancelSentence, neededPaths } from './job-words.ts';
+import { cancelSentence, neededPaths } from './job-labels.ts';
 import css from './jobs.module.css';
 import { isRejectedTransaction } from './outcome.ts';
 import { ResumeDialog } from './resume-dialog.tsx';

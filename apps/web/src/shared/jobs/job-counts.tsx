@@ -1,7 +1,7 @@
 import type { CountName } from '@vivarium/contract';
 import { formatCount } from '../i18n/format.ts';
 import { useJobTexts } from './en.ts';
-import { countName, toldCounts } from './job-words.ts';
+import { countName, toldCounts } from './job-labels.ts';
 import css from './jobs.module.css';
 import { type Counts, isCount } from './plan-counts.ts';
 

@@ -5,7 +5,7 @@ import { useTranslate } from '../i18n/language.ts';
 import { visible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
-import { countName, sourceOf, toldCounts } from './job-words.ts';
+import { countName, sourceOf, toldCounts } from './job-labels.ts';
 import css from './jobs.module.css';
 import { shownCounts, sumOf } from './plan-counts.ts';
 import { useJob } from './use-job.ts';

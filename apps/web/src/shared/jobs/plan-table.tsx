@@ -5,7 +5,7 @@ import { type RowSelection, Table } from '../ui/table/table.tsx';
 import type { CommonProps } from '../ui/table/types.ts';
 import { useJobTexts } from './en.ts';
 import { SHORT_ROWS_MAX } from './item-list.tsx';
-import { countOf } from './job-words.ts';
+import { countOf } from './job-labels.ts';
 import css from './plan.module.css';
 import { hasWrites } from './plan-counts.ts';
 import { Step } from './plan-step.tsx';

@@ -4,7 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
-import { countersOf } from './job-words.ts';
+import { countersOf } from './job-labels.ts';
 import css from './plan.module.css';
 import { isPreview, planCounts, shownCounts, sumOf } from './plan-counts.ts';
 import { PlanList, type PlanRowFilter } from './plan-list.tsx';

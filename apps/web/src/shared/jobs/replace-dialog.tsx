@@ -4,7 +4,7 @@ import { planReplace, replaceMutation } from '../api/jobs.ts';
 import { visible } from '../path.ts';
 import { Checkbox, Field } from '../ui/field.tsx';
 import { useJobTexts } from './en.ts';
-import { countOf } from './job-words.ts';
+import { countOf } from './job-labels.ts';
 import css from './plan.module.css';
 import { PlanDialog } from './plan-dialog.tsx';
 import { titlePath } from './scope.ts';

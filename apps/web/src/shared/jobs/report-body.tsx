@@ -1,6 +1,6 @@
 import { ItemList } from './item-list.tsx';
+import { isHeld } from './job-labels.ts';
 import { JobStatus, type JobStatusProps } from './job-status.tsx';
-import { isHeld } from './job-words.ts';
 import { useJobItems } from './use-job.ts';
 
 /** Shows the progress of a job in a dialog, with the list of the znodes that it has left. */

@@ -6,7 +6,7 @@ import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { useJobTexts } from './en.ts';
-import { jobTitle, neededPaths } from './job-words.ts';
+import { jobTitle, neededPaths } from './job-labels.ts';
 import { useJobSubmit } from './use-job.ts';
 
 /** Asks for confirmation before resuming a job. Shows what the job does, its ensemble and its progress. */

@@ -4,7 +4,7 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import { useState } from 'react';
 import { tickedPlanQuery } from '../api/jobs.ts';
 import { faultOf } from '../wire/fault.ts';
-import { countOf } from './job-words.ts';
+import { countOf } from './job-labels.ts';
 import type { Preview } from './use-preview.ts';
 
 export interface PlanSelection {

@@ -1,6 +1,6 @@
 import { FAULT_TEXTS, type JobItem, type JobView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { stateKey } from '../../../src/shared/jobs/job-words.ts';
+import { stateKey } from '../../../src/shared/jobs/job-labels.ts';
 import { isChangedItem, isComplete, isOutdated, resultCounts } from '../../../src/shared/jobs/outcome.ts';
 import { isAllSame } from '../../../src/shared/jobs/plan-counts.ts';
 import { heldJob } from './held-job.ts';

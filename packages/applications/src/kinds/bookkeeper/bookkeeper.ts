@@ -17,5 +17,5 @@ export const bookkeeper = {
   read: readLedgerStore,
   columns: { processes: { mode: 'text' } },
   znodes: ZNODES,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<BookkeeperZnode>;

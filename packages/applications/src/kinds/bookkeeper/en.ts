@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: 'The bookie counts as failed, and automatic recovery copies its ledgers to others.',
 });
 
-const words: ApplicationMessages<BookkeeperZnode> = {
+const texts: ApplicationMessages<BookkeeperZnode> = {
   process: ['bookie'],
   roles: {
     bookie: { noun: 'bookie', label: 'bookie', impact: 'It counts as failed. Writers choose other bookies.' },
@@ -98,7 +98,7 @@ const words: ApplicationMessages<BookkeeperZnode> = {
 };
 
 export const en = {
-  words,
+  texts,
   writable: 'writable',
   readOnly: 'read-only',
   noWritable: (readOnly: number): FindingText => ({

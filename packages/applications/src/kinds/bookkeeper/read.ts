@@ -68,8 +68,8 @@ export async function readBookies(root: string, tree: TreeSample, hasWriters: bo
   const isOff = typeof disabled !== 'string';
   const problems: OwnProblem[] = [];
   if (isRunning && live && writable?.length === 0) {
-    const words = localize((t) => t.noWritable(readOnly?.length ?? 0));
-    problems.push({ key: 'no-writable-bookie', level: 'now', path: available, words });
+    const texts = localize((t) => t.noWritable(readOnly?.length ?? 0));
+    problems.push({ key: 'no-writable-bookie', level: 'now', path: available, texts });
   } else if (isRunning && !backlog?.waiting)
     problems.push(...gone.map((each) => bookieDown(each, isAudited && !isOff && backlog?.waiting === 0)));
   return {
@@ -93,7 +93,7 @@ function bookieDown({ name, path }: Process, isRecovered: boolean): OwnProblem {
     key: `bookie-down ${name}`,
     level: isRecovered ? 'advice' : 'soon',
     path,
-    words: localize((t) => t.bookieDown(name, isRecovered)),
+    texts: localize((t) => t.bookieDown(name, isRecovered)),
     copy: LIST_UNDER_REPLICATED,
     holdMs: RESTART_MS,
   };

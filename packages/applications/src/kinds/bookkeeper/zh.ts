@@ -15,7 +15,7 @@ const bookie = ({ bookie: name }: Names) => ({
   ifDeleted: '该 bookie 会被视为故障，自动恢复会把它的 ledger 复制到其他 bookie。',
 });
 
-const words: ApplicationMessages<BookkeeperZnode> = {
+const texts: ApplicationMessages<BookkeeperZnode> = {
   process: ['bookie'],
   roles: { bookie: { noun: 'bookie', label: 'bookie', impact: '它会被视为故障，写入方会改用其他 bookie。' } },
   leaders: { auditor: 'auditor' },
@@ -93,7 +93,7 @@ const words: ApplicationMessages<BookkeeperZnode> = {
 };
 
 export const zh: typeof en = {
-  words,
+  texts,
   writable: '可写',
   readOnly: '只读',
   noWritable: (readOnly) => ({

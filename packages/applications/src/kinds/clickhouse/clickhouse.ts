@@ -43,7 +43,7 @@ export const clickhouse = {
   columns: { units: { behind: 'count', lostParts: 'count' } },
   znodes: ZNODES,
   removalOf,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<ClickHouseZnode>;
 
 /** Searches depth-first, so that the first table costs a few reads however many there are. */

@@ -1,5 +1,5 @@
 import { type FindingText, many } from '@vivarium/base';
-import type { ApplicationMessages, MeaningWords, Names } from '../../application.ts';
+import type { ApplicationMessages, MeaningMessages, Names } from '../../application.ts';
 import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
 import { atEachDepth, type ClickHouseZnode } from './znodes.ts';
 
@@ -9,7 +9,7 @@ const few = (names: readonly string[]): string =>
 const inactive = (gone: readonly string[]): string =>
   `${gone.length === 0 ? 'Unless the table was dropped in the last 8 minutes, check that its servers run. There' : `${few(gone)} should run. On servers that run`}, check that the table is attached, and ask why it is read-only:`;
 
-const words: ApplicationMessages<ClickHouseZnode> = {
+const texts: ApplicationMessages<ClickHouseZnode> = {
   process: ['server'],
   unit: ['table'],
   copy: ['replica'],
@@ -65,7 +65,7 @@ const words: ApplicationMessages<ClickHouseZnode> = {
       is: 'the metadata of its replicated tables.',
       ifDeleted: 'All replicated tables become read-only, until SYSTEM RESTORE REPLICA is run for each.',
     }),
-    ...atEachDepth<(names: Names) => MeaningWords>({
+    ...atEachDepth<(names: Names) => MeaningMessages>({
       active: ({ replica }) => ({
         is: `the sign that the replica ${replica} is connected.`,
         ifDeleted: 'Other replicas take it for inactive and fetch no parts from it, until it is restarted.',
@@ -128,7 +128,7 @@ const words: ApplicationMessages<ClickHouseZnode> = {
 };
 
 export const en = {
-  words,
+  texts,
   markedLost: (replicas: readonly string[]) => `marked as lost: ${few(replicas)}`,
   lostParts: (parts: number, tables: readonly string[]): FindingText => ({
     text: `ClickHouse has lost ${many(parts, 'data part')}`,

@@ -156,7 +156,7 @@ function lostParts(tables: readonly Table[]): OwnProblem[] {
       key: 'lost-parts',
       level: 'advice',
       path,
-      words: localize((t) => t.lostParts(parts, names)),
+      texts: localize((t) => t.lostParts(parts, names)),
       copy: SHOW_LOST,
     },
   ];

@@ -1,5 +1,5 @@
 import { count } from '@vivarium/base';
-import type { ApplicationMessages, MeaningWords, Names } from '../../application.ts';
+import type { ApplicationMessages, MeaningMessages, Names } from '../../application.ts';
 import type { en } from './en.ts';
 import { atEachDepth, type ClickHouseZnode } from './znodes.ts';
 
@@ -9,7 +9,7 @@ const few = (names: readonly string[]): string =>
 const inactive = (gone: readonly string[]): string =>
   `${gone.length === 0 ? '如果该表不是在最近 8 分钟内被 DROP 的，请确认它的服务器在运行。' : `${few(gone)} 应当处于运行状态。`}在运行中的服务器上，请确认表没有被 detach，并查询它只读的原因：`;
 
-const words: ApplicationMessages<ClickHouseZnode> = {
+const texts: ApplicationMessages<ClickHouseZnode> = {
   process: ['服务器'],
   unit: ['表'],
   copy: ['副本'],
@@ -53,7 +53,7 @@ const words: ApplicationMessages<ClickHouseZnode> = {
       is: '复制表的元数据。',
       ifDeleted: '所有复制表都会变为只读，直到对每张表执行 SYSTEM RESTORE REPLICA。',
     }),
-    ...atEachDepth<(names: Names) => MeaningWords>({
+    ...atEachDepth<(names: Names) => MeaningMessages>({
       active: ({ replica }) => ({
         is: `副本 ${replica} 在线的标志。`,
         ifDeleted: '其他副本会认为它已离线，不再从它拉取 part，直到它重启。',
@@ -113,7 +113,7 @@ const words: ApplicationMessages<ClickHouseZnode> = {
 };
 
 export const zh: typeof en = {
-  words,
+  texts,
   markedLost: (replicas) => `已标记为 lost：${few(replicas)}`,
   lostParts: (parts, tables) => ({
     text: `ClickHouse 丢失过 ${count(parts)} 个数据 part`,

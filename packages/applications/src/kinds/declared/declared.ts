@@ -1,8 +1,8 @@
 import type { Application, ZnodeKind } from '../../application.ts';
 import type { Declaration } from './declaration.ts';
 import { en } from './en.ts';
+import { textsOf } from './messages.ts';
 import { readDeclared } from './read.ts';
-import { wordsOf } from './words.ts';
 import { zh } from './zh.ts';
 
 /** Returns the application that vivarium.yaml declares. It is recognised even if its root is missing, which is an outage. */
@@ -32,6 +32,6 @@ export function declaredApplication(declaration: Declaration): Application {
     read: (_, tree) => readDeclared(declaration, tree),
     namedByData: ['declaredCandidate'],
     znodes: Object.fromEntries(znodes),
-    words: { en: wordsOf(en, declaration, kinds), zh: wordsOf(zh, declaration, kinds) },
+    texts: { en: textsOf(en, declaration, kinds), zh: textsOf(zh, declaration, kinds) },
   };
 }

@@ -1,5 +1,5 @@
 import { count, type FindingText, many } from '@vivarium/base';
-import type { ApplicationMessages, MeaningWords } from '../../application.ts';
+import type { ApplicationMessages, MeaningMessages } from '../../application.ts';
 import type { Advice } from '../../model/problem.ts';
 
 const nouns: Pick<ApplicationMessages, 'process' | 'roles' | 'leaders'> = {
@@ -19,7 +19,7 @@ const nouns: Pick<ApplicationMessages, 'process' | 'roles' | 'leaders'> = {
   leaders: { leader: 'leader' },
 };
 
-const znodes: Record<'root' | 'leader' | 'election' | 'members' | 'queue', MeaningWords> = {
+const znodes: Record<'root' | 'leader' | 'election' | 'members' | 'queue', MeaningMessages> = {
   root: {
     is: 'the root of this application, as declared in vivarium.yaml.',
     ifDeleted: 'The application loses everything that it keeps in ZooKeeper.',

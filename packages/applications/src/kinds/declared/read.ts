@@ -72,8 +72,8 @@ export async function readDeclared(declaration: Declaration, tree: TreeSample): 
     members.length < group.atLeast &&
     (all.length > 0 || holder.is === 'unknown')
   ) {
-    const words = localize((t) => t.tooFew(name, group.path, members.length, group.atLeast));
-    problems.push({ key: 'members', level: 'now', path: group.path, words });
+    const texts = localize((t) => t.tooFew(name, group.path, members.length, group.atLeast));
+    problems.push({ key: 'members', level: 'now', path: group.path, texts });
   }
   return {
     facts: {

@@ -30,5 +30,5 @@ export const discovery = {
     service: { path: ':service', risk: 'harmful' },
     instance: { path: ':service/:instance', risk: 'harmful' },
   },
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<DiscoveryZnode>;

@@ -45,7 +45,7 @@ export const druid = {
   },
   read,
   znodes: ZNODES,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<DruidZnode>;
 
 /** Each server owns an ephemeral znode `internal-discovery/ROLE/HOST:PORT` (CuratorDruidNodeAnnouncer.java). */
@@ -88,7 +88,7 @@ async function read(root: string, tree: TreeSample): Promise<Model> {
         key: `no-${role}`,
         level: 'now',
         path: discovery,
-        words: localize((t) => t.none[role]),
+        texts: localize((t) => t.none[role]),
       }),
     ),
   };

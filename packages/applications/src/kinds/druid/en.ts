@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `The leader can change, and two ${role}s may lead for a moment.`,
 });
 
-const words: ApplicationMessages<DruidZnode> = {
+const texts: ApplicationMessages<DruidZnode> = {
   process: ['server'],
   roles: {
     broker: {
@@ -80,7 +80,7 @@ const words: ApplicationMessages<DruidZnode> = {
 const SOURCE = 'children of internal-discovery';
 
 export const en = {
-  words,
+  texts,
   none: {
     broker: {
       text: 'no broker is running',

@@ -9,7 +9,7 @@ const election = (role: string) => () => ({
   ifDeleted: `leader 可能变更，短时间内可能同时有两个主 ${role}。`,
 });
 
-const words: ApplicationMessages<DruidZnode> = {
+const texts: ApplicationMessages<DruidZnode> = {
   process: ['服务器'],
   roles: {
     broker: { noun: 'broker', label: 'broker', impact: '它会离开 Druid，router 会把查询发给其他 broker。' },
@@ -75,7 +75,7 @@ const words: ApplicationMessages<DruidZnode> = {
 const SOURCE = 'internal-discovery 的子节点';
 
 export const zh: typeof en = {
-  words,
+  texts,
   none: {
     broker: {
       text: '没有运行中的 broker',

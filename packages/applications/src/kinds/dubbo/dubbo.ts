@@ -63,5 +63,5 @@ export const dubbo = {
   read: readDubbo,
   columns: { processes: { application: 'text', release: 'text' }, units: { consumers: 'count' } },
   znodes: ZNODES,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<DubboZnode>;

@@ -101,8 +101,8 @@ function applicationUnits(instances: ReadonlyMap<string, readonly Instance[]>): 
 
 function persistent(providers: readonly Process[]): OwnProblem[] {
   return providers.slice(0, 1).map(({ name, path }) => {
-    const words = localize((t) => t.persistent(providers.length, name));
-    return { key: 'persistent', level: 'soon', path, words, units: providers.map((each) => each.name) };
+    const texts = localize((t) => t.persistent(providers.length, name));
+    return { key: 'persistent', level: 'soon', path, texts, units: providers.map((each) => each.name) };
   });
 }
 

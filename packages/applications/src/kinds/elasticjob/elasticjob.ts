@@ -33,5 +33,5 @@ export const elasticjob = {
   read: readElasticJob,
   columns: { processes: { instances: 'count' }, units: { cron: 'text', shards: 'count' } },
   znodes: ZNODES,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<ElasticJobZnode>;

@@ -30,5 +30,5 @@ export const flink = {
   columns: { units: { checkpoint: 'count', checkpointAt: 'time', file: 'text' } },
   namedByData: ['jobManager'],
   znodes,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<FlinkZnode>;

@@ -189,7 +189,7 @@ async function readJobs(
         key: `checkpoints:${name}`,
         level: 'soon',
         path,
-        words: localize((t) => t.checkpointsFail(name, lastId, failed)),
+        texts: localize((t) => t.checkpointsFail(name, lastId, failed)),
         ...(restUrl === null ? {} : { copy: checkpointsOf(restUrl, name) }),
         holdMs: FAILING_HOLD_MS,
       });

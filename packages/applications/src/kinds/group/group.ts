@@ -75,5 +75,5 @@ export const group = {
     };
   },
   znodes: { root: { path: '', risk: 'harmful' }, member: { path: ':member', risk: 'harmful' } },
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<Znode>;

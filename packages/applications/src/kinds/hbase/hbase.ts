@@ -39,5 +39,5 @@ export const hbase = {
   columns: { processes: { version: 'text' } },
   namedByData: ['master'],
   znodes,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<HBaseZnode>;

@@ -14,5 +14,5 @@ export const hdfs = {
   read: (root, tree) => readElector('hdfs', 'nameNode', root, tree),
   namedByData: ['nameNode'],
   znodes,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<HdfsZnode>;

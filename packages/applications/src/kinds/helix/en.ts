@@ -27,7 +27,7 @@ const record = (what: string) => () => ({
   ifDeleted: 'Only that record is lost.',
 });
 
-const words: ApplicationMessages<HelixZnode> = {
+const texts: ApplicationMessages<HelixZnode> = {
   process: ['process', 'processes'],
   unit: ['partition'],
   copy: ['replica'],
@@ -145,4 +145,4 @@ const words: ApplicationMessages<HelixZnode> = {
   },
 };
 
-export const en = { words, disabled: 'disabled', starting: 'no replica has started yet' };
+export const en = { texts, disabled: 'disabled', starting: 'no replica has started yet' };

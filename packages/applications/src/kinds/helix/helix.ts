@@ -31,5 +31,5 @@ export const helix = {
   columns: { processes: { version: 'text' }, units: { states: 'text' } },
   namedByData: ['helixController'],
   znodes: ZNODES,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<HelixZnode>;

@@ -20,7 +20,7 @@ const record = (what: string) => () => ({
   ifDeleted: '只会丢失这条记录。',
 });
 
-const words: ApplicationMessages<HelixZnode> = {
+const texts: ApplicationMessages<HelixZnode> = {
   process: ['进程'],
   unit: ['分区'],
   copy: ['副本'],
@@ -125,4 +125,4 @@ const words: ApplicationMessages<HelixZnode> = {
   },
 };
 
-export const zh: typeof en = { words, disabled: '已禁用', starting: '尚无副本启动' };
+export const zh: typeof en = { texts, disabled: '已禁用', starting: '尚无副本启动' };

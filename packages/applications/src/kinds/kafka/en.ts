@@ -12,7 +12,7 @@ const ACLS = {
     'Brokers drop these rules at their next start. Clients then lose access, or everybody gets it if allow.everyone.if.no.acl.found is set.',
 };
 
-const words: ApplicationMessages<KafkaZnode> = {
+const texts: ApplicationMessages<KafkaZnode> = {
   process: ['broker'],
   unit: ['partition'],
   copy: ['replica'],
@@ -201,7 +201,7 @@ const words: ApplicationMessages<KafkaZnode> = {
 };
 
 export const en = {
-  words,
+  texts,
   notes: {
     masked: 'masked',
     unreadable: 'not readable',

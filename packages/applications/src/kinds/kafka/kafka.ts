@@ -46,5 +46,5 @@ export const kafka = {
     units: { replicas: 'text', isr: 'text', epoch: 'count' },
   },
   znodes: ZNODES,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<KafkaZnode>;

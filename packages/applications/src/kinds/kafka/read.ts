@@ -134,7 +134,7 @@ async function readControl(root: string, tree: TreeSample): Promise<Control> {
 }
 
 function leftover(path: string): OwnProblem {
-  return { key: 'migration-left', level: 'advice', path, words: localize((t) => t.leftover(path)) };
+  return { key: 'migration-left', level: 'advice', path, texts: localize((t) => t.leftover(path)) };
 }
 
 /** Until a migration is finished, the KRaft controller records the leaders even if no broker registers. */
@@ -143,9 +143,9 @@ function recordedOffline(units: readonly Unit[]): OwnProblem[] {
     needs === 'leader' && copies.every(({ state }) => state !== 'leader' && state !== 'unknown');
   const offline = units.filter(hasNoLeader);
   return offline.slice(0, 1).map(({ path }) => {
-    const words = localize((t) => t.offline(offline.length, path));
+    const texts = localize((t) => t.offline(offline.length, path));
     const names = offline.map(({ name, part }) => `${name} ${part}`);
-    return { key: 'offline', level: 'now', path, words, units: names, copy: LIST_UNAVAILABLE };
+    return { key: 'offline', level: 'now', path, texts, units: names, copy: LIST_UNAVAILABLE };
   });
 }
 

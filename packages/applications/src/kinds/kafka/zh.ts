@@ -13,7 +13,7 @@ const ACLS = {
     'broker 下次启动后不再有这些规则。客户端会失去权限；如果设置了 allow.everyone.if.no.acl.found，则所有人都能访问。',
 };
 
-const words: ApplicationMessages<KafkaZnode> = {
+const texts: ApplicationMessages<KafkaZnode> = {
   process: ['broker'],
   unit: ['分区'],
   copy: ['副本'],
@@ -185,7 +185,7 @@ const words: ApplicationMessages<KafkaZnode> = {
 };
 
 export const zh: typeof en = {
-  words,
+  texts,
   notes: {
     masked: '已隐藏',
     unreadable: '无法读取',

@@ -36,5 +36,5 @@ export const patroni = {
   read: readPatroni,
   columns: { processes: { postgres: 'text', timeline: 'count' } },
   znodes: ZNODES,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<PatroniZnode>;

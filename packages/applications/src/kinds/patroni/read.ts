@@ -127,24 +127,24 @@ function problemsOf(
   const lacksStandby = isSynchronous && !config.standby_cluster && 'leader' in sync && !sync.sync_standby;
   const down = processes.filter(({ state }) => state === 'gone' || state === 'disabled');
   if (lacksStandby && isOn(config.synchronous_mode_strict)) {
-    const words = localize((t) => t.writesWait(down[0]?.name));
-    return [{ key: 'writes-wait', level: 'now', path: joinPath(root, 'sync'), words, copy: common.copy }];
+    const texts = localize((t) => t.writesWait(down[0]?.name));
+    return [{ key: 'writes-wait', level: 'now', path: joinPath(root, 'sync'), texts, copy: common.copy }];
   }
   // Members are stopped on purpose during a pause, which has its own finding.
   if (isOn(config.pause)) return [];
   if (down.length === 0 && lacksStandby && processes.length > 1)
     return [
-      { ...common, key: 'no-standby', path: joinPath(root, 'sync'), words: localize((t) => t.noStandby) },
+      { ...common, key: 'no-standby', path: joinPath(root, 'sync'), texts: localize((t) => t.noStandby) },
     ];
   if (down.length === 0 && replicas.length > 0 && !replicas.some(mayLead))
-    return [{ ...common, key: 'no-candidate', path: root, words: localize((t) => t.noCandidate) }];
+    return [{ ...common, key: 'no-candidate', path: root, texts: localize((t) => t.noCandidate) }];
   const hides = [
     ...(lacksStandby ? ['no-standby'] : []),
     ...(replicas.some(mayLead) ? [] : ['no-candidate']),
   ];
   return down.map(({ name, path, state }) => {
-    const words = localize((t) => t.replicaDown(name, state === 'gone'));
-    return { ...common, key: `replica:${name}`, path, words, hides };
+    const texts = localize((t) => t.replicaDown(name, state === 'gone'));
+    return { ...common, key: `replica:${name}`, path, texts, hides };
   });
 }
 

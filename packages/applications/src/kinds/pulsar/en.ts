@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import { en as bookkeeper } from '../bookkeeper/en.ts';
 import type { PulsarZnode } from './znodes.ts';
 
-const storage = bookkeeper.words;
+const storage = bookkeeper.texts;
 
 export const en: ApplicationMessages<PulsarZnode> = {
   process: ['server'],

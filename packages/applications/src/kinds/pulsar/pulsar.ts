@@ -33,7 +33,7 @@ export const pulsar = {
   read,
   columns: { processes: { url: 'text', version: 'text', mode: 'text' } },
   znodes: ZNODES,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<PulsarZnode>;
 
 /** Brokers register in `loadbalance/brokers` (LoadManager.java). */

@@ -2,7 +2,7 @@ import type { ApplicationMessages } from '../../application.ts';
 import { zh as bookkeeper } from '../bookkeeper/zh.ts';
 import type { PulsarZnode } from './znodes.ts';
 
-const storage = bookkeeper.words;
+const storage = bookkeeper.texts;
 
 export const zh: ApplicationMessages<PulsarZnode> = {
   process: ['服务器'],

@@ -130,7 +130,7 @@ function missingConfigs(
     key: `config:${config}`,
     level: 'soon',
     path,
-    words: localize((t) => t.missingConfig(config, names)),
+    texts: localize((t) => t.missingConfig(config, names)),
     copy: LIST_CONFIGS,
   }));
 }

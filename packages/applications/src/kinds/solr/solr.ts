@@ -34,5 +34,5 @@ export const solr = {
   read: readSolr,
   columns: { units: { config: 'text' } },
   znodes,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<SolrZnode>;

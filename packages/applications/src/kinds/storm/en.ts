@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `The ${gone.length === 1 ? 'supervisor' : 'supervisors'} ${gone.slice(0, 3).join(', ')}${gone.length > 3 ? ' and the others' : ''} should run, or another one should have free slots.`;
 
-const words: ApplicationMessages<StormZnode> = {
+const texts: ApplicationMessages<StormZnode> = {
   process: ['daemon'],
   unit: ['topology', 'topologies'],
   copy: ['supervisor'],
@@ -119,6 +119,6 @@ const words: ApplicationMessages<StormZnode> = {
 };
 
 export const en = {
-  words,
+  texts,
   resting: { inactive: 'deactivated', rebalancing: 'being rebalanced', killed: 'being killed' },
 };

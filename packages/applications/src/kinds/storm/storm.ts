@@ -34,5 +34,5 @@ export const storm = {
   read: readStorm,
   columns: { processes: { host: 'text', version: 'text' }, units: { workers: 'count', launched: 'time' } },
   znodes: ZNODES,
-  words: { en: en.words, zh: zh.words },
+  texts: { en: en.texts, zh: zh.texts },
 } satisfies Application<StormZnode>;

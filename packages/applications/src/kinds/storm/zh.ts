@@ -9,7 +9,7 @@ const LACKS_CODE =
 const lacking = (gone: readonly string[]): string =>
   `supervisor ${gone.slice(0, 3).join('、')} ${gone.length > 3 ? '等' : ''}应当处于运行状态，否则其他 supervisor 应当有空闲的 slot。`;
 
-const words: ApplicationMessages<StormZnode> = {
+const texts: ApplicationMessages<StormZnode> = {
   process: ['守护进程'],
   unit: ['拓扑'],
   copy: ['supervisor'],
@@ -116,6 +116,6 @@ const words: ApplicationMessages<StormZnode> = {
 };
 
 export const zh: typeof en = {
-  words,
+  texts,
   resting: { inactive: '已停用', rebalancing: '正在再均衡', killed: '正在终止' },
 };

@@ -24,7 +24,7 @@ export const yarn = {
     (await readLatch(root, tree)) ?? readElector('yarn', 'resourceManager', root, tree),
   namedByData: ['resourceManager'],
   znodes,
-  words: { en, zh },
+  texts: { en, zh },
 } satisfies Application<YarnZnode>;
 
 /** Reads the election of CuratorBasedElectorService.java, in which standbys are visible too; null if it is not used. */

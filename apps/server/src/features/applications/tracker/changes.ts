@@ -38,7 +38,7 @@ export interface ProcessChanges {
 
 type ChangeTextBuilder = (t: typeof en, language: TextLanguage, isMasked: boolean) => string;
 type ChangeDraft = Pick<ApplicationChange, 'kind' | 'path' | 'session'> & {
-  readonly words: ChangeTextBuilder;
+  readonly texts: ChangeTextBuilder;
 };
 
 /** Returns the changes of processes and leaders. */
@@ -56,8 +56,8 @@ export function changesOf(
     kind,
     path: process.path,
     session: process.sessions[0] ?? null,
-    words: (t, language, isMasked) => {
-      const noun = application.words[language].roles[process.role]?.noun ?? process.role;
+    texts: (t, language, isMasked) => {
+      const noun = application.texts[language].roles[process.role]?.noun ?? process.role;
       return t.change[verb](isMasked ? noun : `${noun} ${process.name}`.trim());
     },
   });
@@ -74,14 +74,14 @@ function worded(
   { id, application, root, readAtMs: atMs }: ApplicationState,
   parts: readonly ChangeDraft[],
 ): ApplicationChange[] {
-  return parts.map(({ words, ...part }) => ({
+  return parts.map(({ texts, ...part }) => ({
     ...part,
     application: id,
     name: productOf(application),
     root,
     atMs,
-    text: localize((t, language) => words(t, language, false)),
-    maskedText: localize((t, language) => words(t, language, true)),
+    text: localize((t, language) => texts(t, language, false)),
+    maskedText: localize((t, language) => texts(t, language, true)),
   }));
 }
 
@@ -96,11 +96,11 @@ function leaderChange(
   const [old, by] = [then.holder, holder].map((each) => (each.is === 'held' ? each.by : null));
   if (old === by && (by === null || then.sinceMs === now.sinceMs)) return [];
   const session = before.model.processes?.find(({ name }) => name === old)?.sessions[0] ?? null;
-  const words: ChangeTextBuilder = (t, language, isMasked) => {
-    const noun = application.words[language].leaders?.[role] ?? role;
+  const texts: ChangeTextBuilder = (t, language, isMasked) => {
+    const noun = application.texts[language].leaders?.[role] ?? role;
     return by == null ? t.change.noLeader(noun) : t.change.leader(isMasked ? null : by, noun);
   };
-  return [{ kind: by === null ? 'noLeader' : 'leader', path, session, words }];
+  return [{ kind: by === null ? 'noLeader' : 'leader', path, session, texts }];
 }
 
 const leaderOf = ({ copies }: Unit): string | undefined =>
@@ -132,8 +132,8 @@ export function unitChangesOf(before: ApplicationState, after: ApplicationState)
         kind,
         path: after.root,
         session: null,
-        words: (t, language) =>
-          t.change[kind](counts[kind], nounsOf(after.application.words[language], t).unit),
+        texts: (t, language) =>
+          t.change[kind](counts[kind], nounsOf(after.application.texts[language], t).unit),
       }),
     );
   return worded(after, parts);

@@ -6,13 +6,13 @@ import { summaryOf, unreadOf } from './summary.ts';
 
 export function detailsOf(state: ApplicationState): ApplicationDetails {
   const { id, application, root, model, readAtMs, statuses, failedChecks, isForgotten } = state;
-  const { words } = application;
+  const { texts } = application;
   const { processes, leaders = [], units, backlogs = [], notes = [] } = model;
-  const heading = (key: string) => localize((_, language) => words[language].columns?.[key] ?? key);
+  const heading = (key: string) => localize((_, language) => texts[language].columns?.[key] ?? key);
   const columnsOf = (table: 'processes' | 'units') =>
     Object.entries(application.columns?.[table] ?? {}).map(([key, type]) => ({ title: heading(key), type }));
   const gone = processes?.filter((each) => each.state === 'gone').length ?? 0;
-  const has = (key: string): boolean => words.en.columns?.[key] !== undefined;
+  const has = (key: string): boolean => texts.en.columns?.[key] !== undefined;
   const areUnitsUnknown = units?.length === 0 && state.coverage.unlisted.length > 0;
   return {
     id,
@@ -27,28 +27,28 @@ export function detailsOf(state: ApplicationState): ApplicationDetails {
     notes: [...notes],
     isForgotten,
     processes: processes && {
-      title: localize((t, language) => t.title(words[language].process)),
-      heading: localize((t, language) => t.heading(words[language].process)),
+      title: localize((t, language) => t.title(texts[language].process)),
+      heading: localize((t, language) => t.heading(texts[language].process)),
       live: processes.length - gone,
       gone,
       total: processes.length,
       columns: columnsOf('processes'),
     },
     units:
-      units === undefined || areUnitsUnknown || words.en.unit === undefined
+      units === undefined || areUnitsUnknown || texts.en.unit === undefined
         ? null
         : {
-            title: localize((t, language) => t.title(nounsOf(words[language], t).unit)),
+            title: localize((t, language) => t.title(nounsOf(texts[language], t).unit)),
             name: has('name')
               ? heading('name')
-              : localize((t, language) => t.heading(nounsOf(words[language], t).unit)),
+              : localize((t, language) => t.heading(nounsOf(texts[language], t).unit)),
             part: has('part') ? heading('part') : null,
-            copies: localize((t, language) => t.title(nounsOf(words[language], t).copy)),
+            copies: localize((t, language) => t.title(nounsOf(texts[language], t).copy)),
             total: units.length,
             problems: statuses.reduce((sum, status) => sum + (isUnitProblem(status) ? 1 : 0), 0),
             columns: columnsOf('units'),
             legend:
-              words.en.legend === undefined ? null : localize((_, language) => words[language].legend ?? ''),
+              texts.en.legend === undefined ? null : localize((_, language) => texts[language].legend ?? ''),
           },
     backlogs:
       backlogs.length === 0

@@ -11,10 +11,10 @@ export const KIND_NAMES: Readonly<Record<string, LocalText>> = Object.fromEntrie
   APPLICATIONS.map((each) => [each.kind, productOf(each)]),
 );
 
-const rolesOf = ({ words }: Application): [string, LocalText][] =>
-  Object.keys(words.en.roles).map((role) => [
+const rolesOf = ({ texts }: Application): [string, LocalText][] =>
+  Object.keys(texts.en.roles).map((role) => [
     role,
-    localize((_, language) => words[language].roles[role]?.label ?? role),
+    localize((_, language) => texts[language].roles[role]?.label ?? role),
   ]);
 
 /** Of applications that share a role, the first one names it. */
@@ -63,7 +63,7 @@ export function listOf(
 function impactOf({ application, model }: ApplicationState, { role, name }: Process): LocalText {
   const led = (model.leaders ?? []).filter(({ holder }) => holder.is === 'held' && holder.by === name);
   return localize((t, language) => {
-    const { roles, leaders } = application.words[language];
+    const { roles, leaders } = application.texts[language];
     const own = roles[role]?.impact;
     return t.sentences([
       ...(own === undefined ? [] : [own]),

@@ -34,8 +34,8 @@ export function aboutOf(state: ApplicationState, kind: CheckKind, key: string | 
 
 const worded = memoized((checks: readonly FailedCheck[], state: ApplicationState) =>
   findingsOf(state, checks, state.readAtMs).map((finding) => {
-    const { kind, level, words, copy = null } = finding;
-    const part = (name: keyof FindingText) => ({ en: words.en[name], zh: words.zh[name] });
+    const { kind, level, texts, copy = null } = finding;
+    const part = (name: keyof FindingText) => ({ en: texts.en[name], zh: texts.zh[name] });
     const id = `${ruleOf(state, kind)} ${aboutOf(state, kind, finding.key)}`;
     return {
       id,

@@ -68,7 +68,7 @@ const copiesByProcess = memoized((model: Model): ReadonlyMap<string, number> => 
 
 export function processRows(state: ApplicationState, query: Query, { aliasOf, memberOf }: Sessions) {
   const { application, model, leftAtMs, remembered, coverage } = state;
-  const { words, columns } = application;
+  const { texts, columns } = application;
   const all = model.processes ?? [];
   const ledBy = ({ name }: Process) =>
     (model.leaders ?? []).filter(({ holder }) => holder.is === 'held' && holder.by === name);
@@ -87,10 +87,10 @@ export function processRows(state: ApplicationState, query: Query, { aliasOf, me
     return {
       name,
       path,
-      role: hasRoles ? localize((_, language) => words[language].roles[role]?.noun ?? role) : null,
+      role: hasRoles ? localize((_, language) => texts[language].roles[role]?.noun ?? role) : null,
       state: process.state,
       leads: ledBy(process).map((each) =>
-        localize((_, language) => words[language].leaders?.[each.role] ?? each.role),
+        localize((_, language) => texts[language].leaders?.[each.role] ?? each.role),
       ),
       session,
       member: session && memberOf(session),
@@ -151,7 +151,7 @@ function statusText(
 ): LocalText {
   const { needs, note, copies, wanted = copies.length } = unit;
   return localize((t, language) => {
-    const { copy } = nounsOf(application.words[language], t);
+    const { copy } = nounsOf(application.texts[language], t);
     const texts: Record<UnitStatus, string> = {
       noCopy: t.status.noCopy(copy),
       noLeader: t.status.noLeader,

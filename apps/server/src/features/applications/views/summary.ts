@@ -6,7 +6,7 @@ import { type ApplicationState, isComplete, isOverdue } from '../tracker/state.t
 /** Says who is live and who leads. */
 export function summaryOf({ application, model, coverage }: ApplicationState): LocalText {
   return localize((t, language) => {
-    const { summary, process, leaders: roles } = application.words[language];
+    const { summary, process, leaders: roles } = application.texts[language];
     const own = summary?.(model);
     if (own !== undefined) return own;
     const { processes, leaders = [] } = model;
@@ -64,7 +64,7 @@ export function unreadOf(state: ApplicationState): LocalText | null {
   if (unlisted !== undefined) return localize((t) => t.unread.tooMany(unlisted, MANY_NAMES));
   if (model.whyUnknown !== undefined && !hasHiddenZnodes(state)) return model.whyUnknown;
   const unknown = unknownAmong(statuses);
-  if (unknown > 0) return localize((t, l) => t.unread.units(unknown, nounsOf(application.words[l], t).unit));
+  if (unknown > 0) return localize((t, l) => t.unread.units(unknown, nounsOf(application.texts[l], t).unit));
   const lacksZnodes = hasHiddenZnodes(state) || lacksEssentials(model) || unreadBacklogs(model).length > 0;
   return lacksZnodes ? localize((t) => t.unread.znodes) : null;
 }

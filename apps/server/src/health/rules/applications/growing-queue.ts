@@ -29,7 +29,7 @@ export const growingQueue = defineRule({
           ...shellLine('stat', path),
           value: depth,
           sinceMs,
-          words: localize((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),
+          texts: localize((t) => t.growingQueue.found({ path, depth, perMinute: 60 * perSecond })),
         },
       ];
     });

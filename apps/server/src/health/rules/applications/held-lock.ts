@@ -31,7 +31,7 @@ export const heldLock = defineRule({
           sinceMs,
           isDated: true,
           holdMs: Math.max(HELD_MS, UNUSUAL * usualMs),
-          words: localize((t) =>
+          texts: localize((t) =>
             t.heldLock[isRegular ? 'found' : 'unclear']({ path, name: holder.name, waiting }),
           ),
           ...shellLine('ls', path),

@@ -27,16 +27,16 @@ const OF_SESSIONS: readonly CheckKind[] = [
 
 /** Adds what ZooKeeper did before a problem began, unless it may have begun before the application was first read. */
 function withEnsemble(found: FindingDraft, { leftAtMs }: ApplicationState, past: EnsemblePast): FindingDraft {
-  const { sinceMs = 0, words } = found;
+  const { sinceMs = 0, texts } = found;
   const isLongWatched = sinceMs - past.fromMs > USUAL_TIMEOUT_MS + EXPIRY_LATE_MS;
   if (!isLongWatched && ![...leftAtMs.values()].some((atMs) => atMs >= past.fromMs && atMs <= sinceMs))
     return found;
   const { en, zh } = describeEnsembleAt(ensembleAt(past, sinceMs)).text;
   return {
     ...found,
-    words: {
-      en: { ...words.en, evidence: `${words.en.evidence} When it began: ${en}` },
-      zh: { ...words.zh, evidence: `${words.zh.evidence}问题开始时：${zh}` },
+    texts: {
+      en: { ...texts.en, evidence: `${texts.en.evidence} When it began: ${en}` },
+      zh: { ...texts.zh, evidence: `${texts.zh.evidence}问题开始时：${zh}` },
     },
   };
 }

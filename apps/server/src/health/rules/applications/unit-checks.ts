@@ -33,7 +33,7 @@ const APPLIES: Readonly<Record<CheckKind, (state: ApplicationState) => boolean>>
   noProvider: ({ model }) => hasServices(model),
   copiesMissing: ({ model }) => hasCopies(model),
   backlog: ({ model }) => model.backlogs !== undefined,
-  failoverOff: ({ application }) => application.words.en.advice.failoverOff !== undefined,
+  failoverOff: ({ application }) => application.texts.en.advice.failoverOff !== undefined,
   own: ({ model }) => model.problems !== undefined,
 };
 
@@ -128,7 +128,7 @@ function leftovers(
     subject: { kind: 'znode', name: root === '/' ? root : parentOf(root) },
     link: { page: 'applications', search: {} },
     level: group.every(({ check }) => nowMs - check.sinceMs >= RETIRED_MS) ? 'advice' : 'now',
-    words: localize((t, language) => t.leftovers(productOf(application)[language], group.length, roots)),
+    texts: localize((t, language) => t.leftovers(productOf(application)[language], group.length, roots)),
     value: group.length,
   };
 }

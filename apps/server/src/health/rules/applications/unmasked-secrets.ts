@@ -26,7 +26,7 @@ export const unmaskedSecrets = defineRule({
     if (secretsMasked === null || first === undefined) return { isUnused: true };
     if (secretsMasked) return {};
     const names = [...new Set(holders.map(({ application }) => productOf(application).en))];
-    const words = localize((t) => t.unmaskedSecrets.found(names));
-    return { found: [{ ...aboutZnode(first.root), isSummary: true, words, copy: 'maskSecrets: true' }] };
+    const texts = localize((t) => t.unmaskedSecrets.found(names));
+    return { found: [{ ...aboutZnode(first.root), isSummary: true, texts, copy: 'maskSecrets: true' }] };
   },
 });

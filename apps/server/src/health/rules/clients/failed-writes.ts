@@ -66,7 +66,7 @@ export const failedWrites = defineRule({
     const total = failures.isWhole ? estimated : null;
     const link = { page: 'load', search: {} };
     const found = culprits.map(({ host, perSecond, clients }): FindingDraft => {
-      const words = localize((t) =>
+      const texts = localize((t) =>
         t.failedWrites.found({
           host,
           processes: namesOfClients(clients, nameOf),
@@ -79,17 +79,17 @@ export const failedWrites = defineRule({
         ...aboutClient(host),
         link,
         value: Math.round(total ?? Math.min(perSecond, failures.atMost)),
-        words,
+        texts,
         ...processesOf(clients),
       };
     });
     if (found.length === 0 && failed !== null) {
-      const words = localize((t) => t.failedWrites.unnamed(failed));
+      const texts = localize((t) => t.failedWrites.unnamed(failed));
       found.push({
         ...aboutEnsemble(members),
         link,
         value: Math.round(failed),
-        words,
+        texts,
       });
     }
     if (clients === undefined && found.length === 0 && empty && empty.perSecond >= limit)
@@ -97,7 +97,7 @@ export const failedWrites = defineRule({
         ...aboutEnsemble(members),
         level: empty.isWhole ? 'soon' : 'advice',
         value: Math.round(empty.perSecond),
-        words: localize((t) => t.failedWrites.unchanged(empty)),
+        texts: localize((t) => t.failedWrites.unchanged(empty)),
         ...closedConnections(members),
       });
     const gaps = [...gapsOf(traffic)];

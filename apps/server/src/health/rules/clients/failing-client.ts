@@ -57,7 +57,7 @@ export const failingClient = defineRule({
           ? 'soon'
           : 'advice',
         value: Math.round(perSecond),
-        words: localize((t) => t.failingClient.found(facts)),
+        texts: localize((t) => t.failingClient.found(facts)),
         ...processesOf(clients),
       };
     });

@@ -58,7 +58,7 @@ export const heavySession = defineRule({
             level:
               size >= limit || (due.dueMs ?? Number.POSITIVE_INFINITY) - nowMs <= NOW_MS ? 'now' : 'soon',
             value: Math.round((100 * size) / limit),
-            words: localize((t) => t.heavySession.found(facts)),
+            texts: localize((t) => t.heavySession.found(facts)),
             ...shellLine('getAllChildrenNumber', path),
             ...due,
           },

@@ -51,7 +51,7 @@ export const hostConnections = defineRule({
           key: name,
           level: connections >= limit ? 'now' : 'soon',
           value: Math.round((100 * connections) / limit),
-          words: localize((t) =>
+          texts: localize((t) =>
             t.hostConnections.found({ host, name, connections, limit, refused: refusedBy(id) }),
           ),
           ...processesOf([{ member }]),
@@ -74,9 +74,9 @@ export const hostConnections = defineRule({
       const isRefusing = facts.refused >= REFUSED_MIN;
       const isExplained = found.some(({ key, level }) => key === name && level === 'now');
       if (isExplained || !(isRefusing || (facts.isBlocked && facts.connections >= USUAL_LIMIT))) continue;
-      const words = localize((t) => t.hostConnections.hint(facts));
+      const texts = localize((t) => t.hostConnections.hint(facts));
       const level = !isRefusing ? 'advice' : facts.isBlocked ? 'now' : 'soon';
-      found.push({ ...aboutMember(member), level, words, ...lookAt(`ss -Htn 'sport = :${portOf(member)}'`) });
+      found.push({ ...aboutMember(member), level, texts, ...lookAt(`ss -Htn 'sport = :${portOf(member)}'`) });
     }
     const gaps = [...gapsOf(cons), ...gapsOf(conf), ...notReported('maxClientCnxns', unlimited)];
     return { found, gaps, summary: plain(count(most)) };
@@ -92,7 +92,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
       ...(host === null ? about : aboutClient(host)),
       ...common,
       key: name,
-      words: localize((t) => t.hostConnections.logged({ host, name, limit })),
+      texts: localize((t) => t.hostConnections.logged({ host, name, limit })),
     }));
   const own = all.filter(locksUsOut);
   if (own[0] === undefined) return found;
@@ -104,6 +104,6 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
   };
   return [
     ...found,
-    { ...about, ...common, key: 'own-host', words: localize((t) => t.hostConnections.own(seen)) },
+    { ...about, ...common, key: 'own-host', texts: localize((t) => t.hostConnections.own(seen)) },
   ];
 }

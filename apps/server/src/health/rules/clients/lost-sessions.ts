@@ -42,7 +42,7 @@ export function lateClients(facts: LogFacts, nowMs: number): FindingDraft[] {
       ...aboutClient(host),
       level: Math.max(...times) - Math.min(...times) > SAME_PAUSE_MS ? 'soon' : 'advice',
       value: seen.n,
-      words: localize((t) => t.sessionExpired.late(seen)),
+      texts: localize((t) => t.sessionExpired.late(seen)),
       ...lookAt(inServerLog('Expiring session|Invalid session')),
     };
   });
@@ -74,7 +74,7 @@ export function changingOwners(
     isCrowd: true,
     units: recurring.map(([each]) => each),
     value: seen.n,
-    words: localize((t) => t.sessionExpired.owners(seen)),
+    texts: localize((t) => t.sessionExpired.owners(seen)),
     ...lookAt(inServerLog('Expiring session')),
   };
   return { found: [found], gaps: [] };

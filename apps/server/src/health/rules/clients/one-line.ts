@@ -7,7 +7,7 @@ import { aboutClients, distinct } from '../logs/logged.ts';
 export function inOneLine(
   found: readonly FindingDraft[],
   hosts: readonly string[],
-  words: ByLanguage<FindingText>,
+  texts: ByLanguage<FindingText>,
 ): readonly FindingDraft[] {
   const level = LEVELS.find((each) => found.some((part) => part.level === each));
   if (found.length < 2 || level === undefined) return found;
@@ -16,7 +16,7 @@ export function inOneLine(
   // A client that is only advice must not raise the alert of the others again.
   const units = distinct(found.flatMap((part) => (part.level === level ? part.subject.name : [])));
   return [
-    { subject, link, isSummary: true, isCrowd: true, units, key: 'many', level, value: found.length, words },
+    { subject, link, isSummary: true, isCrowd: true, units, key: 'many', level, value: found.length, texts },
     ...found.map((part) => ({ ...part, partOf: 'many' })),
   ];
 }

@@ -31,8 +31,8 @@ export const quota = defineRule({
           .sort((a, b) => b.used / b.limit - a.used / a.limit);
         const value = fullest === null ? 0 : Math.round((100 * fullest.used) / fullest.limit);
         if (refused === 0 && (value < percent || found.has(path))) continue;
-        const words = localize((t) => t.quota.found({ path, refused, usage: fullest }));
-        found.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, words });
+        const texts = localize((t) => t.quota.found({ path, refused, usage: fullest }));
+        found.set(path, { ...about(path), level: refused > 0 ? 'now' : 'advice', value, texts });
       }
     return { found: [...found.values()] };
   },

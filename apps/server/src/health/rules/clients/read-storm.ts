@@ -65,7 +65,7 @@ export const readStorm = defineRule({
           // With nobody to compare it to, this may be the ensemble's usual load.
           level: typical === null ? 'advice' : 'soon',
           value: Math.round(perSecond),
-          words: localize((t) =>
+          texts: localize((t) =>
             t.readStorm.found({
               host,
               processes: namesOfClients(clients, nameOf),

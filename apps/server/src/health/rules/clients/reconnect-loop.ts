@@ -65,8 +65,8 @@ export const reconnectLoop = defineRule({
     const paused = namesOf(
       status.members.filter(({ id }) => [...pauses, ...late].some(({ member }) => member?.id === id)),
     );
-    const about = (host: string | null): Pick<FindingDraft, 'words'> => ({
-      words: localize((t) =>
+    const about = (host: string | null): Pick<FindingDraft, 'texts'> => ({
+      texts: localize((t) =>
         t.reconnectLoop.found({ host, rate, reply, paused, hasLogs: hasLogs(serverLogs, status.members) }),
       ),
       ...SEARCH,
@@ -82,7 +82,7 @@ export const reconnectLoop = defineRule({
       const isSuspected = gaps.length === 0 && mayBeCut(answers ?? [], traffic, least, context.nowMs);
       return { gaps: isSuspected ? awaitingRepeat(context) : gaps };
     }
-    const words = localize((t) => t.reconnectLoop.cut(cuts));
-    return { gaps, found: [{ ...aboutEnsemble(status.members), level: 'soon', words, ...SEARCH }] };
+    const texts = localize((t) => t.reconnectLoop.cut(cuts));
+    return { gaps, found: [{ ...aboutEnsemble(status.members), level: 'soon', texts, ...SEARCH }] };
   },
 });

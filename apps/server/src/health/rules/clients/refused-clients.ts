@@ -47,7 +47,7 @@ export const refusedClients = defineRule({
         {
           ...aboutEnsemble(members),
           value: Math.round(rate.perMinute),
-          words: localize((t) =>
+          texts: localize((t) =>
             t.refusedClients.found({ ...rate, names: namesOf(asked), hasLogs: hasLogs(serverLogs, asked) }),
           ),
           ...lookAt(inServerLog('Refusing session')),

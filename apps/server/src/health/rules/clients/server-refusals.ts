@@ -55,7 +55,7 @@ export const serverRefusals = defineRule({
             key: name,
             level: counter.level,
             value: by,
-            words: localize((t) => t.serverRefusals.found(facts)),
+            texts: localize((t) => t.serverRefusals.found(facts)),
             ...SEARCH,
           },
         ];
@@ -112,7 +112,7 @@ function refusedInLogs(facts: LogFacts, nowMs: number): FindingDraft[] {
     return all.slice(-1).map(({ where }) => ({
       ...(hosts.length === 0 ? about : aboutCrowd(hosts)),
       key: known,
-      words: localize((t) => t.serverRefusals.logged({ ...where, name, known, hosts })),
+      texts: localize((t) => t.serverRefusals.logged({ ...where, name, known, hosts })),
       ...SEARCH,
     }));
   });

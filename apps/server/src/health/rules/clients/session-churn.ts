@@ -28,7 +28,7 @@ export const sessionChurn = defineRule({
       ...(hosts.length === 0 ? aboutEnsemble(members) : aboutClients(hosts)),
       level: rate.perMinute >= SOON_FACTOR * context.limit ? 'soon' : 'advice',
       value: Math.round(rate.perMinute),
-      words: localize((t) => t.sessionChurn.found({ ...rate, hosts })),
+      texts: localize((t) => t.sessionChurn.found({ ...rate, hosts })),
       ...closedConnections(members),
     };
     return { found: [found], gaps };

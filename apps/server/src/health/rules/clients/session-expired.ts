@@ -93,12 +93,12 @@ export const sessionExpired = defineRule({
     const isCutOff = isUnclosed && readingsOf(rises) - own >= RECURRING.readings;
     if (isCutOff) {
       const value = expiriesIn(signs, context.nowMs - RECURRING.withinMs);
-      const words = localize((t) => t.sessionExpired.unclosed(value));
+      const texts = localize((t) => t.sessionExpired.unclosed(value));
       found.push({
         ...aboutEnsemble(members),
         key: 'closed-by-member',
         value,
-        words,
+        texts,
         ...lookAt(LAST_ERRORS),
       });
     }
@@ -107,12 +107,12 @@ export const sessionExpired = defineRule({
     if (isUnexplained && owners.found.length > 0) found.push(...owners.found);
     else if (counted > explained) {
       const value = counted - explained;
-      const words = localize((t) => t.sessionExpired.unnamed(value));
+      const texts = localize((t) => t.sessionExpired.unnamed(value));
       found.push({
         ...aboutEnsemble(members),
         level: 'advice',
         value,
-        words,
+        texts,
         holdMs: OWN_NOTICED_MS,
         ...SEARCH,
       });
@@ -145,8 +145,8 @@ function summed(
     open: ends.filter(({ silence }) => silence === 'open').length,
     isLogged: ends.length === 0,
   };
-  const words = localize((t) => t.sessionExpired.many(many));
-  return [...inOneLine(parts, many.hosts, words)];
+  const texts = localize((t) => t.sessionExpired.many(many));
+  return [...inOneLine(parts, many.hosts, texts)];
 }
 
 /** Whether a session's process ended without closing it, as a script does, and nothing depended on the session. */
@@ -226,7 +226,7 @@ function ofHost(
         ? 'soon'
         : 'advice',
     value: ends.length,
-    words: localize((t) => ({
+    texts: localize((t) => ({
       ...t.sessionExpired.found(facts),
       ...(isRepeating && { fix: t.sessionExpired.recurring }),
     })),

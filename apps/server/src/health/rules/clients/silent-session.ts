@@ -42,12 +42,12 @@ export const silentSession = defineRule({
           link: { page: 'sessions', search: { id: alias } },
           sinceMs: lastSeenMs,
           dueMs: expiresMs,
-          words: localize((t) => t.silentSession.found(facts)),
+          texts: localize((t) => t.silentSession.found(facts)),
         },
       ];
     });
     const hosts = found.map(({ subject }) => subject.name);
-    const words = localize((t) => t.silentSession.many(hosts));
-    return { found: inOneLine(found, hosts, words) };
+    const texts = localize((t) => t.silentSession.many(hosts));
+    return { found: inOneLine(found, hosts, texts) };
   },
 });

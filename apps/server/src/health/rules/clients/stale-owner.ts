@@ -38,18 +38,18 @@ export const staleOwner = defineRule({
         process: nameOf(alias),
         n: ephemerals.length,
       };
-      const words = localize((t) => t.staleOwner.found(facts));
+      const texts = localize((t) => t.staleOwner.found(facts));
       return {
         ...aboutZnode(path),
         level: 'now',
         sinceMs,
         dueMs: expiresMs,
-        words,
+        texts,
         ...shellLine('stat', path),
       };
     });
     const hosts = stale.flatMap(({ address }) => (address === null ? [] : hostOf(address)));
-    const words = localize((t) => t.staleOwner.many(found.map(({ subject }) => subject.name)));
-    return { found: inOneLine(found, hosts, words) };
+    const texts = localize((t) => t.staleOwner.many(found.map(({ subject }) => subject.name)));
+    return { found: inOneLine(found, hosts, texts) };
   },
 });

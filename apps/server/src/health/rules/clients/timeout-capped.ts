@@ -49,7 +49,7 @@ export const timeoutCapped = defineRule({
           key: setting,
           level: expired.length > 0 ? 'soon' : 'advice',
           value: held.length,
-          words: localize((t) => t.timeoutCapped.found(facts)),
+          texts: localize((t) => t.timeoutCapped.found(facts)),
           ...SEARCH,
         },
       ];
@@ -64,10 +64,10 @@ function granted(served: readonly ServedSettings[], members: readonly MemberIden
     const [limitMs] = served.flatMap((each) => each[setting] ?? []);
     if (limitMs === undefined) return [];
     const names = namesOf(served.flatMap((each) => (each[setting] === limitMs ? each.member : [])));
-    const words = localize((t) => ({
+    const texts = localize((t) => ({
       ...t.timeoutCapped.found({ setting, limitMs, hosts: [], expired: 0 }),
       ...t.timeoutCapped.granted({ setting, limitMs, names }),
     }));
-    return [{ ...aboutEnsemble(members), key: setting, level: 'advice', words, ...SEARCH }];
+    return [{ ...aboutEnsemble(members), key: setting, level: 'advice', texts, ...SEARCH }];
   });
 }

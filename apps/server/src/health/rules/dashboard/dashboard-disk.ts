@@ -25,7 +25,7 @@ export const dashboardDisk = defineRule({
           subject: { kind: 'ensemble', name: 'Vivarium' },
           level: isFull ? 'now' : 'soon',
           value: Math.floor(freeBytes / MIB),
-          words: localize((t) => t.found(freeBytes, isFull)),
+          texts: localize((t) => t.found(freeBytes, isFull)),
         },
       ],
     };

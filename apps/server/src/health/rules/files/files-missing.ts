@@ -82,13 +82,13 @@ export const filesMissing = defineRule({
     const doubts = small.filter(looksEmptied).map(({ member, logBytes }) => ({
       ...aboutMember(member),
       level: 'soon' as const,
-      words: localize((t) => t.doubt(member.name, logBytes)),
+      texts: localize((t) => t.doubt(member.name, logBytes)),
       ...lookAt('ls version-2/log.*'),
     }));
     const members = emptied.map(({ member }) => member);
     const [only, ...more] = members;
     if (only === undefined) return { found: doubts, gaps };
-    const words = localize((t) =>
+    const texts = localize((t) =>
       t.found(
         namesOf(members),
         emptied.map(({ member, dataBytes, logBytes }) => t.sizes(member.name, dataBytes, logBytes)),
@@ -98,7 +98,7 @@ export const filesMissing = defineRule({
     const units = members.map(({ name }) => name);
     const isSpare = members.length === 1 && (marginOf(status.standing.verdict) ?? 0) > 0;
     const procedure: Procedure = isSpare ? 'replace' : 'restore';
-    const urgent = { ...about, isSummary: true, units, words, procedure };
+    const urgent = { ...about, isSummary: true, units, texts, procedure };
     return { found: [urgent, ...doubts], gaps };
   },
 });

@@ -21,10 +21,10 @@ export const cannotLoad = defineRule({
     const isDown = facts.status.members.length > 0 && !facts.status.members.some(isServing);
     const found = all.map(({ about, where, event }): FindingDraft => {
       const hasNoSnapshot = lacksSnapshot(event);
-      const words = localize(({ cannotLoad: t }) =>
+      const texts = localize(({ cannotLoad: t }) =>
         hasNoSnapshot ? t.noSnapshot(where) : t.found({ ...where, ...event }),
       );
-      return { ...about, words, procedure: isDown ? 'restore' : 'replace' };
+      return { ...about, texts, procedure: isDown ? 'restore' : 'replace' };
     });
     return outcome(facts, found);
   },

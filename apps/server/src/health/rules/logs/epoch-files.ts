@@ -16,10 +16,10 @@ export const epochFiles = defineRule({
   check(facts) {
     const found = unresolved(facts, 'epoch-files', 'epoch-ahead').map(
       ({ about, where, event }): FindingDraft => {
-        const words = localize(({ epochFiles: t }) =>
+        const texts = localize(({ epochFiles: t }) =>
           event.kind === 'epoch-ahead' ? t.ahead({ ...where, ...event }) : t.found({ ...where, ...event }),
         );
-        return { ...about, words };
+        return { ...about, texts };
       },
     );
     return outcome(facts, found);

@@ -28,7 +28,7 @@ export const laterZxid = defineRule({
       .map(
         ({ where, event }): FindingDraft => ({
           ...aboutCrowd(clients),
-          words: localize((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
+          texts: localize((t) => t.laterZxid.found({ ...where, ...event, clients: clients.length })),
         }),
       );
     return outcome(facts, found);

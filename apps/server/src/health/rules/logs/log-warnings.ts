@@ -72,7 +72,7 @@ export const logWarnings = defineRule({
           ...about,
           key: kind,
           level: isProof(entry) || (rate && HARMFUL.includes(kind)) ? 'soon' : 'advice',
-          words: localize((t) =>
+          texts: localize((t) =>
             t.logWarnings.found(kind, { ...entry.where, name, ms: lengthOf(entry) }, rate),
           ),
           ...(kind === 'purge-off' && { procedure: 'restart', ...lookAt("grep '^autopurge' zoo.cfg") }),
@@ -94,6 +94,6 @@ function tlsOnPlainPort(
     ...about,
     key: event.kind,
     level: 'soon',
-    words: localize((t) => t.logWarnings.tlsOnPlainPort({ ...where, name, hosts }, rate)),
+    texts: localize((t) => t.logWarnings.tlsOnPlainPort({ ...where, name, hosts }, rate)),
   }));
 }

@@ -32,12 +32,12 @@ export const memberFault = defineRule({
             isRecent(each, nowMs, lifetimeOf(repeats, each.event.kind, RECENT_MS))),
       )
       .map(({ about, where, event }): FindingDraft => {
-        const words = localize(({ memberFault: t }) => {
+        const texts = localize(({ memberFault: t }) => {
           if (event.kind === 'cannot-listen') return t.cannotListen({ ...where, ...event });
           return event.kind === 'disk-full' ? t.diskFull(where) : t.outOfMemory(where);
         });
         const key = [about.key, event.kind].filter(Boolean).join(' ');
-        const draft = { ...about, key, words, copy: lookFor(event) };
+        const draft = { ...about, key, texts, copy: lookFor(event) };
         // None of these faults puts the member's data in doubt. Damaged files have their own rule.
         return event.kind === 'out-of-memory' ? { ...draft, procedure: 'restart' } : draft;
       });

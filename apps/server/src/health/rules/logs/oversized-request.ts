@@ -28,7 +28,7 @@ export const oversizedRequest = defineRule({
       ({ about, where, count, event: { client, bytes } }): FindingDraft => ({
         ...(client === null ? about : aboutClient(client)),
         value: bytes,
-        words: localize((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
+        texts: localize((t) => t.oversizedRequest.found({ ...where, client, size: bytes, times: count })),
       }),
     );
     return outcome(facts, found);

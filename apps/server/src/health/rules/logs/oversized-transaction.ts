@@ -24,7 +24,7 @@ export const oversizedTransaction = defineRule({
       ({ where, event: { bytes } }): FindingDraft => ({
         ...about,
         value: bytes,
-        words: localize((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
+        texts: localize((t) => t.oversizedTransaction.found({ ...where, name, size: bytes })),
       }),
     );
     return outcome(facts, found);

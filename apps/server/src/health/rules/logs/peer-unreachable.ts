@@ -48,7 +48,7 @@ function unreachedBy(
   const name = distinct(all.map(({ where }) => where.name)).join(', ');
   return all.slice(-1).map(({ where, event: { address, cause } }) => ({
     ...aboutMember(target),
-    words: localize(({ peerUnreachable: t }) => ({
+    texts: localize(({ peerUnreachable: t }) => ({
       ...t.found({ ...where, addresses: address, cause }),
       ...t.inbound({ ...where, name, target: target.name, address }),
     })),
@@ -78,7 +78,7 @@ export const peerUnreachable = defineRule({
     const found = (shown === undefined ? [] : [shown]).map(
       ({ where, event: { cause } }): FindingDraft => ({
         ...about,
-        words: localize((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
+        texts: localize((t) => t.peerUnreachable.found({ ...where, name, addresses, cause })),
       }),
     );
     const unreached = facts.status.members

@@ -28,8 +28,8 @@ export const repeatedElections = defineRule({
     const found = logs.flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.elections ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
       if (rate === null) return [];
-      const words = localize((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
-      return [{ ...aboutEnsemble(members), value: rate.count, words }];
+      const texts = localize((t) => t.repeatedElections.found(member?.name ?? path, path, rate));
+      return [{ ...aboutEnsemble(members), value: rate.count, texts }];
     });
     // A single follower that keeps losing the leader logs elections too; see `join-loop`.
     return outcome(facts, found.length > logs.length / 2 ? found.slice(0, 1) : []);

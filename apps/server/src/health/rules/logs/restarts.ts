@@ -21,8 +21,8 @@ export const restarts = defineRule({
     const found = (facts.serverLogs ?? []).flatMap(({ path, member, trouble, lagMs = 0 }): FindingDraft[] => {
       const rate = rateOf(trouble?.starts ?? [], nowMs - lagMs, { least: limit, calmMs: CALM_MS });
       if (rate === null) return [];
-      const words = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
-      return [{ ...aboutLog(facts.status, path, member), value: rate.count, words }];
+      const texts = localize((t) => t.restarts.found(member?.name ?? path, path, rate));
+      return [{ ...aboutLog(facts.status, path, member), value: rate.count, texts }];
     });
     return outcome(facts, found);
   },

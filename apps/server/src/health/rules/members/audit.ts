@@ -13,6 +13,6 @@ export const audit = defineRule({
   check: ({ canAudit }) => ({
     found: canAudit
       ? []
-      : [{ subject: { kind: 'ensemble', name: 'Vivarium' }, words: localize((t) => t.audit.found) }],
+      : [{ subject: { kind: 'ensemble', name: 'Vivarium' }, texts: localize((t) => t.audit.found) }],
   }),
 });

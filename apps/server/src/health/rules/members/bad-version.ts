@@ -40,7 +40,7 @@ export const badVersion = defineRule({
           ...(only !== undefined && running.length === 1 ? aboutMember(only) : aboutEnsemble(running)),
           key: release,
           level: faults.losesData || lineOf(release) < lineOf(newest) ? 'soon' : 'advice',
-          words: localize((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
+          texts: localize((t) => t.badVersion.found({ names: namesOf(running), release, ...faults })),
         },
       ];
     });

@@ -27,7 +27,7 @@ export const certificate = defineRule({
           level: left < URGENT_DAYS ? 'now' : 'soon',
           value: days,
           ...(left < 0 ? { sinceMs: endsMs } : { dueMs: endsMs }),
-          words: localize((t) => t.certificate.found(name, days, new Date(endsMs).toISOString())),
+          texts: localize((t) => t.certificate.found(name, days, new Date(endsMs).toISOString())),
         },
       ];
     });

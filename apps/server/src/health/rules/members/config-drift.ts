@@ -76,8 +76,8 @@ export const configDrift = defineRule({
       const own = drifts.filter((each) => each.member === member);
       if (own.length === 0) return [];
       const level = own.some(({ isHarmful }) => isHarmful) ? 'soon' : 'advice';
-      const words = localize((t) => t.configDrift.found(member.name, own));
-      return [{ ...aboutMember(member), level, words }];
+      const texts = localize((t) => t.configDrift.found(member.name, own));
+      return [{ ...aboutMember(member), level, texts }];
     });
     const gaps = [...gapsOf(conf), ...gapsOf(envi)];
     if (gaps.length === 0 && confs.length < 2)

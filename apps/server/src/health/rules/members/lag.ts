@@ -29,7 +29,7 @@ export const lag = defineRule({
         {
           ...aboutMember(member),
           value: txns,
-          words: localize((t) => t.lag.found(name, txns, tolerated)),
+          texts: localize((t) => t.lag.found(name, txns, tolerated)),
         },
       ];
     });

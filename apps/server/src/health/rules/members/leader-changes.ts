@@ -41,7 +41,7 @@ export const leaderChanges = defineRule({
             link: { page: 'failover', search: {} },
             value,
             level: unplanned.length > limit ? 'now' : 'soon',
-            words: localize((t) => t.leaderChanges.found(value, limit, counts)),
+            texts: localize((t) => t.leaderChanges.found(value, limit, counts)),
           },
         ],
       };

@@ -50,8 +50,8 @@ export const memberPauses = defineRule({
         most = Math.max(most, pauses?.percent ?? 0);
         const stall = stallOf(stalled, member, 'pause');
         if (pauses !== null && (pauses.isHarmful || (pauses.isLong && pauses.percent > limit))) {
-          const words = localize((t) => t.memberPauses.monitored({ name, ...pauses }));
-          found.push({ ...aboutMember(member), value: Math.round(pauses.percent), words, ...COLLECTIONS });
+          const texts = localize((t) => t.memberPauses.monitored({ name, ...pauses }));
+          found.push({ ...aboutMember(member), value: Math.round(pauses.percent), texts, ...COLLECTIONS });
         } else if (stall !== undefined) found.push({ ...stallFinding(stall), ...COLLECTIONS });
         else if (pauses === null)
           gaps.push({
@@ -60,11 +60,11 @@ export const memberPauses = defineRule({
             members: [name],
           });
       } else if (late.length > 1 || (late.length === 1 && waitedMs >= STALL_MS && !isLink)) {
-        const words = localize((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
+        const texts = localize((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
         found.push({
           ...aboutMember(member),
           level: late.length > 1 ? 'now' : 'soon',
-          words,
+          texts,
           ...COLLECTIONS,
         });
       } else if (
@@ -94,7 +94,7 @@ export const memberPauses = defineRule({
         level: 'advice',
         isGuess: true,
         value: Math.round(sharedMs),
-        words: localize((t) => t.memberPauses.allLate(sharedMs)),
+        texts: localize((t) => t.memberPauses.allLate(sharedMs)),
       });
     // The gaps hide nothing: answers to the polls refute a finding, also without the pause monitor.
     const isUnknown: RuleOutcome['isUnknown'] = ({ value: { about } }) =>

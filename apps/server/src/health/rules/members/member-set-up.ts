@@ -32,19 +32,19 @@ export const memberSetUp = defineRule({
       const about = odd === undefined ? aboutEnsemble(members) : aboutMember(odd);
       switch (reason.kind) {
         case 'listsDiffer': {
-          const words = localize((t) =>
+          const texts = localize((t) =>
             t.memberSetUp.lists({ ...reason, name: odd?.name ?? `${reason.by}`, seers }),
           );
-          return [{ ...about, key: `server.${reason.sid}`, words }];
+          return [{ ...about, key: `server.${reason.sid}`, texts }];
         }
         case 'sidTwice': {
-          const words = localize((t) => t.memberSetUp.sidTwice(reason.sid, seers));
-          return [{ ...about, key: `myid=${reason.sid}`, level: 'now', words }];
+          const texts = localize((t) => t.memberSetUp.sidTwice(reason.sid, seers));
+          return [{ ...about, key: `myid=${reason.sid}`, level: 'now', texts }];
         }
         case 'memberRefused': {
           const why = reasonText(reason.reason);
-          const words = localize((t, language) => t.memberSetUp.refused(reason.at, seers, why[language]));
-          return [{ ...about, key: reason.at, level: 'now', words }];
+          const texts = localize((t, language) => t.memberSetUp.refused(reason.at, seers, why[language]));
+          return [{ ...about, key: reason.at, level: 'now', texts }];
         }
         default:
           return [];

@@ -62,7 +62,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   const isUnobserved = isUnreachable(member);
   const isCounted = isUnobserved && isCountedByOthers(member, fact);
   const state = stateName(member.condition);
-  const words = localize((t, language) => {
+  const texts = localize((t, language) => {
     const why = reason === null || isStoppedOnRequest(reason) ? null : reasonText(reason)[language];
     const found = t.memberSilent.found({ name, state, why, losable });
     return {
@@ -75,7 +75,7 @@ function silence(member: MemberView, fact: StatusFact, isLimitLikely: boolean): 
   });
   return {
     ...aboutMember(member),
-    words,
+    texts,
     // A member that the others have left out is more than slow.
     ...(reason?.code === 'noAnswer' && member.condition.reason !== 'leftOut' ? { holdMs: SLOW_MS } : {}),
     isUnobserved,
@@ -97,7 +97,7 @@ function missingFollowers(fact: StatusFact): FindingDraft[] {
   const unpolled = fact.members.filter((each) => isVoter(each) && isUnseen(each));
   const n = missedUnseen(fact) ?? 0;
   if (unpolled.length === 0 || n <= 0) return [];
-  const words = localize((t) => t.memberSilent.missing(n, namesOf(unpolled)));
+  const texts = localize((t) => t.memberSilent.missing(n, namesOf(unpolled)));
   const someOf = { names: unpolled.map((each) => aboutMember(each).subject.name), n };
-  return [{ ...aboutEnsemble(fact.members), someOf, words, isUnobserved: true, holdMs: SLOW_MS }];
+  return [{ ...aboutEnsemble(fact.members), someOf, texts, isUnobserved: true, holdMs: SLOW_MS }];
 }

@@ -36,19 +36,19 @@ export const noLeader = defineRule({
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader), isPending: true }] };
     // The usual alert speaks of a leader, which a single server does not have.
     const isUnobserved = isPartlySeen(verdict) || members.length === 1;
-    const general = wordsOf(fact);
-    const words = members.every((each) => mayBeAtLimit(each, fact, logs))
+    const general = textsOf(fact);
+    const texts = members.every((each) => mayBeAtLimit(each, fact, logs))
       ? localize((t, language) => ({
           ...general[language],
           text: t.maybeAtLimit.text,
           fix: [t.maybeAtLimit.fix, general[language].fix].join(language === 'zh' ? '' : ' '),
         }))
       : general;
-    return { found: [{ ...aboutEnsemble(members), words, isUnobserved }] };
+    return { found: [{ ...aboutEnsemble(members), texts, isUnobserved }] };
   },
 });
 
-function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['words'] {
+function textsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['texts'] {
   const isUncertain = isPartlySeen(verdict);
   const down = members.filter(isSilent);
   const silent = namesOf(down);
@@ -60,7 +60,7 @@ function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
       return { ...alone, fix: t.giveOthers + alone.fix };
     }
     const why = reasonsOf(down).map((reason) => reasonText(reason)[language]);
-    const words =
+    const texts =
       verdict.kind === 'unreachable' || down.length === members.length
         ? t.unreachable({
             silent,
@@ -73,7 +73,7 @@ function wordsOf({ members, standing: { verdict } }: StatusFact): FindingDraft['
         : members.length === 1 && !isUncertain
           ? t.alone(namesOf(members))
           : t.found({ silent, why, electing, isEnough, isUncertain });
-    return members.some((each) => each.embedded) ? { ...words, fix: embedded } : words;
+    return members.some((each) => each.embedded) ? { ...texts, fix: embedded } : texts;
   });
 }
 

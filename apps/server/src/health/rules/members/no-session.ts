@@ -24,7 +24,7 @@ export const noSession = defineRule({
     if (!acceptsWrites(standing.verdict) && !isTelling)
       return { gaps: [{ code: 'noLeader', reason: localizeCommon((t) => t.noLeader) }] };
     const step = problem && { ...problem, kind: problem.kind.replace(/[A-Z]/g, ' $&').toLowerCase() };
-    const words = localize((t) => t.noSession.found(step ?? null));
-    return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, words }] };
+    const texts = localize((t) => t.noSession.found(step ?? null));
+    return { found: [{ ...aboutEnsemble(members), link: { page: 'connections', search: {} }, texts }] };
   },
 });

@@ -21,16 +21,16 @@ export const notOneEnsemble = defineRule({
       return {
         found: alone.map((member) => ({
           ...aboutMember(member),
-          words: localize((t) => ({
+          texts: localize((t) => ({
             ...t.notOneEnsemble.found(member.name),
             ...t.notOneEnsemble.stray(member.name),
           })),
         })),
       };
-    const words = localize((t) => ({
+    const texts = localize((t) => ({
       ...t.notOneEnsemble.found(namesOf(alone)),
       ...(members.length === 1 ? t.notOneEnsemble.shared(namesOf(alone)) : {}),
     }));
-    return { found: [{ ...aboutEnsemble(members), words }] };
+    return { found: [{ ...aboutEnsemble(members), texts }] };
   },
 });

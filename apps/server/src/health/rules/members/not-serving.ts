@@ -28,7 +28,7 @@ export const notServing = defineRule({
     return {
       found: outside.map((member) => ({
         ...aboutMember(member),
-        words: localize((t) => ({
+        texts: localize((t) => ({
           ...t.notServing.found(member.name, hasLogs(logs, [member])),
           ...(member.embedded ? { fix: t.embedded } : {}),
         })),

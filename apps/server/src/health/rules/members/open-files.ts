@@ -31,7 +31,7 @@ export const openFiles = defineRule({
           ...aboutMember(member),
           level: use.percent >= FULL ? 'now' : 'soon',
           value: Math.round(use.percent),
-          words: localize((t) => t.openFiles.found({ name: member.name, ...use })),
+          texts: localize((t) => t.openFiles.found({ name: member.name, ...use })),
         }),
       );
     const others = mntr.flatMap(({ member }) => (uses.some((each) => each.member === member) ? [] : member));

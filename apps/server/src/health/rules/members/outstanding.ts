@@ -23,7 +23,7 @@ export const outstanding = defineRule({
         {
           ...aboutMember(member),
           value,
-          words: localize((t) => t.outstanding.found(member.name, value, limit)),
+          texts: localize((t) => t.outstanding.found(member.name, value, limit)),
         },
       ];
     });

@@ -16,16 +16,16 @@ export const proxyDown = defineRule({
     const { failure, connectString: name } = proxy;
     if (failure === null) return {};
     const why = reasonText(failure);
-    const words = localize(({ proxyDown: t }, language) => {
-      const wording = t[failure.tunnel === undefined ? 'found' : 'tunnel'](
+    const texts = localize(({ proxyDown: t }, language) => {
+      const findingText = t[failure.tunnel === undefined ? 'found' : 'tunnel'](
         failure.at,
         why[language],
         failure.fault === 'login',
       );
-      return failure.tunnel === 'kubeLoginWaiting' ? { ...wording, ...t.pendingLogin } : wording;
+      return failure.tunnel === 'kubeLoginWaiting' ? { ...findingText, ...t.pendingLogin } : findingText;
     });
     return {
-      found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, words }],
+      found: [{ subject: { kind: 'ensemble', name }, link: { page: 'connections', search: {} }, texts }],
     };
   },
 });

@@ -17,7 +17,7 @@ export const sharedAddress = defineRule({
       .filter(({ isShared }) => isShared)
       .map((member) => ({
         ...aboutMember(member),
-        words: localize((t) => t.sharedAddress.found(member.address)),
+        texts: localize((t) => t.sharedAddress.found(member.address)),
       })),
   }),
 });

@@ -46,10 +46,10 @@ export const slowDisk = defineRule({
       else if (n === null || sumMs === null) gaps.push(...notReported('fsynctime', [member]));
       else if (ms <= limit) continue;
       else if (isSlow) {
-        const words = localize((t) =>
+        const texts = localize((t) =>
           t.slowDisk.found({ name: member.name, ms, n, spanMs: syncs.spanMs, limit }),
         );
-        found.push({ ...aboutMember(member), value: ms, words, ...DISK_LOAD });
+        found.push({ ...aboutMember(member), value: ms, texts, ...DISK_LOAD });
       } else {
         const reason = localize((t) => t.slowDisk.tooFew(member.name, ms));
         gaps.push({ code: 'tooFew', reason, members: [member.name], isPending: syncs === null });

@@ -33,8 +33,8 @@ export const slowRequests = defineRule({
     const found = others.flatMap(({ member, polls: recent }): FindingDraft[] => {
       const ms = member.isShared ? 0 : Math.round(recentLatency(recent));
       if (ms <= limit) return [];
-      const words = localize((t) => t.slowRequests.found(member.name, ms, limit));
-      return [{ ...aboutMember(member), value: ms, words, ...lookAt('iostat -x 1') }];
+      const texts = localize((t) => t.slowRequests.found(member.name, ms, limit));
+      return [{ ...aboutMember(member), value: ms, texts, ...lookAt('iostat -x 1') }];
     });
     const silent = others.flatMap(({ member }) => (isServing(member) ? [] : member));
     return { found: [...found, ...long], gaps: unanswered('srvr', silent) };

@@ -10,6 +10,6 @@ export function stallFinding(stall: Stall): FindingDraft {
     ...(stall.withinMs === null ? { level: 'advice', isGuess: true } : { level: 'soon' }),
     value: stall.ms,
     holdMs: 0,
-    words: localize((t) => t.stall({ ...stall, name: stall.member.name })),
+    texts: localize((t) => t.stall({ ...stall, name: stall.member.name })),
   };
 }

@@ -21,7 +21,7 @@ export const twoLeaders = defineRule({
       (each) => isAnswering(each) && each.mode === 'leader' && (each.thread ?? 'running') === 'running',
     );
     if (leaders.length < 2) return { gaps: members.some(isServing) ? [] : unanswered('srvr', members) };
-    const words = localize((t) => t.twoLeaders.found(namesOf(leaders)));
-    return { found: [{ ...aboutEnsemble(members), value: leaders.length, words }] };
+    const texts = localize((t) => t.twoLeaders.found(namesOf(leaders)));
+    return { found: [{ ...aboutEnsemble(members), value: leaders.length, texts }] };
   },
 });

@@ -61,7 +61,7 @@ export const heapUse = defineRule({
         value: percent,
         level: isUrgent ? 'soon' : 'advice',
         ...(leftMs < DUE_WITHIN_MS && { dueMs: Math.round(nowMs + leftMs) }),
-        words: localize((t) =>
+        texts: localize((t) =>
           t.found({ ...parts, name: member.name, percent, heap, isOfWatches, perSecond, host }),
         ),
       });

@@ -97,7 +97,7 @@ function failing(
   const values = { name, path: log.path, times: failed.length, address, tookMs, limitMs };
   const line = quote.replaceAll('\n', ' ');
   return [
-    { ...about, words: localize((t) => t.joinLoop.logged(failureOf(last, limitMs), { ...values, line })) },
+    { ...about, texts: localize((t) => t.joinLoop.logged(failureOf(last, limitMs), { ...values, line })) },
   ];
 }
 
@@ -115,10 +115,10 @@ function counted(
   if (attempts?.address !== member.address || attempts.everyMs === null) return [];
   const { everyMs } = attempts;
   const isAtLimit = limitMs !== null && everyMs >= OF_LIMIT_IN_COUNTS * limitMs;
-  const words = localize((t) =>
+  const texts = localize((t) =>
     t.joinLoop.counted({ ...attempts, name: member.name, everyMs, limitMs, isAtLimit }),
   );
-  return [{ ...aboutMember(member), words }];
+  return [{ ...aboutMember(member), texts }];
 }
 
 /** Only losses since the leader's start count, because each election makes all members lose their leader. */
@@ -135,8 +135,8 @@ function dropped(
   const times = Math.max(logged.length, elections && elections.spanMs < ledMs ? elections.by : 0);
   if (times < DROPS_MIN) return [];
   const line = logged.at(-1)?.quote.replaceAll('\n', ' ') ?? null;
-  const words = localize((t) =>
+  const texts = localize((t) =>
     t.joinLoop.dropped({ name: member.name, times, line, path: log?.path ?? '' }),
   );
-  return [{ ...aboutMember(member), level: 'soon', words }];
+  return [{ ...aboutMember(member), level: 'soon', texts }];
 }

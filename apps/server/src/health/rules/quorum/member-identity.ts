@@ -33,13 +33,13 @@ export const memberIdentity = defineRule({
       const isReported = standing.reasons.some((each) => each.kind === 'sidTwice' && each.sid === sid);
       // Two addresses at which a member serves with one id are usually two names of one server.
       if (holders.length < 2 || isReported || holders.every(isServing)) continue;
-      const words = localize((t) => t.memberIdentity.twice(sid, namesOf(holders)));
-      found.push({ ...aboutEnsemble(holders), key: `myid=${sid}`, level: 'now', words });
+      const texts = localize((t) => t.memberIdentity.twice(sid, namesOf(holders)));
+      found.push({ ...aboutEnsemble(holders), key: `myid=${sid}`, level: 'now', texts });
     }
     for (const { member, sid, settings } of claims) {
-      const words =
+      const texts =
         settings && isServing(member) && wrongLine(member, sid, [...serverLines(settings).values()], members);
-      if (words) found.push({ ...aboutMember(member), ...SERVER_LINES, words });
+      if (texts) found.push({ ...aboutMember(member), ...SERVER_LINES, texts });
     }
     return { found, gaps: gapsOf(conf) };
   },
@@ -50,7 +50,7 @@ function wrongLine(
   sid: number,
   lines: readonly ElectionServerLine[],
   members: readonly MemberView[],
-): FindingDraft['words'] | null {
+): FindingDraft['texts'] | null {
   const own = lines.find((line) => line.sid === sid);
   if (own === undefined) return null;
   const whereOf = ({ host, electionPort }: ElectionServerLine): string => `${host}:${electionPort}`;

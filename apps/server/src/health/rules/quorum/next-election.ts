@@ -47,13 +47,13 @@ export const nextElection = defineRule({
   },
 });
 
-type Finding = Pick<FindingDraft, 'words' | 'level' | 'isGuess'> | null;
+type Finding = Pick<FindingDraft, 'texts' | 'level' | 'isGuess'> | null;
 
 /** Only a leader listens at its quorum port, so the log of a failed attempt is the only evidence. */
 function cannotLead({ name, mode }: MemberView, log: MemberLogFact | undefined): Finding {
   const at = log?.failedQuorumAddress ?? null;
   if (log === undefined || at === null || mode === 'leader') return null;
-  return { words: localize((t) => t.nextElection.cannotLead({ name, at, path: log.path })) };
+  return { texts: localize((t) => t.nextElection.cannotLead({ name, at, path: log.path })) };
 }
 
 /** Another member has failed to connect while this one was serving. */
@@ -71,7 +71,7 @@ function fromPeers(
       if (!recentAtMs.some((atMs) => Math.abs(nowMs - atMs) < spanMs)) continue;
       const line = excerpt.replaceAll('\n', ' ');
       return {
-        words: localize((t) => t.nextElection.byPeer({ name, peer: member?.name ?? path, path, line })),
+        texts: localize((t) => t.nextElection.byPeer({ name, peer: member?.name ?? path, path, line })),
       };
     }
   return null;
@@ -88,7 +88,7 @@ function fromOwnLog(
   if (log === undefined || at === null || !isLoopback(loggedHost(at)) || port?.state === 'open') return null;
   const host = hostOf(address);
   if (isLoopback(host) || voters.every((each) => hostOf(each.address) === host)) return null;
-  return { words: localize((t) => t.nextElection.onLoopback({ name, at, path: log.path })) };
+  return { texts: localize((t) => t.nextElection.onLoopback({ name, at, path: log.path })) };
 }
 
 /** If no port is open, a firewall or a tunnel lies between Vivarium and the members, and a refusal says nothing. */
@@ -101,6 +101,6 @@ function fromPorts(
   if (port?.state !== 'refused' || open === 0) return null;
   // Only on this machine can no firewall of that one member be the cause.
   const isSure = isLoopback(hostOf(address));
-  const words = localize((t) => t.nextElection.refuses({ name, at: port.at ?? '', open, isSure }));
-  return isSure ? { words } : { words, level: 'advice', isGuess: true };
+  const texts = localize((t) => t.nextElection.refuses({ name, at: port.at ?? '', open, isSure }));
+  return isSure ? { texts } : { texts, level: 'advice', isGuess: true };
 }

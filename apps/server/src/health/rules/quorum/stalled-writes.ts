@@ -26,9 +26,9 @@ export const stalledWrites = defineRule({
     const sum = (part: 'from' | 'to'): number => stalled.reduce((total, each) => total + each[part], 0);
     if (sum('to') - sum('from') < GROWTH_MIN) return {};
     const sinceMs = Math.min(...stalled.map((each) => each.sinceMs));
-    const words = localize((t) =>
+    const texts = localize((t) =>
       t.stalledWrites.found({ from: sum('from'), to: sum('to'), ms: nowMs - sinceMs }),
     );
-    return { found: [{ ...aboutEnsemble(members), sinceMs, isDated: true, words }] };
+    return { found: [{ ...aboutEnsemble(members), sinceMs, isDated: true, texts }] };
   },
 });

@@ -32,10 +32,10 @@ export const backup = defineRule({
     }
     const last = typeof lastMs === 'number' ? timeOf(lastMs) : null;
     const kind = lastMs === undefined || !isOld ? 'failed' : last === null ? 'missing' : 'old';
-    const words = localize((t, language) =>
+    const texts = localize((t, language) =>
       t.backup.found(kind, last, store, failure?.problem.text[language] ?? null),
     );
-    return { found: [{ ...ABOUT, level: isOld ? 'now' : 'soon', words }, ...others] };
+    return { found: [{ ...ABOUT, level: isOld ? 'now' : 'soon', texts }, ...others] };
   },
 });
 
@@ -43,25 +43,25 @@ export const backup = defineRule({
 function aboutStored({ treeChange, damaged, damagedManifests, transactions, store }: BackupStanding) {
   const found = [];
   if (treeChange !== null) {
-    const words = localize((t, language) => t.backup.changed(treeChange.problem.text[language], store));
-    found.push({ ...ABOUT, key: 'tree', level: 'now', words } as const);
+    const texts = localize((t, language) => t.backup.changed(treeChange.problem.text[language], store));
+    found.push({ ...ABOUT, key: 'tree', level: 'now', texts } as const);
   }
   if (damaged.length > 0)
     found.push({
       ...ABOUT,
       key: 'damaged',
       level: 'soon',
-      words: localize((t) => t.backup.damaged(damaged, store)),
+      texts: localize((t) => t.backup.damaged(damaged, store)),
     } as const);
   if (damagedManifests.length > 0) {
-    const words = localize((t) => t.backup.manifests(damagedManifests, store));
-    found.push({ ...ABOUT, key: 'manifests', level: 'soon', words } as const);
+    const texts = localize((t) => t.backup.manifests(damagedManifests, store));
+    found.push({ ...ABOUT, key: 'manifests', level: 'soon', texts } as const);
   }
   if (transactions?.isLate === true) {
     const { copiedAtMs, problem } = transactions;
     const last = copiedAtMs === null ? null : timeOf(copiedAtMs);
-    const words = localize((t, language) => t.backup.late(last, problem?.text[language] ?? null, store));
-    found.push({ ...ABOUT, key: 'transactions', level: 'soon', words } as const);
+    const texts = localize((t, language) => t.backup.late(last, problem?.text[language] ?? null, store));
+    found.push({ ...ABOUT, key: 'transactions', level: 'soon', texts } as const);
   }
   return found;
 }

@@ -66,7 +66,7 @@ function findingsOf(
   return [...members, null].flatMap((member): FindingDraft[] => {
     if (!cases.some((each) => isAbout(member, each))) return [];
     const own = all.filter((each) => isAbout(member, each));
-    const words = localize((t) =>
+    const texts = localize((t) =>
       t.dataDiffers.found({
         name: member?.name ?? null,
         sign,
@@ -78,6 +78,6 @@ function findingsOf(
     );
     const about = member === null ? aboutEnsemble(members) : aboutMember(member);
     const link = own[0] === undefined ? about.link : { page: 'tree', search: { path: own[0].path } };
-    return [{ ...about, link, level, words }];
+    return [{ ...about, link, level, texts }];
   });
 }

@@ -17,9 +17,9 @@ export const dataLost = defineRule({
   check({ status: { members, standing, client } }, { watchedMs }) {
     const { otherTree } = standing;
     if (otherTree !== undefined) {
-      const words = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
+      const texts = localize((t) => t.dataLost.found(otherTree.expectedZxid, otherTree.foundZxid));
       const folders = lookAt("grep -E '^data(Log)?Dir' zoo.cfg");
-      return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, words, ...folders }] };
+      return { found: [{ ...aboutEnsemble(members), sinceMs: otherTree.sinceMs, texts, ...folders }] };
     }
     // Trees are compared when a session is established.
     if (client.state !== 'connected')

@@ -56,14 +56,14 @@ export const noPurge = defineRule({
       if (!isGrowing && pile.snapshotBytes < NOTABLE_BYTES) continue;
       const growth = rise(sizes, totalOf, DAY_MS);
       const perDay = growth === null ? 0 : (growth.by * DAY_MS) / growth.spanMs;
-      const words = localize((t) =>
+      const texts = localize((t) =>
         t.noPurge.found({ ...pile, name: member.name, total: totalOf(sizes.value), perDay }),
       );
       found.push({
         ...aboutMember(member),
         level: isGrowing ? 'soon' : 'advice',
         value: Math.round(pile.kept),
-        words,
+        texts,
       });
     }
     const gaps = notReported(

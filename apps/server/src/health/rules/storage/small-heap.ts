@@ -24,11 +24,11 @@ export const smallHeap = defineRule({
       const percent = Math.round((100 * treeBytes) / heap);
       most = Math.max(most, percent);
       if (percent <= limit) continue;
-      const words = localize((t) => t.smallHeap.found({ name: member.name, percent, znodes, data, heap }));
+      const texts = localize((t) => t.smallHeap.found({ name: member.name, percent, znodes, data, heap }));
       found.push({
         ...aboutMember(member),
         value: percent,
-        words,
+        texts,
       });
     }
     return { found, gaps, isUnused, summary: plain(`${count(most)} %`) };

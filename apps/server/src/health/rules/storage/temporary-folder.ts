@@ -27,8 +27,8 @@ export const temporaryFolder = defineRule({
         isTemporary(folder) && folders.indexOf(folder) === at ? `${FOLDERS[at]}=${folder}` : [],
       );
       if (lines.length === 0) return [];
-      const words = localize((t) => t.temporaryFolder.found(member.name, lines.join(', ')));
-      return [{ ...aboutMember(member), words }];
+      const texts = localize((t) => t.temporaryFolder.found(member.name, lines.join(', ')));
+      return [{ ...aboutMember(member), texts }];
     });
     const silent = conf.flatMap(({ member, value }) =>
       FOLDERS.some((name) => value.has(name)) ? [] : member,

@@ -44,7 +44,7 @@ export const zxidRollover = defineRule({
     else if (percent >= limit || leftMs <= 30 * 24 * HOUR_MS) level = 'soon';
     else return { summary: plain(`${Math.floor(percent)} %`) };
     const zxid = `0x${last.value.toString(16)}`;
-    const words = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
+    const texts = localize((t) => t.zxidRollover.found({ zxid, left, perSecond, spanMs, leftMs }));
     return {
       found: [
         {
@@ -52,7 +52,7 @@ export const zxidRollover = defineRule({
           level,
           value: Math.floor(percent),
           ...(leftMs < 3_650 * 24 * HOUR_MS ? { dueMs: Math.round(last.atMs + leftMs) } : {}),
-          words,
+          texts,
         },
       ],
     };

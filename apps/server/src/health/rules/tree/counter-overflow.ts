@@ -28,7 +28,7 @@ export const counterOverflow = defineRule({
         const level = levelOf(left, (due.dueMs ?? Number.POSITIVE_INFINITY) - atMs, percent >= limit);
         if (level === null) return [];
         const isBound = name === 'sequence' && stat.isKeeper === true;
-        const words = localize((t) =>
+        const texts = localize((t) =>
           t.counterOverflow.found({ path, name, left, owner, isBound, perSecond: trend?.perSecond ?? null }),
         );
         return [
@@ -37,7 +37,7 @@ export const counterOverflow = defineRule({
             key: name,
             level,
             value: Math.floor(percent),
-            words,
+            texts,
             ...due,
             ...shellLine('stat', path),
           },

@@ -33,7 +33,7 @@ export const largeZnode = defineRule({
           key: what,
           level: bytes > limitBytes ? 'now' : 'soon',
           value: bytes,
-          words: localize((t) => t.largeZnode[what](size)),
+          texts: localize((t) => t.largeZnode[what](size)),
           ...shellLine('stat', path),
         };
       });

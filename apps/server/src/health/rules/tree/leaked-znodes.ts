@@ -58,7 +58,7 @@ export const leakedZnodes = defineRule({
           },
           level: leak.level,
           value: stat.numChildren,
-          words: localize((t) => t.leakedZnodes.found(facts)),
+          texts: localize((t) => t.leakedZnodes.found(facts)),
           ...shellLine('getAllChildrenNumber', path),
           ...dueIn(room - stat.numChildren, leak.isGrowing ? growth : null, atMs),
         },

@@ -46,7 +46,7 @@ function findOpen(nodes: readonly ScannedNode[]): FindingDraft[] {
       ([path, n]): FindingDraft => ({
         ...aboutZnode(path),
         value: n,
-        words: localize((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
+        texts: localize((t) => t.openAcls.found({ path, n, open: topOf.size, walked: nodes.length })),
         ...shellLine('getAcl', path),
       }),
     );

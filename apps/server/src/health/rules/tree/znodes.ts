@@ -23,7 +23,7 @@ export const znodes = defineRule({
     if (now <= factor * Math.max(dayAgo ?? 0, ZNODES_MIN)) return { summary: plain(count(now)) };
     if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
-    const words = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
-    return { found: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, words }] };
+    const texts = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
+    return { found: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, texts }] };
   },
 });

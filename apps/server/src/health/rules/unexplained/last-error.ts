@@ -148,11 +148,11 @@ function findingOf(
       if (fatal)
         return {
           ...about,
-          words: localize((t) => t.fatal({ ...fatal, ...quoted, name: names || t.writerOf(path) })),
+          texts: localize((t) => t.fatal({ ...fatal, ...quoted, name: names || t.writerOf(path) })),
         };
       // A member that accepts no connection can still vote, and serve those that it has.
       const candidates = only === undefined ? members.filter((each) => !isServing(each)) : writers;
-      const words = localize((t) =>
+      const texts = localize((t) =>
         t.warning({
           ...quoted,
           name: names || t.writerOf(path),
@@ -160,7 +160,7 @@ function findingOf(
           isSilent: candidates.some(isSilent),
         }),
       );
-      return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, words };
+      return { ...about, holdMs: WARNING_HOLD_MS, isGuess: meaning === null, texts };
     });
 }
 

@@ -20,7 +20,7 @@ export const repeatedWarning = defineRule({
     const found = [...byKey.values()].map(({ key, where, meaning, rate }): FindingDraft => {
       const same = all.filter((each) => each.key === key);
       const { about, name } = aboutWriters(facts, same);
-      return { ...about, key, words: localize((t) => t.repeated({ ...where, name }, meaning, rate)) };
+      return { ...about, key, texts: localize((t) => t.repeated({ ...where, name }, meaning, rate)) };
     });
     return outcome(facts, found);
   },

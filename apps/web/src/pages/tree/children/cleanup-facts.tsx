@@ -1,6 +1,6 @@
 import type { JobView } from '@vivarium/contract';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
 import css from './children.module.css';
 import { CleanupApplications } from './cleanup-applications.tsx';

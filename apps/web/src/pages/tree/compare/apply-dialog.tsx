@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { importMutation, planDifferences } from '../../../shared/api/transfer.ts';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';

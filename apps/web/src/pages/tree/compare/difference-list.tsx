@@ -1,7 +1,7 @@
 import type { JobItem, JobView } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { whatName } from '../../../shared/jobs/job-words.ts';
+import { whatName } from '../../../shared/jobs/job-labels.ts';
 import { compareNames, visible } from '../../../shared/path.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { LongTable } from '../../../shared/ui/table/long-table.tsx';

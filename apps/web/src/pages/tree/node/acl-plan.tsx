@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
 import { invalidateNode } from '../../../shared/api/tree.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { useJobEnd } from '../../../shared/jobs/use-job.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';

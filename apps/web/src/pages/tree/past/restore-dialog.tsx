@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { pastNodeQuery, planRestore, restoreMutation } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { hasWrites, isAllSame } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';

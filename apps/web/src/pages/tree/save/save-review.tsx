@@ -3,7 +3,7 @@ import { type KeyboardEvent, useRef } from 'react';
 import { cancelJobMutation } from '../../../shared/api/jobs.ts';
 import { GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { Approve } from '../../../shared/jobs/approve.tsx';
-import { isHeld } from '../../../shared/jobs/job-words.ts';
+import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { nameOf, readable } from '../../../shared/path.ts';

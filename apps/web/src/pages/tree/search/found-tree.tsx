@@ -5,7 +5,7 @@ import { type ReactNode, useEffect, useEffectEvent, useMemo, useState, useSyncEx
 import { createPortal } from 'react-dom';
 import { cancelJob, searchMutation } from '../../../shared/api/jobs.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { lineageOf, parentOf, readable } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
-import { countOf } from '../../../shared/jobs/job-words.ts';
 import { isSelection, type Scope, titlePath } from '../../../shared/jobs/scope.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';

@@ -2,7 +2,7 @@ import { IMPORT_NOTES, type ImportFormat, isFolderFormat, type UploadResult } fr
 import { useRef, useState } from 'react';
 import { importMutation, planImport } from '../../../shared/api/transfer.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-words.ts';
+import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { isAllSame } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';

@@ -20,7 +20,7 @@ export interface Column<Row> {
   /** Tooltip of a cell. */
   readonly title?: (row: Row) => string | undefined;
   /** The text that the filter searches. Defaults to `value`. */
-  readonly words?: (row: Row) => string;
+  readonly searchText?: (row: Row) => string;
   /** The cell of a last row, which sums up or follows the shown rows. */
   readonly foot?: (shown: readonly Row[]) => ReactNode;
   /** `number` is monospaced and aligned right. */

@@ -53,7 +53,7 @@ export function useModel<Row>(props: CommonProps<Row>, rows: readonly Row[]): Ta
   const words = filter.toLowerCase().match(/\S+/g);
   const textOf = (row: Row): string =>
     columns
-      .map((column) => (column.words ?? column.value)?.(row) ?? '')
+      .map((column) => (column.searchText ?? column.value)?.(row) ?? '')
       .join('\n')
       .toLowerCase();
   const fits = (text: string): boolean => words?.every((word) => text.includes(word)) ?? true;

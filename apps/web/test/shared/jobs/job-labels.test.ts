@@ -2,7 +2,7 @@ import type { JobState, JobView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { en } from '../../../src/shared/jobs/en.ts';
-import { jobsHeading, jobTitle } from '../../../src/shared/jobs/job-words.ts';
+import { jobsHeading, jobTitle } from '../../../src/shared/jobs/job-labels.ts';
 
 const job = (state: JobState, code?: string): JobView =>
   ({ state, fault: code === undefined ? null : { code, meaning: '', next: '' } }) as JobView;

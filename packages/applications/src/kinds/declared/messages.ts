@@ -3,7 +3,7 @@ import type { Declaration } from './declaration.ts';
 import type { en } from './en.ts';
 
 /** Returns the words of a declared application. `kinds` pairs each key of its `znodes` with what that znode is. */
-export function wordsOf(
+export function textsOf(
   t: typeof en,
   { name, leader, election, members }: Declaration,
   kinds: readonly (readonly [key: string, kind: keyof typeof en.znodes])[],

@@ -3,13 +3,13 @@ import { DAY_MS, MINUTE_MS } from '@vivarium/timeline';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { useBackupTexts } from './en.ts';
 
-interface BackupWords {
+interface BackupLabels {
   /** A length of time, in whole weeks or days if it has no rest, and without seconds above a minute. */
   readonly period: (ms: number) => string;
   readonly source: (backup: Pick<BackupView, 'source' | 'isExact'>) => string;
 }
 
-export function useBackupWords(): BackupWords {
+export function useBackupLabels(): BackupLabels {
   const t = useBackupTexts();
   return {
     period(ms) {
