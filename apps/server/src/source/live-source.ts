@@ -44,7 +44,7 @@ export async function openLiveSource(
       ? () => {}
       : watchKeepers({ members: named, isKeeper, hosts, port: adminPorts.keeper, status });
   const sessions = new SessionSources({
-    words: new FourLetterClient({
+    fourLetter: new FourLetterClient({
       members: status.members,
       admin,
       isKeeper,

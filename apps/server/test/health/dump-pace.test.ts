@@ -34,9 +34,9 @@ it.each([
     socket.on('error', () => socket.destroy()).once('data', () => socket.end(answer));
   });
   const port = await listening(server);
-  const words = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
+  const fourLetter = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
   const status = { viewModel: { view: () => ({ members: [member(1)] }) } };
-  const deps = { source: { sessions: new SessionSources({ words }), status } };
+  const deps = { source: { sessions: new SessionSources({ fourLetter }), status } };
   let nowMs = 0;
   const store = new FactStore([dump], deps as unknown as CollectorDeps, () => nowMs);
   for (; nowMs < 60_000; nowMs += 1_000) await store.readDue('hurried');
@@ -62,7 +62,7 @@ it.each([1, 2, 3, 4, 5])('fetches a large dump only from leader %i and one follo
   const views = ids.map((id) => member(id, { mode: id === leader ? 'leader' : 'follower' }));
   // The modes are unknown until the first member is asked, as at the start of `doctor`.
   const sources = new SessionSources({
-    words: new FourLetterClient({ members }),
+    fourLetter: new FourLetterClient({ members }),
     members: () => (asked.length === 0 ? [] : views),
   });
   for (const total of [2, 4]) {
@@ -90,7 +90,7 @@ it.each([
     }),
   );
   const views = ids.map((id) => member(id, { mode: leaders.includes(id) ? 'leader' : 'follower' }));
-  const sources = new SessionSources({ words: new FourLetterClient({ members }), members: () => views });
+  const sources = new SessionSources({ fourLetter: new FourLetterClient({ members }), members: () => views });
   expect((await sources.dumps()).told.map((each) => each.member)).toEqual(told);
 });
 
@@ -115,7 +115,7 @@ it.each([
       await listening(http),
     );
     const { told, costs } = await new SessionSources({
-      words: new FourLetterClient({ members, admin }),
+      fourLetter: new FourLetterClient({ members, admin }),
     }).dumps();
     expect([told, pauseAfter(costs)]).toEqual([[], pauseMs]);
   },

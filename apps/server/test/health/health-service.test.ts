@@ -145,7 +145,7 @@ it('reads the answers of Apache to dirs, envi and hash', async () => {
     blind: [],
   });
   const source = {
-    sessions: { words: { askAll } },
+    sessions: { fourLetter: { askAll } },
     status: { viewModel: { view: () => ({ members: [member(1)] }) } },
   };
   const store = new FactStore([dirs, envi, hash], { source } as unknown as CollectorDeps, Date.now);

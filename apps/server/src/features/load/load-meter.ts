@@ -105,10 +105,12 @@ export class LoadMeter {
     const { sessions } = source;
     // One command after the other, because this host may be near `maxClientCnxns`.
     if (Math.abs(wallMs() - this.#consAtMs) >= APART_MIN_MS) await sessions.connections();
-    const isLate = sessions.words.members.some(({ id }) => this.#paths.ageOf(id, wallMs()) > METRICS_LATE_MS);
+    const isLate = sessions.fourLetter.members.some(
+      ({ id }) => this.#paths.ageOf(id, wallMs()) > METRICS_LATE_MS,
+    );
     const isKnown = this.#paths.view({ fromMs: wallMs(), toMs: wallMs() }).paths !== null;
     const { told, blind } =
-      isLate || !isKnown ? await sessions.words.askAll(METRICS) : { told: [], blind: [] };
+      isLate || !isKnown ? await sessions.fourLetter.askAll(METRICS) : { told: [], blind: [] };
     this.#blind.mntr = blind;
     for (const { member, list } of told) this.#paths.add(member, list, wallMs());
     this.#paths.measure(wallMs());
@@ -117,7 +119,7 @@ export class LoadMeter {
   #step(): void {
     const { status, sessions, transactions } = this.#deps.source;
     const nowMs = this.#deps.wallMs();
-    for (const { id } of sessions.words.members) {
+    for (const { id } of sessions.fourLetter.members) {
       const answer = status.mntr(id);
       if (answer?.outcome !== 'text' || this.#used.has(answer)) continue;
       this.#used.add(answer);

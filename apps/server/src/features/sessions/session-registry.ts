@@ -71,7 +71,7 @@ export class SessionRegistry {
 
   constructor(options: SessionRegistryOptions) {
     this.#options = options;
-    this.#limits = new ConnectionLimits(options.sources.words);
+    this.#limits = new ConnectionLimits(options.sources.fourLetter);
   }
 
   /** Lists all sessions. Set `withIds` to include their real ids, for users with the right to end sessions. */
@@ -210,7 +210,7 @@ export class SessionRegistry {
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
     if (facts === undefined) throw refuse('NO_SUCH_SESSION');
     safeMode.permit(null, author.guard, author);
-    const members = sources.words.members;
+    const members = sources.fourLetter.members;
     const member = members.find(({ id }) => id === facts.connection?.member) ?? members[0];
     if (member === undefined) throw refuse('NO_SUCH_MEMBER');
     const { who, from, guard = {} } = author;
@@ -241,7 +241,7 @@ export class SessionRegistry {
 
   async watches({ rows, path }: WatchQuery): Promise<WatchList> {
     const { sources, aliases, wallMs } = this.#options;
-    const wchs = await sources.words.askAll({ word: 'wchs', text: parseWchs, json: watchSumsIn });
+    const wchs = await sources.fourLetter.askAll({ word: 'wchs', text: parseWchs, json: watchSumsIn });
     const sums = wchs.told.map(({ list }) => list).filter((each) => each !== null);
     const totals = sums.length === 0 ? null : sums.reduce(sum);
     const list: WatchList = {

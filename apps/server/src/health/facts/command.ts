@@ -28,7 +28,7 @@ export interface CommandCollectorOptions<T> extends Pick<SampleRetention, 'kept'
 
 /** Returns `word` and `ask` for a command that needs nothing but its parsers. */
 export function parsedBy<T>(reader: ListReader<T>): Pick<CommandCollectorOptions<T>, 'word' | 'ask'> {
-  return { word: reader.word, ask: ({ sessions }, timing) => sessions.words.askAll(reader, timing) };
+  return { word: reader.word, ask: ({ sessions }, timing) => sessions.fourLetter.askAll(reader, timing) };
 }
 
 /** Returns a collector that sends a four-letter command to every member, or asks its AdminServer instead. */
@@ -39,7 +39,7 @@ export function command<T>(options: CommandCollectorOptions<T>): Collector<reado
     cost: 'commands',
     open({ source }) {
       const samples = new Samples<T>({ kept, apartMs });
-      const { words } = source.sessions;
+      const { fourLetter } = source.sessions;
       let watchedSinceMs: number | null = null;
       return {
         everyMs,
@@ -58,7 +58,7 @@ export function command<T>(options: CommandCollectorOptions<T>): Collector<reado
           );
           const serving = failed.filter(({ member }) => isServing(member));
           const gaps = [
-            ...blocked(word, refusing, words, pace),
+            ...blocked(word, refusing, fourLetter, pace),
             ...unanswered(
               word,
               members.filter(({ isPolled }) => isPolled === false),
@@ -86,12 +86,12 @@ export function command<T>(options: CommandCollectorOptions<T>): Collector<reado
 export function blocked(
   word: Word,
   members: readonly MemberIdentity[],
-  words: FourLetterClient,
+  fourLetter: FourLetterClient,
   pace: CollectionPace,
 ): MissingData[] {
   const [first] = members;
   if (first === undefined) return [];
-  words.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
+  fourLetter.probeWhitelist(first.id, pace === 'hurried' ? 'atOnce' : 'inTurn');
   return [
     {
       code: 'blocked',
@@ -100,7 +100,7 @@ export function blocked(
       members: members.map(({ name }) => name),
       // Computed when it is read, because the probe may add to it.
       get setting() {
-        return words.lineFor(first.id);
+        return fourLetter.lineFor(first.id);
       },
     },
   ];

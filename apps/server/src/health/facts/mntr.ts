@@ -50,7 +50,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
           (status.mntr(member.id)?.outcome ?? 'not-serving') === 'not-serving';
         const isPending = silent.every((member) => isAwaited(member) || isComing(member));
         const gaps = [
-          ...blocked('mntr', refusing, sessions.words, pace),
+          ...blocked('mntr', refusing, sessions.fourLetter, pace),
           ...slowAdmin(slow),
           ...unanswered('mntr', silent).map((gap) => ({ ...gap, isPending })),
         ];

@@ -76,7 +76,7 @@ async function sample(
   const passing = new Map<bigint, ConnectionLine>();
   let last: ConnectionLine[] = [];
   for (let at = 0; at < SAMPLES; at++) {
-    const { told, blind } = await sessions.words.askAll(CONNECTIONS);
+    const { told, blind } = await sessions.fourLetter.askAll(CONNECTIONS);
     if (blind.some(({ line }) => line === null)) return [];
     last = told.flatMap(({ list }) => list);
     for (const line of last) passing.set(line.session, line);

@@ -15,7 +15,7 @@ const HOSTS_MAX = 16;
 
 interface ConnectionRouteDeps extends AddressSettings {
   readonly status: Status;
-  readonly words: FourLetterClient;
+  readonly fourLetter: FourLetterClient;
   readonly clients: EnsembleClients;
   /** Returns the disk space that the data folder occupies. */
   readonly storage: () => Promise<StorageView>;
@@ -25,7 +25,7 @@ export const connectionRoutes = (deps: ConnectionRouteDeps): Routes =>
   implement('connections', {
     'GET /api/connections': async () => ({
       ...(await deps.status.connection()),
-      whitelist: deps.words.whitelist(),
+      whitelist: deps.fourLetter.whitelist(),
     }),
     'GET /api/connections/storage': () => deps.storage(),
     'POST /api/connections/ports': async ({ body }) => ({

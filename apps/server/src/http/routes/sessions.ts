@@ -18,7 +18,7 @@ interface SessionRouteDeps {
   readonly sessions: SessionRegistry;
   readonly sessionPages: SessionPages;
   readonly load: LoadMeter;
-  readonly words: FourLetterClient;
+  readonly fourLetter: FourLetterClient;
   readonly aliases: SessionAliases;
   readonly may: MayHere;
   readonly rules: () => EnsembleRules;
@@ -29,7 +29,7 @@ export const sessionRoutes = ({
   sessions,
   sessionPages,
   load,
-  words,
+  fourLetter,
   aliases,
   may,
   rules,
@@ -59,7 +59,7 @@ export const sessionRoutes = ({
         throw refuse('NO_RIGHT', { about: 'inspect' });
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
       if (word === 'hash') permitCopy({ rules, may }, '/', principal);
-      const asked = await words.ask(member, word);
+      const asked = await fourLetter.ask(member, word);
       if (asked === null) throw refuse('NO_SUCH_MEMBER');
       const { answer, admin, line } = asked;
       const base = { member, word, readAtMs: wallMs(), line };

@@ -21,20 +21,20 @@ const LIMIT: ListReader<number | null> = {
  * the member's log.
  */
 export class ConnectionLimits {
-  readonly #words: FourLetterClient;
+  readonly #fourLetter: FourLetterClient;
   readonly #nowMs: () => number;
   /** Connection limit by member id; 0 for no limit. A member that does not answer keeps its last known limit. */
   readonly #limits = new Map<number, number>();
   #freshUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(words: FourLetterClient, nowMs = () => performance.now()) {
-    this.#words = words;
+  constructor(fourLetter: FourLetterClient, nowMs = () => performance.now()) {
+    this.#fourLetter = fourLetter;
     this.#nowMs = nowMs;
   }
 
   async read(): Promise<readonly ConnectionLimit[]> {
     if (this.#nowMs() >= this.#freshUntilMs) {
-      const { told, blind } = await this.#words.askAll(LIMIT);
+      const { told, blind } = await this.#fourLetter.askAll(LIMIT);
       this.#freshUntilMs = this.#nowMs() + (blind.length === 0 ? FRESH_MS : INCOMPLETE_MS);
       for (const { member, list } of told) this.#limits.set(member, list ?? 0);
     }

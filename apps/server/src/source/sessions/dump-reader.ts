@@ -16,19 +16,19 @@ const LARGE_BYTES = 1024 * 1024;
  * different sessions, so all their members are asked.
  */
 export class DumpReader {
-  readonly #words: FourLetterClient;
+  readonly #fourLetter: FourLetterClient;
   readonly #reader: ListReader<Dump>;
   readonly #views: () => readonly MemberView[];
   #mayBeLarge = true;
 
-  constructor(words: FourLetterClient, reader: ListReader<Dump>, views: () => readonly MemberView[]) {
-    this.#words = words;
+  constructor(fourLetter: FourLetterClient, reader: ListReader<Dump>, views: () => readonly MemberView[]) {
+    this.#fourLetter = fourLetter;
     this.#reader = reader;
     this.#views = views;
   }
 
   async read(timing: CommandTiming): Promise<MemberReplies<Dump>> {
-    const ask = (members: readonly PolledMember[]) => this.#words.askAll(this.#reader, timing, members);
+    const ask = (members: readonly PolledMember[]) => this.#fourLetter.askAll(this.#reader, timing, members);
     const asked = this.#mayBeLarge ? this.#leaderFirst().slice(0, 1) : [];
     const first = await ask(asked);
     // Sort again, because at the start the leader may become known only during the first answer.
@@ -58,7 +58,7 @@ export class DumpReader {
   #leaderFirst(): PolledMember[] {
     const modes = new Map(this.#views().map(({ id, mode }) => [id, mode]));
     const rankOf = ({ id }: PolledMember): number => ['follower', 'leader'].indexOf(modes.get(id) ?? '');
-    return this.#words.members.toSorted((a, b) => rankOf(b) - rankOf(a));
+    return this.#fourLetter.members.toSorted((a, b) => rankOf(b) - rankOf(a));
   }
 }
 

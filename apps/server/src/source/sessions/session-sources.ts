@@ -78,12 +78,12 @@ export interface SessionsFound {
 }
 
 export interface SessionSourcesOptions {
-  readonly words: FourLetterClient;
+  readonly fourLetter: FourLetterClient;
   /** Chroot of the connection. Members report full paths; those outside the chroot are dropped. Default: "". */
   readonly chroot?: string;
   readonly own?: OwnWatches | null;
   readonly tapped?: TappedSessions;
-  /** Returns all members of the ensemble, also those that `words` does not ask. */
+  /** Returns all members of the ensemble, also those that `fourLetter` does not ask. */
   readonly members?: () => readonly MemberView[];
   /** Returns the sessions with which the dashboard observes the ensemble. Their watches notify no client. */
   readonly observing?: () => readonly bigint[];
@@ -94,7 +94,7 @@ export interface SessionSourcesOptions {
  * member refuses these commands, and the observer tap. Embedded members report all their watches directly.
  */
 export class SessionSources {
-  readonly words: FourLetterClient;
+  readonly fourLetter: FourLetterClient;
   readonly #own: OwnWatches | null;
   readonly #tapped: TappedSessions;
   readonly #dumps: DumpReader;
@@ -104,8 +104,8 @@ export class SessionSources {
   readonly #listeners = new Set<ConnectionsListener>();
 
   constructor(options: SessionSourcesOptions) {
-    const { words, own = null, tapped = () => null, chroot = '' } = options;
-    this.words = words;
+    const { fourLetter, own = null, tapped = () => null, chroot = '' } = options;
+    this.fourLetter = fourLetter;
     const dumpBelow = (dump: Dump): Dump => ({ ...dump, ephemerals: pathsBelow(chroot, dump.ephemerals) });
     const dump: ListReader<Dump> = {
       word: 'dump',
@@ -114,7 +114,7 @@ export class SessionSources {
     };
     this.#chroot = chroot;
     this.#members = options.members ?? (() => []);
-    this.#dumps = new DumpReader(words, dump, this.#members);
+    this.#dumps = new DumpReader(fourLetter, dump, this.#members);
     this.#observing = options.observing ?? (() => []);
     this.#own = own;
     this.#tapped = tapped;
@@ -128,7 +128,7 @@ export class SessionSources {
 
   /** Reads each member's connections, and passes them to the listeners. */
   async connections(timing: CommandTiming = 'atOnce'): Promise<MemberReplies<ConnectionLine[]>> {
-    const answers = await this.words.askAll(CONNECTIONS, timing);
+    const answers = await this.fourLetter.askAll(CONNECTIONS, timing);
     const lines = answers.told.flatMap(({ list }) => list);
     for (const listener of this.#listeners) listener(lines, answers.blind.length === 0, answers);
     return answers;
@@ -219,7 +219,7 @@ export class SessionSources {
     const index = new WatchIndex();
     const blind: BlindSpot[] = [];
     await Promise.all(
-      this.words.members.map(async ({ id }) => {
+      this.fourLetter.members.map(async ({ id }) => {
         const told = await within(own(id), OWN_DEADLINE_MS);
         if (told === null) blind.push({ member: id, word: 'wchc', ...STOPPED, line: null });
         for (const { session, watches } of told ?? []) index.add(BigInt.asUintN(64, session), watches);
@@ -246,7 +246,7 @@ export class SessionSources {
 
   /** Returns the full paths that each member lists. A member knows only the watches of its own connections. */
   async #askWatches(): Promise<MemberReplies<Map<bigint, string[]>>> {
-    const { told, blind } = await this.words.askAll(WATCHES);
+    const { told, blind } = await this.fourLetter.askAll(WATCHES);
     return { told, blind: [...blind, ...unaskedOf(this.#members(), 'wchc')] };
   }
 

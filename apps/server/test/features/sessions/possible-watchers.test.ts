@@ -62,9 +62,9 @@ describe('the watches of an ensemble', () => {
     own: bigint[] = [],
   ): SessionSources {
     const port = Number(page.member.split(':')[1]);
-    const words = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
+    const fourLetter = new FourLetterClient({ members: [{ id: 1, name: 'one', host: '127.0.0.1', port }] });
     return new SessionSources({
-      words,
+      fourLetter,
       chroot,
       observing: () => own,
       members: () => members as MemberView[],

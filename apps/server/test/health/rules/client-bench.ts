@@ -132,7 +132,7 @@ export async function watch(
     sessions: {
       connections: blocked ? refused : () => told(answers.cons),
       dumps: () => told(answers.dump),
-      words: { askAll, probeWhitelist: () => undefined, lineFor: () => 'cons' },
+      fourLetter: { askAll, probeWhitelist: () => undefined, lineFor: () => 'cons' },
     },
     writer: { clients: { hasOpened: () => false, own: { sessions: { expired } } } },
     transactions: { maxBufferBytes: null, listen },

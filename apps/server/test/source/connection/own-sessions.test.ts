@@ -124,10 +124,10 @@ it.each([
   ['3.6.4', ['hash', 'dirs']],
 ])('sends ZooKeeper %s only the commands that it knows', async (version, sent) => {
   const { heard, port } = await listen(() => `Zookeeper version: ${version}-4c25d48, built on 03/06/2019\n`);
-  const words = new FourLetterClient({
+  const fourLetter = new FourLetterClient({
     members: [{ id: 1, name: 'zk1', host, port }],
     versionOf: () => null,
   });
-  for (const word of ['hash', 'dirs'] as const) await words.askAll({ word, text: String, json: String });
+  for (const word of ['hash', 'dirs'] as const) await fourLetter.askAll({ word, text: String, json: String });
   expect(heard.filter((word) => word !== 'srvr')).toEqual(sent);
 });

@@ -10,7 +10,7 @@ import { ConnectionLimits } from '../../../src/source/sessions/connection-limits
 it('keeps the connection limit of a member that stops answering, and rarely requests it', async () => {
   let asked = 0;
   let answers: readonly (string | null)[] = ['maxClientCnxns=20\n', 'maxClientCnxns=0\n'];
-  const words = {
+  const fourLetter = {
     async askAll<T>({ text }: ListReader<T>) {
       asked += 1;
       const told = answers.flatMap((answer, at): MemberReply<T>[] =>
@@ -22,7 +22,7 @@ it('keeps the connection limit of a member that stops answering, and rarely requ
     },
   } as unknown as FourLetterClient;
   let nowMs = 0;
-  const limits = new ConnectionLimits(words, () => nowMs);
+  const limits = new ConnectionLimits(fourLetter, () => nowMs);
   const expected = [{ member: 1, connections: 20 }];
   expect([await limits.read(), await limits.read(), asked]).toEqual([expected, expected, 1]);
   answers = [null, 'maxClientCnxns=0\n'];
