@@ -33,13 +33,13 @@ export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
   return { code, meaning: cause ?? meaning.replace('{about}', () => facts.about ?? ''), next, ...facts };
 }
 
-export function refuse(code: FaultCode, facts: FaultFacts = {}): FaultError {
+export function apiError(code: FaultCode, facts: FaultFacts = {}): FaultError {
   return new FaultError(faultOf(code, facts));
 }
 
 /** Creates the error TOO_LARGE for one limit. `words` fill the gaps in the limit's text. */
 export function tooLarge(limit: Limit, ...words: readonly (string | number)[]): FaultError {
-  return refuse('TOO_LARGE', { about: [limit, ...words].join(' ') });
+  return apiError('TOO_LARGE', { about: [limit, ...words].join(' ') });
 }
 
 const STATUS = new Map<string, number>([

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { type FaultError, refuse } from '../base/faults.ts';
+import { apiError, type FaultError } from '../base/faults.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
 /** The settings from which the server's address follows. */
@@ -42,8 +42,8 @@ export function checkedHost(served: AddressSettings, { host = '' }: IncomingHttp
   const url = publicUrlOf(served);
   // A team's port may be published as 80, which browsers leave out.
   if (isLocal(url) && (LOOPBACK.test(host) || (url !== null && LOOPBACK_NAMES.includes(host)))) return host;
-  if (url === null) throw refuse('BAD_HOST');
-  if (hostAt(url, host) !== url.host) throw refuse('OTHER_HOST', { about: addressOf(served) });
+  if (url === null) throw apiError('BAD_HOST');
+  if (hostAt(url, host) !== url.host) throw apiError('OTHER_HOST', { about: addressOf(served) });
   return host;
 }
 
@@ -62,7 +62,7 @@ export function originRefusal(
   const url = publicUrlOf(served);
   const isOtherProtocol =
     url !== null && hostAt(url, origin.replace(/^https?:\/\//, '')) === hostAt(url, host);
-  return isOtherProtocol ? refuse('OTHER_ORIGIN', { about: addressOf(served) }) : refuse('BAD_ORIGIN');
+  return isOtherProtocol ? apiError('OTHER_ORIGIN', { about: addressOf(served) }) : apiError('BAD_ORIGIN');
 }
 
 function isLocal(url: URL | null): boolean {

@@ -1,9 +1,9 @@
-import { FaultError, refuse } from '@vivarium/base';
+import { apiError, FaultError } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import { FAULT_TEXTS, type FaultCode } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 
-export { FaultError, faultOf, refuse, tooLarge } from '@vivarium/base';
+export { apiError, FaultError, faultOf, tooLarge } from '@vivarium/base';
 
 /** A stored file cannot be used. The message is for the operator; the response to a request is `refusal`. */
 export class StoredFileError extends StartError {
@@ -34,12 +34,12 @@ export function asFaultError(error: unknown): FaultError {
   if (error instanceof FaultError) return error;
   if (error instanceof StoredFileError) return error.refusal;
   if (error instanceof ZooKeeperError) return ofZooKeeper(error);
-  return refuse('INTERNAL');
+  return apiError('INTERNAL');
 }
 
 function ofZooKeeper(error: ZooKeeperError): FaultError {
-  if (error.outcomeUnknown) return refuse('UNKNOWN_OUTCOME');
-  if (error.codeName === 'REQUESTTIMEOUT') return refuse('OPERATIONTIMEOUT');
-  if (Object.hasOwn(FAULT_TEXTS, error.codeName)) return refuse(error.codeName as FaultCode);
+  if (error.outcomeUnknown) return apiError('UNKNOWN_OUTCOME');
+  if (error.codeName === 'REQUESTTIMEOUT') return apiError('OPERATIONTIMEOUT');
+  if (Object.hasOwn(FAULT_TEXTS, error.codeName)) return apiError(error.codeName as FaultCode);
   return new FaultError({ code: error.codeName, meaning: error.message, next: 'Nothing was written.' });
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { refuse } from '../base/faults.ts';
+import { apiError } from '../base/faults.ts';
 import { isWrite } from '../base/principal.ts';
 
 declare module 'fastify' {
@@ -26,7 +26,7 @@ export function limitAnswers(app: FastifyInstance, otherwiseMs: number): void {
       // If the request body is still arriving, close the connection instead of waiting for the rest.
       if (!request.raw.complete) reply.header('connection', 'close');
       // The handler keeps running after the timeout, so its writes may still take effect.
-      reply.send(refuse(isWrite(right) ? 'UNKNOWN_OUTCOME' : 'OPERATIONTIMEOUT'));
+      reply.send(apiError(isWrite(right) ? 'UNKNOWN_OUTCOME' : 'OPERATIONTIMEOUT'));
     };
     timers.set(request, setTimeout(late, answerLimitMs).unref());
   });

@@ -3,7 +3,7 @@ import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
 import type { People } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
-import { asFaultError, type FaultError, refuse } from '../base/faults.ts';
+import { apiError, asFaultError, type FaultError } from '../base/faults.ts';
 import type { EventLogger } from '../base/log-event.ts';
 import type { Principal } from '../base/principal.ts';
 import { HANDLER_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../base/timeouts.ts';
@@ -144,7 +144,7 @@ function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null =
     return reply.code(known.status).header('cache-control', 'no-store').send(fault);
   });
   app.setNotFoundHandler(() => {
-    throw refuse('NOT_FOUND');
+    throw apiError('NOT_FOUND');
   });
   installGuard(app, deps);
   app.addHook('onSend', async (request, reply) => {

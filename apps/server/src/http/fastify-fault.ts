@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import type { FastifyError, FastifyRequest } from 'fastify';
-import { FaultError, refuse, tooLarge } from '../base/faults.ts';
+import { apiError, FaultError, tooLarge } from '../base/faults.ts';
 
 /** Fields of requests that name a znode. */
 const PATH_FIELDS: readonly string[] = ['path', 'target', 'under'];
@@ -13,8 +13,8 @@ export function ofFastify(
   if (error instanceof FaultError || error instanceof ZooKeeperError) return null;
   if (error.code === 'FST_ERR_CTP_BODY_TOO_LARGE') return ofLargeBody(request);
   if (error.validation !== undefined) return new FaultError(ofValidation(error.validation).fault, 400);
-  if (error.code?.startsWith('FST_ERR_CTP') === true) return refuse('BAD_REQUEST');
-  return error.statusCode !== undefined && error.statusCode < 500 ? refuse('BAD_REQUEST') : null;
+  if (error.code?.startsWith('FST_ERR_CTP') === true) return apiError('BAD_REQUEST');
+  return error.statusCode !== undefined && error.statusCode < 500 ? apiError('BAD_REQUEST') : null;
 }
 
 /** The body has not been parsed. If the route takes a znode's data, that is the field which can be so large. */
@@ -25,7 +25,7 @@ function ofLargeBody({ routeOptions: { schema, bodyLimit } }: FastifyRequest): F
 
 function ofValidation(problems: NonNullable<FastifyError['validation']>): FaultError {
   const passed = problems.find(({ keyword }) => keyword === 'maxLength' || keyword === 'maxItems');
-  if (passed === undefined) return refuse('BAD_REQUEST');
+  if (passed === undefined) return apiError('BAD_REQUEST');
   const field = passed.instancePath.slice(1).replaceAll('/', '.');
   const limit = Number(passed.params.limit);
   if (field === 'data') return tooLarge('DATA_BYTES');

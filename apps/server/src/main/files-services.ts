@@ -7,7 +7,7 @@ import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
 import { type PastTree, PastTrees } from '@vivarium/observe';
 import { Masks } from '../auth/access/masks.ts';
 import { rulesOfOne } from '../auth/access/rules.ts';
-import { refuse } from '../base/faults.ts';
+import { apiError } from '../base/faults.ts';
 import type { MayHere } from '../base/principal.ts';
 import { openFilesActivity } from '../history/activity/files-activity.ts';
 import type { Activity } from '../history/activity/open-activity.ts';
@@ -100,7 +100,7 @@ function openTreeServices(
   const { hides } = masks;
   const replica = () => copy.reader;
   const tree = replicaTree(() => {
-    if (copy.reader === null) throw refuse('PAST_NOT_KEPT');
+    if (copy.reader === null) throw apiError('PAST_NOT_KEPT');
     return copy.reader;
   });
   const known = new WeakMap<PastTree, PastReaders>();

@@ -10,7 +10,7 @@ import {
 import type { OpenedCopyView } from '@vivarium/contract';
 import { hex64, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { type FileHistory, type PastTree, pastTreeOf } from '@vivarium/observe';
-import { refuse } from '../base/faults.ts';
+import { apiError } from '../base/faults.ts';
 import type { RecordedHistory } from './source.ts';
 
 const BARS = 180;
@@ -59,7 +59,7 @@ export class OpenedCopy implements RecordedHistory {
   /** Loads the last tree. @throws PAST_NOT_KEPT if no tree can be built */
   async present(): Promise<PastTree> {
     const last = await this.last.get();
-    if (last === null) throw refuse('PAST_NOT_KEPT');
+    if (last === null) throw apiError('PAST_NOT_KEPT');
     return last.tree;
   }
 

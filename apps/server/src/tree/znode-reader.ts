@@ -14,7 +14,7 @@ import {
 import type { Stat, Zxid } from '@vivarium/jute';
 import { counterOf, indexAfterName, joinPath, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
-import { isPassing, refuse } from '../base/faults.ts';
+import { apiError, isPassing } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
 import { HIDES_NOTHING, type MaskPredicate, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
@@ -135,7 +135,7 @@ export class ZnodeReader {
    */
   async access(path: string): Promise<AccessView> {
     const [stat, list] = await Promise.all([this.#deps.tree.stat(path), this.#acl(path)]);
-    if (stat === 'NONODE') throw refuse(stat);
+    if (stat === 'NONODE') throw apiError(stat);
     return { path, stat: stat === 'NOAUTH' ? null : statViewOf(stat), ...list };
   }
 

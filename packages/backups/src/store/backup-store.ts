@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { FaultError, refuse } from '@vivarium/base';
+import { apiError, FaultError } from '@vivarium/base';
 import type { Position } from '@vivarium/observe';
 import type { Scratch } from '@vivarium/platform';
 import {
@@ -102,7 +102,7 @@ export class ManagedStore implements BackupStore {
   async fetch(id: string, signal?: AbortSignal): Promise<FetchedBackup> {
     const { entry, backup } = await this.#find(id);
     if (backup.manifest.encryption !== undefined && this.identities.length === 0)
-      throw refuse('BACKUP_ENCRYPTED', { about: id });
+      throw apiError('BACKUP_ENCRYPTED', { about: id });
     const stored = await this.#read(entry, backup, signal);
     if (stored instanceof FaultError) throw stored;
     return this.#ask(() => decrypted(stored, this.identities));
@@ -140,7 +140,7 @@ export class ManagedStore implements BackupStore {
         found = [`loaded-${wallMs()}`, ...(lacked > unread.count ? [`lacks-acls-${lacked}` as const] : [])];
       }
     } catch (error) {
-      if (error instanceof NoIdentityError) throw refuse('BACKUP_ENCRYPTED', { about: id });
+      if (error instanceof NoIdentityError) throw apiError('BACKUP_ENCRYPTED', { about: id });
       found = [error instanceof Error && 'syscall' in error ? 'unreadable' : 'unloadable'];
     } finally {
       await stored.release();
@@ -163,7 +163,7 @@ export class ManagedStore implements BackupStore {
   /** Deletes a backup with its transactions. @throws NOT_FOUND, BACKUP_PINNED */
   async remove(id: string): Promise<void> {
     const { backup } = await this.#find(id);
-    if (!(await this.#ask(() => this.place.remove(id)))) throw refuse('BACKUP_PINNED');
+    if (!(await this.#ask(() => this.place.remove(id)))) throw apiError('BACKUP_PINNED');
     this.#unsaved.delete(id);
     for (const listener of this.#onRemove) listener(id);
     // The retention removes whatever is left of them.
@@ -181,7 +181,7 @@ export class ManagedStore implements BackupStore {
     signal?: AbortSignal,
   ): Promise<FetchedBackup | FaultError> {
     const { id, file, loaded } = manifest;
-    if (loaded === null || storedBytes !== file.bytes) return refuse('BACKUP_DAMAGED', { about: id });
+    if (loaded === null || storedBytes !== file.bytes) return apiError('BACKUP_DAMAGED', { about: id });
     const before = this.#findingsOf(entry);
     const others = before.filter((each) => !isAboutReading(each));
     let local: Scratch | undefined;
@@ -192,19 +192,19 @@ export class ManagedStore implements BackupStore {
       await this.#remember(entry, hasChanged ? [...others, 'damaged'] : others);
       if (!hasChanged) return { manifest, snapshot, ...local };
       await local.release();
-      return refuse('BACKUP_DAMAGED', { about: id });
+      return apiError('BACKUP_DAMAGED', { about: id });
     } catch (error) {
       await local?.release();
       signal?.throwIfAborted();
       const { code, message } = error as NodeJS.ErrnoException;
       // A full disk here says nothing about the backup there.
-      if (code === 'ENOSPC' || code === 'EDQUOT') throw refuse('BACKUP_STORE', { about: message });
+      if (code === 'ENOSPC' || code === 'EDQUOT') throw apiError('BACKUP_STORE', { about: message });
       const isArchived = error instanceof ArchivedError;
       const damage = before.filter((each) => each === 'damaged');
       await this.#remember(entry, [...others, ...damage, isArchived ? 'archived' : 'unreadable']);
       return isArchived
-        ? refuse('BACKUP_ARCHIVED', { about: id })
-        : refuse('BACKUP_STORE', { about: message });
+        ? apiError('BACKUP_ARCHIVED', { about: id })
+        : apiError('BACKUP_STORE', { about: message });
     }
   }
 
@@ -227,14 +227,14 @@ export class ManagedStore implements BackupStore {
 
   async #find(id: string): Promise<{ entry: BackupFolder; backup: StoredBackup }> {
     const [entry] = isBackupId(id) ? await this.#ask(() => this.place.entries(id)) : [];
-    if (entry?.unavailable === 'archived') throw refuse('BACKUP_ARCHIVED', { about: id });
+    if (entry?.unavailable === 'archived') throw apiError('BACKUP_ARCHIVED', { about: id });
     if (entry?.unavailable === 'unreadable')
-      throw refuse('BACKUP_STORE', { about: `${this.place.label}/${id}` });
+      throw apiError('BACKUP_STORE', { about: `${this.place.label}/${id}` });
     const refuseDamaged: OnUnreadable = (_id, why) => {
-      if (why === 'damaged') throw refuse('BACKUP_DAMAGED', { about: id });
+      if (why === 'damaged') throw apiError('BACKUP_DAMAGED', { about: id });
     };
     const backup = entry === undefined ? null : this.#backupOf(entry, refuseDamaged);
-    if (entry === undefined || backup === null) throw refuse('NOT_FOUND');
+    if (entry === undefined || backup === null) throw apiError('NOT_FOUND');
     return { entry, backup };
   }
 
@@ -277,7 +277,9 @@ export class ManagedStore implements BackupStore {
     try {
       return await act();
     } catch (error) {
-      throw error instanceof FaultError ? error : refuse('BACKUP_STORE', { about: (error as Error).message });
+      throw error instanceof FaultError
+        ? error
+        : apiError('BACKUP_STORE', { about: (error as Error).message });
     }
   }
 }

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { refuse } from '@vivarium/base';
+import { apiError } from '@vivarium/base';
 import { inspectSnapshot, type SnapshotFacts } from '@vivarium/host';
 import { MISSING, nullIf, openScratch, sweepScratch } from '@vivarium/platform';
 import type { Manifest } from '../files/manifest.ts';
@@ -46,7 +46,7 @@ export async function openBackup(
 ): Promise<FetchedBackup> {
   const snapshot = join(dir, manifest.file.path);
   if ((await sha256Of(snapshot).catch(nullIf(...MISSING))) !== manifest.file.sha256)
-    throw refuse('BACKUP_DAMAGED', { about: manifest.id });
+    throw apiError('BACKUP_DAMAGED', { about: manifest.id });
   return decrypted({ manifest, dir, snapshot, release: async () => {} }, identities);
 }
 
@@ -72,7 +72,7 @@ export async function decrypted(
       return { manifest: await withPaths(manifest, identities), dir, snapshot, release };
     } catch (error) {
       await release();
-      throw error instanceof NoIdentityError ? refuse('BACKUP_ENCRYPTED', { about: manifest.id }) : error;
+      throw error instanceof NoIdentityError ? apiError('BACKUP_ENCRYPTED', { about: manifest.id }) : error;
     }
   } finally {
     await stored.release();

@@ -1,6 +1,6 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { HIDES_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
@@ -115,7 +115,7 @@ export function hiddenFrom(
  */
 export async function permitReveal(deps: MaskDeps, path: string, author: Author): Promise<boolean> {
   if (!deps.rules().hides(path)) return false;
-  if (!deps.may(author, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
+  if (!deps.may(author, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
   await recordReveal(deps, path, author);
   return true;
 }
@@ -127,7 +127,7 @@ export async function permitReveal(deps: MaskDeps, path: string, author: Author)
  * @throws NO_RIGHT
  */
 export function permitCopy(deps: Pick<MaskDeps, 'rules' | 'may'>, path: string, principal: Principal): void {
-  if (!mayCopy(deps, path, principal)) throw refuse('NO_RIGHT', { about: 'reveal' });
+  if (!mayCopy(deps, path, principal)) throw apiError('NO_RIGHT', { about: 'reveal' });
 }
 
 export function mayCopy(

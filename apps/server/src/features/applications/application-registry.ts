@@ -3,7 +3,7 @@ import { type ApplicationInstance, idOf, MANY_NAMES, meaningsOf } from '@vivariu
 import { inParallel } from '@vivarium/base';
 import type { EndedSession, RecognisedApplications, ZnodeMeanings } from '@vivarium/contract';
 import type { Masks } from '../../auth/access/masks.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { type Age, failureOf, isRead } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, IndexView } from '../../tree/index/view.ts';
@@ -133,7 +133,7 @@ export class ApplicationRegistry {
     });
     if (known() === null) await this.#updating;
     const state = known();
-    if (state === null) throw refuse('NOT_FOUND');
+    if (state === null) throw apiError('NOT_FOUND');
     return state;
   }
 
@@ -181,11 +181,11 @@ export class ApplicationRegistry {
     const nowMs = this.#deps.wallMs();
     if (process === undefined) {
       if (model.processes?.every(({ state }) => state === 'gone') !== true)
-        throw refuse('BAD_REQUEST', { about: 'the application has processes that are not gone' });
+        throw apiError('BAD_REQUEST', { about: 'the application has processes that are not gone' });
       await this.#retirement.forget(id, nowMs);
     }
     if (this.#tracked.get(id)?.forget(process, nowMs) !== true && process !== undefined)
-      throw refuse('NOT_FOUND');
+      throw apiError('NOT_FOUND');
   }
 
   /** Drops the models, which contain names that were read from znode data. */
@@ -229,7 +229,7 @@ export class ApplicationRegistry {
     const { live, wallMs, declared } = this.#deps;
     const priority = Math.abs(wallMs() - this.#askedAtMs) < WATCHED_MS ? 'user' : 'verdict';
     try {
-      if (live?.isConnected() === false) throw refuse('CONNECTIONLOSS');
+      if (live?.isConnected() === false) throw apiError('CONNECTIONLOSS');
       const { applications, isPartial } = await this.#search.find(priority, declared);
       this.#track(applications);
       const nowMs = wallMs();

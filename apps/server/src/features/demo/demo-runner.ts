@@ -10,7 +10,7 @@ import type {
 } from '@vivarium/contract';
 import type { Demo, EnsembleStage } from '@vivarium/scenarios';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { Hub } from '../../stream/hub.ts';
@@ -94,7 +94,7 @@ export class DemoRunner {
   async switch({ actor, client, isOn }: DemoSwitchBody, author: Author): Promise<DemoView> {
     const about = client === null ? actor : `${actor}/${client}`;
     await this.#recorded(isOn ? 'demo on' : 'demo off', about, author, async (demo) => {
-      if (!(await demo.switch(actor, client, isOn))) throw refuse('NOT_FOUND');
+      if (!(await demo.switch(actor, client, isOn))) throw apiError('NOT_FOUND');
     });
     return this.view();
   }
@@ -119,10 +119,10 @@ export class DemoRunner {
 
   /** @throws TOO_MANY_JOBS while another scenario runs */
   async perform(scenario: ScenarioId, author: Author): Promise<ScenarioView> {
-    if (this.#run?.isRunning === true) throw refuse('TOO_MANY_JOBS');
+    if (this.#run?.isRunning === true) throw apiError('TOO_MANY_JOBS');
     const { hub, wallMs } = this.#options;
     await this.#recorded('scenario', scenario, author, async () => {
-      if (this.#stage === null) throw refuse('NOT_EMBEDDED');
+      if (this.#stage === null) throw apiError('NOT_EMBEDDED');
       this.#runs += 1;
       this.#run = new DemoScenarioRun(this.#runs, scenario, this.#stage, wallMs, (run) =>
         hub.publish({ kind: 'scenario', run }),
@@ -151,7 +151,7 @@ export class DemoRunner {
   ): Promise<void> {
     const { audit, connection } = this.#options;
     const demo = this.#demo;
-    if (demo === null) throw refuse('NOT_EMBEDDED');
+    if (demo === null) throw apiError('NOT_EMBEDDED');
     const record = await audit.beginControl({ who, from, connection, op, about, members: [], forMs: null });
     try {
       await order(demo);

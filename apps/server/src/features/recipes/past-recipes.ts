@@ -5,7 +5,7 @@ import {
   type RecipeView,
   withSummary,
 } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import { RecipeReader, type RecipeReaderDeps } from './recipe-reader.ts';
@@ -39,7 +39,7 @@ export class PastRecipes {
   /** @throws NONODE */
   async view(path: string, as: RecipeKind | null): Promise<RecipeView> {
     const view = await this.#reader.read(this.#tree, path, as, new RecipeMemory(this.#nowMs()));
-    if (view === null) throw refuse('NONODE');
+    if (view === null) throw apiError('NONODE');
     return view;
   }
 

@@ -12,7 +12,7 @@ import { isWithin, parentOrNull } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { nullIf } from '@vivarium/platform';
 import { detach } from '../../base/detach.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { DEFAULT_MAX_BUFFER_BYTES } from '../../source/ensemble/quorum/quorum-observer.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree/index/index-result.ts';
@@ -127,7 +127,7 @@ export class RecipeRegistry {
     if (stat !== null) await this.#deps.replica()?.reaches(Math.max(stat.mzxid, stat.pzxid), CATCH_UP_MS);
     const known = await this.#request({ path, as }).read({ priority: 'user', maxAgeMs: 0 });
     if (!isRead(known)) throw failureOf(known);
-    if (known.value === null) throw refuse('NONODE');
+    if (known.value === null) throw apiError('NONODE');
     return known.value;
   }
 

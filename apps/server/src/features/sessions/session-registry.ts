@@ -14,7 +14,7 @@ import {
 } from '@vivarium/contract';
 import { compareNames, hex64, isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { watchSumsIn } from '../../source/four-letter/admin-lists.ts';
 import { parseWchs } from '../../source/four-letter/parse-watches.ts';
 import { ConnectionLimits } from '../../source/sessions/connection-limits.ts';
@@ -147,7 +147,7 @@ export class SessionRegistry {
     const sessions = owners === null ? found.sessions : withOwners(found.sessions, owners);
     for (const id of sessions.keys()) aliases.of(id);
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
-    if (facts === undefined) throw refuse('NO_SUCH_SESSION');
+    if (facts === undefined) throw apiError('NO_SUCH_SESSION');
     const told = new Set<bigint>();
     const possible = new Set<bigint>();
     const vanishing = (facts.ephemerals ?? []).slice(0, SESSION_PATHS_MAX).map((path) => {
@@ -204,15 +204,15 @@ export class SessionRegistry {
    */
   async close(alias: string, author: Author): Promise<CloseSessionResult> {
     const { aliases, sources, safeMode, audit, connection, closeSession } = this.#options;
-    if (closeSession === undefined) throw refuse('NOT_OUR_SESSION');
+    if (closeSession === undefined) throw apiError('NOT_OUR_SESSION');
     const { sessions } = await sources.read(false);
     for (const id of sessions.keys()) aliases.of(id);
     const facts = sessions.get(aliases.idOf(alias) ?? -1n);
-    if (facts === undefined) throw refuse('NO_SUCH_SESSION');
+    if (facts === undefined) throw apiError('NO_SUCH_SESSION');
     safeMode.permit(null, author.guard, author);
     const members = sources.fourLetter.members;
     const member = members.find(({ id }) => id === facts.connection?.member) ?? members[0];
-    if (member === undefined) throw refuse('NO_SUCH_MEMBER');
+    if (member === undefined) throw apiError('NO_SUCH_MEMBER');
     const { who, from, guard = {} } = author;
     const { reason, ticket } = guard;
     const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };
@@ -232,10 +232,10 @@ export class SessionRegistry {
       wasThere = await closeSession(member.port, facts.id);
     } catch {
       await audit.end([[record, 'UNKNOWN_OUTCOME']]);
-      throw refuse('UNKNOWN_OUTCOME');
+      throw apiError('UNKNOWN_OUTCOME');
     }
     await audit.end([[record, wasThere ? 'ok' : 'NO_SUCH_SESSION']]);
-    if (!wasThere) throw refuse('NO_SUCH_SESSION');
+    if (!wasThere) throw apiError('NO_SUCH_SESSION');
     return { alias, vanished: facts.ephemerals?.length ?? null };
   }
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Change, HealthState, HealthView, MuteBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Hub } from '../../stream/hub.ts';
 import { Checks, collectorsOf, type FactLookup, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
@@ -118,10 +118,10 @@ export class HealthEngine {
   /** @throws NOT_FOUND if there is no such finding or unit */
   async mute(body: MuteBody, author: Author): Promise<HealthView> {
     const finding = this.#view.findings.find(({ id }) => id === body.id);
-    if (finding === undefined) throw refuse('NOT_FOUND');
+    if (finding === undefined) throw apiError('NOT_FOUND');
     const { units = [] } =
       this.#results.flatMap(({ checks }) => checks).find(({ id }) => id === body.id) ?? {};
-    if (body.units?.some((unit) => !units.includes(unit))) throw refuse('NOT_FOUND');
+    if (body.units?.some((unit) => !units.includes(unit))) throw apiError('NOT_FOUND');
     await this.#options.mutes.mute(finding, { units: [...units], ...body }, author);
     return this.evaluate();
   }

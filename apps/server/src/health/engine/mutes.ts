@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { type Finding, findingLevel, type MuteBody, type MuteView, muteView } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
@@ -85,7 +85,7 @@ export class Mutes {
 
   /** @throws NOT_FOUND, and the errors of `mute` */
   async unmute(id: string, author: Author): Promise<void> {
-    if (!this.#mutes.some((each) => each.id === id)) throw refuse('NOT_FOUND');
+    if (!this.#mutes.some((each) => each.id === id)) throw apiError('NOT_FOUND');
     await this.#change(id, null, author);
   }
 

@@ -21,7 +21,7 @@ import type {
   RepairResult,
 } from '@vivarium/contract';
 import { lengthLimitOf, MAX_BUFFER_DEFAULT, operatorMessage } from '@vivarium/host';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { adviceAfterRepair } from './advice.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -108,7 +108,7 @@ export class FilesCheck {
     const result = this.#tail.then(async () => {
       const { copies, limit } = (await this.#done).examined;
       const copy = copies.find((each) => each.name === name);
-      if (copy === undefined) throw refuse('NOT_FOUND');
+      if (copy === undefined) throw apiError('NOT_FOUND');
       const options = { limit, onRead: () => this.#stop.signal.throwIfAborted() };
       return use(await Repair.prepare(copy, without, options, salvage), copy);
     });

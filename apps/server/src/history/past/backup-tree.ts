@@ -4,7 +4,7 @@ import { type BackupStore, historyOf } from '@vivarium/backups';
 import { backupMoment } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
 import { historyFilesAmong, type PastTree, type PastTrees } from '@vivarium/observe';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 
 const SLICE_NODES = 5_000;
 
@@ -28,14 +28,14 @@ export async function backupTree(
     const tree = ensemble.chroot === '' ? state.tree : await treeBelow(state.tree, ensemble.chroot);
     return { state: { ...state, tree }, timeMs: atMs, origin };
   });
-  if (tree === null) throw refuse('BACKUP_DAMAGED', { about: id });
+  if (tree === null) throw apiError('BACKUP_DAMAGED', { about: id });
   return tree;
 }
 
 /** Returns a tree as a client with the chroot `root` sees it. @throws NONODE */
 async function treeBelow(whole: PastTree['tree'], root: string): Promise<PastTree['tree']> {
   const top = whole.find(root);
-  if (top < 0) throw refuse('NONODE');
+  if (top < 0) throw apiError('NONODE');
   const builder = new TreeBuilder();
   let count = 0;
   for (const node of whole.subtree(top)) {

@@ -8,7 +8,7 @@ import {
   type PastTree,
   TreeDifference,
 } from '@vivarium/observe';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Transactions } from '../../source/source.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
@@ -46,7 +46,7 @@ export class Comparisons {
   /** Returns the current tree from the local replica. @throws PAST_NOT_KEPT if the dashboard has no replica */
   present(): LaterTree {
     const { tree, reader } = this.#transactions;
-    if (tree === null || reader === null) throw refuse('PAST_NOT_KEPT');
+    if (tree === null || reader === null) throw apiError('PAST_NOT_KEPT');
     return { tree, reader, zxid: reader.zxid };
   }
 

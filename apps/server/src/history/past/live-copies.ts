@@ -4,7 +4,7 @@ import { JOB_NODES_MAX, maskDigests } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type SessionId, type Stat, type Zxid } from '@vivarium/jute';
 import { DENY_ALL, hideIn, type PastTree, ReplicaReader, TreeReplica } from '@vivarium/observe';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Writer } from '../../source/source.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
@@ -106,7 +106,7 @@ export class LiveCopies {
         copy.add(path, data, acl, { ...known, cversion: storedCounterOf(known) });
       }
       entry.znodes += found.length;
-      if (this.isTooLarge(backup)) throw refuse('TOO_MANY_NODES');
+      if (this.isTooLarge(backup)) throw apiError('TOO_MANY_NODES');
     }
     return copy;
   }

@@ -2,7 +2,7 @@ import type { BackupStore } from '@vivarium/backups';
 import { backupOfMoment, type MomentView, type TxnTimeView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree, PastTrees } from '@vivarium/observe';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { apiError, type FaultError } from '../../base/faults.ts';
 import type { RecordedHistory, Transactions, Writer } from '../../source/source.ts';
 import { backupTree } from './backup-tree.ts';
 import type { LaterTree } from './compare.ts';
@@ -42,7 +42,7 @@ export class MomentResolver {
   async keptAt(at: string): Promise<PastTree> {
     const id = backupOfMoment(at);
     const tree = await (id === null ? this.#recorded(at) : this.#backup(id));
-    if (tree === null) throw refuse('PAST_NOT_KEPT');
+    if (tree === null) throw apiError('PAST_NOT_KEPT');
     return tree;
   }
 
@@ -57,7 +57,7 @@ export class MomentResolver {
   }
 
   whyNotCompared(tree: PastTree): FaultError {
-    return refuse(this.#copies?.isTooLarge(tree) ? 'TOO_MANY_NODES' : 'CONNECTIONLOSS');
+    return apiError(this.#copies?.isTooLarge(tree) ? 'TOO_MANY_NODES' : 'CONNECTIONLOSS');
   }
 
   async view(at: string): Promise<MomentView> {
@@ -90,7 +90,7 @@ export class MomentResolver {
 
   async #backup(id: string, onLoaded?: (tree: PastTree) => void): Promise<PastTree> {
     const { trees, backups } = this.#deps;
-    if (backups === undefined) throw refuse('NOT_FOUND');
+    if (backups === undefined) throw apiError('NOT_FOUND');
     const tree = await backupTree(trees, backups, id);
     onLoaded?.(tree);
     if (this.isWalked(tree)) await this.liveTree(tree);

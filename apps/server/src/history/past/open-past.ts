@@ -11,7 +11,7 @@ import {
 import { hex64, type Zxid } from '@vivarium/jute';
 import { type PastTree, subtreeSteps } from '@vivarium/observe';
 import type { PastMasks } from '../../auth/access/masks.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { snapshotSource } from '../../source/snapshot-source.ts';
 import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -156,7 +156,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
       if (backupOfMoment(at) !== null) return { before: null, after: null };
       const { history, reader } = transactions;
       const zxid = await moments.zxidOf(at);
-      if (history === null || zxid === null) throw refuse('PAST_NOT_KEPT');
+      if (history === null || zxid === null) throw apiError('PAST_NOT_KEPT');
       if (reader?.maySee(path) !== true) return { before: null, after: null };
       const { before, after } = await subtreeSteps(history, path, zxid as Zxid);
       const viewOf = (txn: typeof before) => txn && { zxid: hex64(txn.zxid), atMs: txn.timeMs };

@@ -2,7 +2,7 @@ import type { AccessPage } from '@vivarium/contract';
 import { answer, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import { isAllowed, linesOf } from '../../auth/access/lines.ts';
 import type { People } from '../../auth/access/people.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { MayHere, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -27,7 +27,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       const now = team.current();
       const isAdmin = may(principal, 'admin');
       if (query.who !== undefined && query.who !== reader?.id && !isAdmin)
-        throw refuse('NO_RIGHT', { about: 'admin' });
+        throw apiError('NO_RIGHT', { about: 'admin' });
       const asked: Person | undefined =
         query.who === undefined || query.who === reader?.id
           ? reader

@@ -1,5 +1,5 @@
 import { type AclView, storedAcl, type WriteGuard } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { checkKept, type LockOut } from '../../writes/acl/lock-out.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
@@ -15,7 +15,7 @@ export async function confirmedLockOut(
 ): Promise<LockOut | null> {
   const lockOut = await identity.lockOutOf(storedAcl(acl, writes.keeperRelease).acl);
   if (guard?.lockOut === true) return lockOut;
-  if (lockOut !== null) throw refuse(lockOut);
+  if (lockOut !== null) throw apiError(lockOut);
   checkKept(acl, writes.keeperRelease);
   return null;
 }

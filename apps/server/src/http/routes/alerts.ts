@@ -1,4 +1,4 @@
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Alerts } from '../../health/alerts/alert-service.ts';
 import { deliveryOutcome } from '../../health/alerts/delivery-outcome.ts';
 import { implement, type Routes } from './implement.ts';
@@ -8,7 +8,7 @@ export const alertsRoutes = ({ alerts }: { readonly alerts: Alerts }): Routes =>
     'GET /api/alerts': () => alerts.view(),
     'POST /api/alerts/test': async ({ body }) => {
       const reason = await alerts.test(body.to);
-      if (reason === undefined) throw refuse('NOT_FOUND');
+      if (reason === undefined) throw apiError('NOT_FOUND');
       return deliveryOutcome(reason);
     },
   });

@@ -3,7 +3,7 @@ import { isAllowed } from '../../auth/access/lines.ts';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -59,7 +59,7 @@ function limitsOf(
   { who, here }: AuditQuery,
 ): AuditSearch {
   const readsAll = may(principal, 'audit');
-  if (!readsAll && who !== undefined && who !== principal.who) throw refuse('NO_RIGHT', { about: 'audit' });
+  if (!readsAll && who !== undefined && who !== principal.who) throw apiError('NO_RIGHT', { about: 'audit' });
   const own = readsAll ? {} : { who: principal.who };
   const { ensemble: name } = audit;
   if (name === null) return own;

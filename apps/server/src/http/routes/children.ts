@@ -1,6 +1,6 @@
 import { SELECTION_QUERY, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
 import { countsOf } from '../../writes/jobs/job-counts.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
@@ -42,9 +42,9 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
       const { path, rule, applicationsToo } = request.body;
       const isSelection = checkSelection(request.body) || request.body.marks !== undefined;
       if ((rule !== undefined) === isSelection)
-        throw refuse('BAD_REQUEST', { about: 'body must have either rule or selection' });
+        throw apiError('BAD_REQUEST', { about: 'body must have either rule or selection' });
       if (rule !== undefined && applicationsToo === true)
-        throw refuse('BAD_REQUEST', { about: 'applicationsToo needs a selection, not a rule' });
+        throw apiError('BAD_REQUEST', { about: 'applicationsToo needs a selection, not a rule' });
       return startJob(deps, request, 'cleanupPlan', request.body, path, {
         query: isSelection ? SELECTION_QUERY : null,
       });
@@ -57,8 +57,9 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
         const counted = countsOf(await tickedView(deps.jobs, preview, ticks));
         const name = path === '/' ? path : nameOf(path);
         if ((counted.get('delete') ?? 0) > TYPED_NAME_ABOVE && typedName !== name)
-          throw refuse('WRONG_NAME', { about: name });
-        if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
+          throw apiError('WRONG_NAME', { about: name });
+        if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true)
+          throw apiError('EPHEMERALS_INSIDE');
       };
       return startJob(deps, request, 'cleanup', request.body, path, { query, guard, verify });
     },

@@ -2,7 +2,7 @@ import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/cli
 import type { ReachStep, StorageView } from '@vivarium/contract';
 import { isWithinNetworks } from '@vivarium/platform';
 import type { AddressSettings } from '../../auth/public-address.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { reachStranger } from '../../source/connection/reach-stranger.ts';
 import { checkServer } from '../../source/connection/server-check.ts';
@@ -63,5 +63,5 @@ function read(text: string): ReturnType<typeof parseConnectString> {
     if (!(error instanceof TypeError)) throw error;
     // Fall through to the error below, which has a message for the page.
   }
-  throw refuse('BAD_REQUEST');
+  throw apiError('BAD_REQUEST');
 }

@@ -1,4 +1,4 @@
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { GuardedCanary } from '../../writes/guard/guarded-canary.ts';
 import type { MemberActions } from '../../writes/members/member-actions.ts';
 import { authorOf } from './author-of.ts';
@@ -13,7 +13,7 @@ export const ensembleRoutes = ({ members, canary }: EnsembleRouteDeps): Routes =
   implement('ensemble', {
     'GET /api/ensemble/failover': ({ query }) => {
       const found = members.failover(Number(query.id));
-      if (found === null) throw refuse('NOT_FOUND');
+      if (found === null) throw apiError('NOT_FOUND');
       return found;
     },
     'POST /api/ensemble/control': (request) => members.control(request.body, authorOf(request)),

@@ -13,7 +13,7 @@ import type {
 } from '@vivarium/contract';
 import { MINUTE_MS } from '@vivarium/timeline';
 import type { FastifyRequest } from 'fastify';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { MayHere, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { KIND_NAMES } from '../../features/applications/views/list.ts';
@@ -130,7 +130,7 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
  */
 function addedIn(deps: EnsemblesRouteDeps): AddedEnsembles {
   const added = deps.added();
-  if (added === null) throw refuse('NOT_FOUND');
+  if (added === null) throw apiError('NOT_FOUND');
   return added;
 }
 

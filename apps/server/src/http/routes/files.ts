@@ -1,5 +1,5 @@
 import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { FilesCheck } from '../../health/files/files-check.ts';
 import { filesReport } from '../../health/report/files-report.ts';
 import { implement, type Routes } from './implement.ts';
@@ -14,13 +14,13 @@ interface FilesRouteDeps {
 
 export function filesRoutes({ filesCheck, openedCopy }: FilesRouteDeps): Routes {
   const check = () => {
-    if (filesCheck === undefined) throw refuse('NOT_FOUND');
+    if (filesCheck === undefined) throw apiError('NOT_FOUND');
     return filesCheck;
   };
   return implement('files', {
     'GET /api/files': () => check().view,
     'GET /api/files/copy': ({ query }) => {
-      if (openedCopy === undefined) throw refuse('NOT_FOUND');
+      if (openedCopy === undefined) throw apiError('NOT_FOUND');
       return openedCopy(query.read);
     },
     'GET /api/files/report': async ({ query: { format, language = 'en' } }, reply) =>

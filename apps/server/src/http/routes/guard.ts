@@ -1,6 +1,6 @@
 import type { GuardBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { TreeSight } from '../../storage/state/tree-facts.ts';
 import { auditedChange } from '../../writes/guard/audited-change.ts';
@@ -24,7 +24,7 @@ export const guardRoutes = (deps: GuardRouteDeps): Routes =>
     'POST /api/guard': async (request, reply) => {
       const { principal, body } = request;
       const right = body.action === 'lock' ? 'edit' : 'unlock';
-      if (!deps.may(principal, right)) throw refuse('NO_RIGHT', { about: right });
+      if (!deps.may(principal, right)) throw apiError('NO_RIGHT', { about: right });
       const author = authorOf(request);
       const afterwards = await auditedChange(deps, body, author, () => change(deps, body, author));
       if (afterwards !== undefined) reply.raw.once('close', afterwards);
@@ -57,7 +57,7 @@ async function accept(
   ensemble: 'same' | 'new',
 ): Promise<(() => void) | undefined> {
   const { check } = writes.safeMode;
-  if (check === null || separate === null) throw refuse('NOT_FOUND');
+  if (check === null || separate === null) throw apiError('NOT_FOUND');
   if (ensemble === 'new') return separate(check.found());
   await check.accept();
   return undefined;

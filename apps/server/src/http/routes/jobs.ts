@@ -4,7 +4,7 @@ import { Perms } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { hiddenFrom, type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { forPast, type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { permits, proven, type SessionIdentities } from '../../writes/acl/lock-out.ts';
@@ -53,7 +53,7 @@ const jobReading = (deps: JobReadingDeps) =>
       // A search has found masked values if the mask was set after it.
       const hides = hiddenFrom(forPast(deps, sinceOf(deps, id)), principal);
       if (page.items.some(({ what, path }) => what === 'data' && hides(path)))
-        throw refuse('NO_RIGHT', { about: 'reveal' });
+        throw apiError('NO_RIGHT', { about: 'reveal' });
       return page;
     },
     'GET /api/jobs/file': async ({ principal, query: { id } }, reply) => {
@@ -61,7 +61,7 @@ const jobReading = (deps: JobReadingDeps) =>
       const { who, path: root } = deps.jobs.view(id);
       // The file has the password hashes that its author may see.
       if (principal.person !== undefined && who !== principal.who && !maySeeHashes(deps.may, principal, root))
-        throw refuse('NO_RIGHT', { about: 'edit' });
+        throw apiError('NO_RIGHT', { about: 'edit' });
       const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
       const rules = pastRules(deps.rules(), sinceOf(deps, id));
       const mayContain = rules.hidesBelow(root) && !deps.may(principal, 'reveal');
@@ -70,7 +70,7 @@ const jobReading = (deps: JobReadingDeps) =>
         mayContain &&
         (await (format === 'zip' ? zipContainsMasked(path, root, hides) : containsMasked(path, hides)))
       )
-        throw refuse('NO_RIGHT', { about: 'reveal' });
+        throw apiError('NO_RIGHT', { about: 'reveal' });
       // Znode data may be malicious, so browsers must download it, never render it.
       return reply
         .type(ROUTES.jobs['GET /api/jobs/file'].gives)
@@ -120,7 +120,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
     'POST /api/jobs/ticked': async ({ principal, body: { id, ticks } }) => {
       const job = jobWithRows(deps, principal, id);
-      if (!isReadOnlyJob(job.kind) || job.state !== 'done') throw refuse('PLAN_NOT_READY');
+      if (!isReadOnlyJob(job.kind) || job.state !== 'done') throw apiError('PLAN_NOT_READY');
       return { job: await tickedView(deps.jobs, job, ticks) };
     },
     'POST /api/jobs/approve': async (request) => {
@@ -144,26 +144,26 @@ function sinceOf({ jobs }: JobReadingDeps, id: string): MoveFilter {
 /** Returns a job that the user may see. @throws NOT_FOUND, NO_RIGHT */
 export function visibleJob(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
-  if (!maySeeJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
+  if (!maySeeJob(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'audit' });
   return jobShownTo(deps, principal, job);
 }
 
 /** Checks that the user may become the author of a job with the search text of this one. @throws NOT_FOUND, NO_RIGHT */
 export function permitSearchOf(deps: JobAccessDeps, principal: Principal, id: string): void {
-  if (!maySeeSearchOf(deps, principal, deps.jobs.view(id))) throw refuse('NO_RIGHT', { about: 'audit' });
+  if (!maySeeSearchOf(deps, principal, deps.jobs.view(id))) throw apiError('NO_RIGHT', { about: 'audit' });
 }
 
 /** Returns a job whose plan and results the user may see. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */
 function readableJob(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = visibleJob(deps, principal, id);
-  if (!maySeeZnodes(deps, principal, job)) throw refuse('OTHERS_LOGIN');
+  if (!maySeeZnodes(deps, principal, job)) throw apiError('OTHERS_LOGIN');
   return job;
 }
 
 /** Returns a job whose rows the user may read. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */
 function jobWithRows(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = readableJob(deps, principal, id);
-  if (!maySeeRows(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'audit' });
+  if (!maySeeRows(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'audit' });
   if (isReadOnlyJob(job.kind)) permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   return job;
 }
@@ -171,7 +171,7 @@ function jobWithRows(deps: JobAccessDeps, principal: Principal, id: string): Job
 /** Returns a job that the user may cancel and resume. @throws NOT_FOUND, NO_RIGHT */
 function managedJob(deps: JobReadingDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
-  if (!mayManageJob(deps, principal, job)) throw refuse('NO_RIGHT', { about: 'edit' });
+  if (!mayManageJob(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'edit' });
   return job;
 }
 

@@ -1,7 +1,7 @@
 import type { Me } from '@vivarium/contract';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
 import { isApiToken, type Secrets } from '../../auth/secrets.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import { noSession } from '../session/no-session.ts';
@@ -22,7 +22,7 @@ export const meRoutes = (deps: MeRouteDeps): Routes =>
         return { ...personOf(principal), how: 'token', since, until };
       }
       const session = deps.secrets.details(secret);
-      if (session === null) throw refuse(noSession(deps));
+      if (session === null) throw apiError(noSession(deps));
       return {
         ...personOf(principal),
         how: session.how,

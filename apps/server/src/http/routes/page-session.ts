@@ -1,6 +1,6 @@
 import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import Type from 'typebox';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { endedCookie, placeOf } from '../session/cookie.ts';
 import { type LeaveDeps, leave } from '../session/leave.ts';
@@ -30,7 +30,7 @@ export const pageSessionRoutes =
       const entry = deps.secrets.redeem(token, visitor);
       if (entry === null) {
         if (deps.secrets.isSpent(token)) deps.printNewUrl();
-        throw refuse('NO_SESSION');
+        throw apiError('NO_SESSION');
       }
       const principal = deps.secrets.session(entry.secret);
       if (deps.login !== null) {

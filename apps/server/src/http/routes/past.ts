@@ -2,7 +2,7 @@ import { TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { nameOf } from '@vivarium/jute';
 import { hiddenFrom, type MaskDeps } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
 import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts';
 import { countOf } from '../../writes/jobs/job-counts.ts';
@@ -66,10 +66,10 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
           body.plan === undefined
             ? await past.restorePlan(at, path, below, hiddenFrom(forPast({ rules, may }), principal))
             : await previewed(body.plan);
-        if (plan.digest !== digest) throw refuse('SUBTREE_CHANGED');
+        if (plan.digest !== digest) throw apiError('SUBTREE_CHANGED');
         const name = nameOf(path);
         if (plan.create + plan.change > TYPED_NAME_ABOVE && typedName !== name)
-          throw refuse('WRONG_NAME', { about: name });
+          throw apiError('WRONG_NAME', { about: name });
       };
       return startJob({ jobs }, request, 'restore', request.body, path, { query: at, guard, verify });
     },

@@ -2,7 +2,7 @@ import { COSTLY_WORDS } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { permitCopy } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import type { LoadMeter } from '../../features/load/load-meter.ts';
 import type { SessionPages } from '../../features/sessions/session-pages.ts';
@@ -56,11 +56,11 @@ export const sessionRoutes = ({
       const { word } = query;
       const member = Number(query.member);
       if (COSTLY_WORDS.includes(word) && !may(principal, 'inspect'))
-        throw refuse('NO_RIGHT', { about: 'inspect' });
+        throw apiError('NO_RIGHT', { about: 'inspect' });
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
       if (word === 'hash') permitCopy({ rules, may }, '/', principal);
       const asked = await fourLetter.ask(member, word);
-      if (asked === null) throw refuse('NO_SUCH_MEMBER');
+      if (asked === null) throw apiError('NO_SUCH_MEMBER');
       const { answer, admin, line } = asked;
       const base = { member, word, readAtMs: wallMs(), line };
       // Real session ids are shown only to users who may end sessions. Other users see aliases.

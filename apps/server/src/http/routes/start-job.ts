@@ -3,7 +3,7 @@ import type { JobKind, JobResult, JobView, WriteGuard } from '@vivarium/contract
 import type { FastifyRequest } from 'fastify';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
@@ -38,7 +38,7 @@ export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, aske
   const view = jobs.view(id);
   const body: Record<string, unknown> = { ...jobs.spec(id)?.body };
   const isSame = Object.entries(asked).every(([name, value]) => isDeepStrictEqual(body[name], value));
-  if (view.kind !== kind || view.state !== 'done' || !isSame) throw refuse('PLAN_NOT_READY');
+  if (view.kind !== kind || view.state !== 'done' || !isSame) throw apiError('PLAN_NOT_READY');
   return view;
 }
 

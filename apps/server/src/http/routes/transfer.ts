@@ -1,5 +1,5 @@
 import { COMPARISON_QUERY, isFolderFormat } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
@@ -15,8 +15,8 @@ const transferReading = (deps: TransferReadingDeps) =>
       const { path, at, selection, plan, format, version } = request.body;
       checkSelection(request.body);
       // A selection and a clean-up's preview name znodes of the live tree.
-      if (at !== undefined && (selection ?? plan) !== undefined) throw refuse('BAD_REQUEST');
-      if (format === 'zip' && version !== undefined) throw refuse('BAD_REQUEST');
+      if (at !== undefined && (selection ?? plan) !== undefined) throw apiError('BAD_REQUEST');
+      if (format === 'zip' && version !== undefined) throw apiError('BAD_REQUEST');
       return startJob(deps, request, 'export', request.body, path, {
         query: format === 'zip' ? format : null,
       });

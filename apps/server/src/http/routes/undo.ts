@@ -2,7 +2,7 @@ import type { Fault, UndoOffer } from '@vivarium/contract';
 import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { JobChecks } from '../../writes/approval/job-checks.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
@@ -81,7 +81,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const author = { ...authorOf(request, guard), undoes: id };
       const { steps, lost } = await deps.undo.record(id);
       const [step] = steps.length === 1 ? await rebased(deps.undo, id, steps) : steps;
-      if (step === undefined) throw refuse('NOT_UNDOABLE');
+      if (step === undefined) throw apiError('NOT_UNDOABLE');
       const spec: JobSpec = { kind: 'undo', ...undoScope(steps), target: null, query: id, body, author };
       const reveals = permitUndo(deps, steps, author);
       // The only write of a job may not have been applied. An undo job counts its step as needing no change.

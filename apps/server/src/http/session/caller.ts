@@ -2,7 +2,7 @@ import { KEY_HEADER } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import type { AddressSettings } from '../../auth/public-address.ts';
 import { isApiToken, type Secrets } from '../../auth/secrets.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { cookieOf, placeOf } from './cookie.ts';
 import { noSession } from './no-session.ts';
@@ -30,17 +30,17 @@ export function callerOf(deps: CallerDeps, request: FastifyRequest): Caller {
   const token = apiTokenOf(request);
   if (token !== null) {
     const principal = secrets.session(token);
-    if (principal === null) throw refuse('BAD_TOKEN');
+    if (principal === null) throw apiError('BAD_TOKEN');
     return { principal, secret: token };
   }
   const secret = cookieOf(request.headers.cookie, placeOf(deps).cookie) ?? '';
   const session = secrets.details(secret);
-  if (session === null || !isProven(secrets, request, secret)) throw refuse(noSession(deps));
+  if (session === null || !isProven(secrets, request, secret)) throw apiError(noSession(deps));
   const { principal, how } = session;
   if (how === 'proxy' && !isSamePerson(principal.person, proxyPerson(deps, request))) {
     // The authenticating proxy reports a different user or groups, so end the session. The next visit opens a new one.
     secrets.end(secret);
-    throw refuse(noSession(deps));
+    throw apiError(noSession(deps));
   }
   return { principal, secret };
 }

@@ -1,7 +1,7 @@
 import type { Right } from '@vivarium/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { checkedHost, originRefusal, ownOrigin } from '../../auth/public-address.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { isWrite, type MayHere, type Principal } from '../../base/principal.ts';
 import { apiTokenOf, type CallerDeps, callerOf } from './caller.ts';
 import { contentPolicy, HEADERS } from './policy.ts';
@@ -73,13 +73,13 @@ export function installGuard(app: FastifyInstance, deps: RequestGuardDeps): void
       throw originRefusal(deps, host, request.headers);
     const { right } = request.routeOptions.config;
     if (right === 'open') {
-      if (request.routeOptions.url === '/enter' && !entries.take(request.ip)) throw refuse('SLOW_DOWN');
+      if (request.routeOptions.url === '/enter' && !entries.take(request.ip)) throw apiError('SLOW_DOWN');
       return;
     }
     const { secret, principal } = callerOf(deps, request);
     request.principal = principal;
-    if (right !== undefined && !deps.may(principal, right)) throw refuse('NO_RIGHT', { about: right });
-    if (!api.take(secret) || (isWrite(right) && !writes.take(secret))) throw refuse('SLOW_DOWN');
+    if (right !== undefined && !deps.may(principal, right)) throw apiError('NO_RIGHT', { about: right });
+    if (!api.take(secret) || (isWrite(right) && !writes.take(secret))) throw apiError('SLOW_DOWN');
     request.sessionSecret = secret;
   });
 }

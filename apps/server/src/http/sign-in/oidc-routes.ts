@@ -4,7 +4,7 @@ import Type from 'typebox';
 import { personOf } from '../../auth/login/oidc-person.ts';
 import type { OidcProvider, SignInAttempt } from '../../auth/login/oidc-provider.ts';
 import { addressOf } from '../../auth/public-address.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { type CookieScope, cookieOf, placeOf } from '../session/cookie.ts';
 import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enter, wantedPath } from './entered.ts';
@@ -66,7 +66,7 @@ export const oidcRoutes =
       }
     };
     app.get('/sign-in/oidc', { config: OPEN, schema: { querystring: start } }, async (request, reply) => {
-      if (provider.declared === null) throw refuse('NOT_FOUND');
+      if (provider.declared === null) throw apiError('NOT_FOUND');
       return begin(request, reply, wantedPath(request.query.to), true);
     });
     app.get(
@@ -74,7 +74,7 @@ export const oidcRoutes =
       { config: OPEN, schema: { querystring: answer } },
       async (request, reply) => {
         const { declared } = provider;
-        if (declared === null) throw refuse('NOT_FOUND');
+        if (declared === null) throw apiError('NOT_FOUND');
         const place = placeOf(deps);
         const known = attemptIn(request, place, request.query.state ?? '');
         if (known === null)

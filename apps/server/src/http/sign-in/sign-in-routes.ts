@@ -8,7 +8,7 @@ import Type from 'typebox';
 import { accountName } from '../../auth/login/accounts.ts';
 import { isOverrun } from '../../auth/login/passwords.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
 import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enterAccount } from './enter-account.ts';
@@ -60,7 +60,7 @@ export const signInRoutes =
       '/sign-in',
       { config: OPEN, schema: { querystring: target, body: credentials } },
       async (request, reply) => {
-        if (deps.team?.current().signIn.local !== true) throw refuse('NOT_FOUND');
+        if (deps.team?.current().signIn.local !== true) throw apiError('NOT_FOUND');
         return checkPassword(deps, login, request, reply, wantedPath(request.query.to), request.body);
       },
     );
@@ -75,7 +75,7 @@ export const signInRoutes =
       FONT.test(name),
     );
     app.get('/sign-in/font.woff2', { config: OPEN }, (_request, reply) => {
-      if (font === undefined) throw refuse('NOT_FOUND');
+      if (font === undefined) throw apiError('NOT_FOUND');
       return reply
         .header('cache-control', 'max-age=86400')
         .type('font/woff2')

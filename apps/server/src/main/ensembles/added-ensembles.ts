@@ -8,7 +8,7 @@ import type {
   SwitchEnsembleBody,
 } from '@vivarium/contract';
 import { SAVED_CONNECTIONS } from '@vivarium/platform';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import { declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { isTunnelFailure } from '../../source/tunnels/faults.ts';
@@ -283,7 +283,7 @@ export class AddedEnsembles {
   /** @throws NOT_FOUND */
   #find(name: string): StoredConnection {
     const found = this.#entries.find((each) => each.name === name);
-    if (found === undefined) throw refuse('NOT_FOUND');
+    if (found === undefined) throw apiError('NOT_FOUND');
     return found;
   }
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Endpoint, formatEndpoint, parseConnectString } from '@vivarium/client';
 import { kubeConnectString, proxyAddress, tunnelOf } from '@vivarium/config';
 import type { AddEnsembleBody, SecretKind } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { adminPortsOf } from '../../source/ensemble/settings/watch-settings.ts';
 import { findContext, readKubeConfig } from '../../source/tunnels/kube-config.ts';
 import { kubeTitle } from '../../source/tunnels/kubernetes.ts';
@@ -20,7 +20,7 @@ export async function readForm(form: AddEnsembleBody): Promise<ConnectionSetting
   const tunnel = tunnelOf(options);
   const isKube = tunnel?.kind === 'kube';
   const pasted = await readPasted(isKube ? kubeConnectString(tunnel) : servers, tls !== null);
-  if (typeof pasted === 'string' || pasted.connect === null) throw refuse('BAD_REQUEST');
+  if (typeof pasted === 'string' || pasted.connect === null) throw apiError('BAD_REQUEST');
   const { connect } = pasted;
   const sasl = form.sasl ?? pasted.sasl;
   return {

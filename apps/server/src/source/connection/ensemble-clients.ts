@@ -15,7 +15,7 @@ import {
 import { REQUEST_BYTES_MAX } from '@vivarium/contract';
 import { type Ask, fourLetterWord, type Where } from '@vivarium/observe';
 import { HOUR_MS } from '@vivarium/timeline';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { ManagedTunnel } from '../tunnels/managed-tunnel.ts';
 import { MemberResolver } from './member-resolver.ts';
 import { OwnConnections } from './own-connections.ts';
@@ -190,7 +190,7 @@ export class EnsembleClients {
     const isAway = client.peer !== null && !this.isGiven(client.peer.address);
     if (isAway) {
       const kinds = await Promise.all(this.servers.map((server) => this.found?.check(server, null)));
-      if (!kinds.includes('member')) throw refuse('FOUND_MEMBER');
+      if (!kinds.includes('member')) throw apiError('FOUND_MEMBER');
     }
     choice.isConfined = true;
     if (isAway) await client.reconnect();

@@ -1,7 +1,7 @@
 import { type FileHandle, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { nullIf, nullIfSystemError, syncDirectory } from '@vivarium/platform';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { diskFault } from '../files/disk-fault.ts';
 
 /**
@@ -99,7 +99,7 @@ export class AppendFile {
 
   #failed(error: unknown): FaultError {
     this.#hasFailed = true;
-    return diskFault(error) ?? refuse('AUDIT_FAILED');
+    return diskFault(error) ?? apiError('AUDIT_FAILED');
   }
 }
 

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, resolve, sep } from 'node:path';
 import { FILE_PROBLEM_TEXTS, type FileProblem, STORE_TEXTS } from '@vivarium/contract';
-import { refuse, StoredFileError } from '../../base/faults.ts';
+import { apiError, StoredFileError } from '../../base/faults.ts';
 import { replaceFile } from './replace-file.ts';
 import { REWRITTEN, storeKindOf } from './store-kinds.ts';
 
@@ -46,7 +46,7 @@ export function reportProblem(
   const message = `${path} ${describe(path, problem, cause)}`;
   for (const listener of listeners) listener({ path, problem, message });
   const refusal =
-    problem === 'newer' ? refuse('NEWER_FORMAT') : refuse('FILE_DAMAGED', { about: basename(path) });
+    problem === 'newer' ? apiError('NEWER_FORMAT') : apiError('FILE_DAMAGED', { about: basename(path) });
   return new StoredFileError(message, refusal, cause);
 }
 

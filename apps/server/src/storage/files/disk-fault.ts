@@ -1,4 +1,4 @@
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 
 /** Converts a disk error from writing to the data folder into an API error. Returns null for any other error. */
 export function diskFault(error: unknown): FaultError | null {
@@ -6,14 +6,14 @@ export function diskFault(error: unknown): FaultError | null {
   switch ((error as Partial<NodeJS.ErrnoException> | null)?.code) {
     case 'ENOSPC':
     case 'EDQUOT':
-      return refuse('DISK_FULL');
+      return apiError('DISK_FULL');
     case 'ENOENT':
     case 'ENOTDIR':
-      return refuse('DATA_FOLDER_MISSING');
+      return apiError('DATA_FOLDER_MISSING');
     case 'EROFS':
     case 'EACCES':
     case 'EPERM':
-      return refuse('DATA_FOLDER_READ_ONLY');
+      return apiError('DATA_FOLDER_READ_ONLY');
     default:
       return null;
   }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
 import { ENSEMBLES, ensembleFolder, hasCode, MISSING } from '@vivarium/platform';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { apiError, type FaultError } from '../../base/faults.ts';
 import type { EnsembleStorage } from './ensemble-state.ts';
 
 /**
@@ -33,9 +33,9 @@ export function missingFrom(
       const holds = (folder: string): boolean => existsSync(join(folder, kind, file));
       const about = name === state.name ? `${describe(name)}, with another chroot` : describe(name);
       if ([dir, ...roots].filter((folder) => folder !== state.recordsDir).some(holds))
-        return refuse('OTHER_ENSEMBLE', { about });
+        return apiError('OTHER_ENSEMBLE', { about });
     }
-    return refuse(otherwise);
+    return apiError(otherwise);
   };
 }
 

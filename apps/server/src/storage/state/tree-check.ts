@@ -2,7 +2,7 @@ import { type ClientState, type ZooKeeper, ZooKeeperError } from '@vivarium/clie
 import type { TreeDoubt } from '@vivarium/contract';
 import { ErrorCode, hex64, type Stat } from '@vivarium/jute';
 import { nullIf, nullIfSystemError } from '@vivarium/platform';
-import { refuse, StoredFileError } from '../../base/faults.ts';
+import { apiError, StoredFileError } from '../../base/faults.ts';
 import { misfitOf, readTreeFacts, type TreeSight } from './tree-facts.ts';
 import type { TreeFingerprint } from './tree-facts-schema.ts';
 
@@ -109,7 +109,7 @@ export class TreeCheck {
    * @throws OTHER_TREE on a mismatch; CONNECTIONLOSS while disconnected, or until the session's tree has been checked
    */
   permit(): void {
-    if (this.#doubt !== null) throw refuse('OTHER_TREE');
+    if (this.#doubt !== null) throw apiError('OTHER_TREE');
     if (!this.#isConnected || this.#session === null) throw new ZooKeeperError(ErrorCode.connectionLoss);
   }
 
@@ -138,7 +138,7 @@ export class TreeCheck {
   }
 
   #doubted(): Doubt {
-    if (this.#doubt === null) throw refuse('NOT_FOUND');
+    if (this.#doubt === null) throw apiError('NOT_FOUND');
     return this.#doubt;
   }
 

@@ -1,6 +1,6 @@
 import { ZooKeeperError } from '@vivarium/client';
 import { ErrorCode } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 
 /** The age of a stale answer. */
 export interface Age {
@@ -33,7 +33,7 @@ export function isRead<T>(known: IndexResult<T>): known is Read<T> {
 /** Returns why an answer could not be read. */
 export function failureOf(known: IndexResult<unknown>): Error {
   if (known.is === 'denied') return new ZooKeeperError(ErrorCode.noAuth);
-  return (known.is === 'current' ? undefined : known.error) ?? refuse('CONNECTIONLOSS');
+  return (known.is === 'current' ? undefined : known.error) ?? apiError('CONNECTIONLOSS');
 }
 
 /** Converts the value of an answer, and keeps its age. */

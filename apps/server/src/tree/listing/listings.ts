@@ -8,7 +8,7 @@ import {
   type ListingView,
 } from '@vivarium/contract';
 import { joinPath, nameOf, parentOf, type Stat } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { TAP_WITHIN_MS } from '../changed-nodes.ts';
 import type { Replica, ReplicaSource } from '../replica.ts';
 import { preferReplica } from '../replica-tree.ts';
@@ -254,13 +254,13 @@ export class Listings {
   /** Returns a listing that is ready and, if `path` is given, lists that znode. @throws LISTING_GONE */
   get(id: string, path?: string): ChildListing {
     const { listing } = this.#use(id);
-    if (listing === undefined || (path ?? listing.path) !== listing.path) throw refuse('LISTING_GONE');
+    if (listing === undefined || (path ?? listing.path) !== listing.path) throw apiError('LISTING_GONE');
     return listing;
   }
 
   #use(id: string): Entry {
     const entry = this.#entries.get(id);
-    if (entry === undefined) throw refuse('LISTING_GONE');
+    if (entry === undefined) throw apiError('LISTING_GONE');
     this.#entries.delete(id);
     if (entry.error !== undefined) throw entry.error;
     this.#entries.set(id, entry);
@@ -314,7 +314,7 @@ export class Listings {
     view.total = names.length;
     const onProgress = (done: number, keptBytes: number): void => {
       const isWanted = this.#entries.has(view.id) && this.#deps.wallMs() - entry.usedAtMs < ABANDONED_MS;
-      if (!isWanted) throw refuse('LISTING_GONE');
+      if (!isWanted) throw apiError('LISTING_GONE');
       view.done = done;
       entry.valueBytes = keptBytes;
     };

@@ -2,7 +2,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { type AclView, type AuthBody, type IdentityView, isMaskedAcl } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { isPassing, refuse } from '../../base/faults.ts';
+import { apiError, isPassing } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type LockOut, lockOutOf, permsOf, proven, type SessionIdentities } from './lock-out.ts';
@@ -77,7 +77,8 @@ export class SessionLogins {
       // alive.
       await trial.exists('/');
     } catch (error) {
-      if (error instanceof ZooKeeperError && error.codeName === 'SESSIONEXPIRED') throw refuse('AUTHFAILED');
+      if (error instanceof ZooKeeperError && error.codeName === 'SESSIONEXPIRED')
+        throw apiError('AUTHFAILED');
       throw error;
     } finally {
       void trial.close({ deadlineMs: 500 });

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import { type AclView, type FaultCode, isHashedDigest, isPlainDigest, storedAcl } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 
 /** The identities that a ZooKeeper session has authenticated with. */
 export interface SessionIdentities {
@@ -60,7 +60,7 @@ export function proven(us: SessionIdentities): SessionIdentities {
  * @throws KEEPER_DROPS_ACL
  */
 export function checkKept(acl: readonly AclView[], keeperRelease: string | null): void {
-  if (storedAcl(acl, keeperRelease).dropped.length > 0) throw refuse('KEEPER_DROPS_ACL');
+  if (storedAcl(acl, keeperRelease).dropped.length > 0) throw apiError('KEEPER_DROPS_ACL');
 }
 
 function canBeMatched({ scheme, id }: AclView): boolean {

@@ -1,7 +1,7 @@
 import { APPROVAL_MS, type JobPlan, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { faultOf, refuse } from '../../base/faults.ts';
+import { apiError, faultOf } from '../../base/faults.ts';
 import { idOf, isToken, type MayHere } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
@@ -44,7 +44,7 @@ export class Approvals {
     let late: ReturnType<typeof setTimeout> | undefined;
     const decision = new Promise<void>((resolve, reject) => {
       this.#waiting.set(job.id, { job, decide: resolve });
-      late = setTimeout(() => reject(refuse('APPROVAL_LATE')), APPROVAL_MS);
+      late = setTimeout(() => reject(apiError('APPROVAL_LATE')), APPROVAL_MS);
     });
     try {
       await job.waitFor(faultOf('APPROVAL_NEEDED'), plan, decision);
@@ -62,13 +62,13 @@ export class Approvals {
   async approve(id: string, author: Author, alone: string | null): Promise<void> {
     const { may, rules, onAlone } = this.#options;
     const waiting = this.#waiting.get(id);
-    if (waiting === undefined) throw refuse('NOT_FOUND');
+    if (waiting === undefined) throw apiError('NOT_FOUND');
     const { job, decide } = waiting;
-    if (alone !== null && !may(author, 'admin')) throw refuse('NO_RIGHT', { about: 'admin' });
-    if (alone === null && idOf(author) === idOf(job.spec.author)) throw refuse('OWN_PLAN');
-    if (rules().isApproverPerson && isToken(author)) throw refuse('PERSON_NEEDED');
+    if (alone !== null && !may(author, 'admin')) throw apiError('NO_RIGHT', { about: 'admin' });
+    if (alone === null && idOf(author) === idOf(job.spec.author)) throw apiError('OWN_PLAN');
+    if (rules().isApproverPerson && isToken(author)) throw apiError('PERSON_NEEDED');
     for (const each of writtenPaths(job.spec))
-      if (!may(author, 'edit', each)) throw refuse('NO_RIGHT', { about: 'edit' });
+      if (!may(author, 'edit', each)) throw apiError('NO_RIGHT', { about: 'edit' });
     await this.#record(job, author, alone);
     if (alone !== null) onAlone(job, author, alone);
     decide();

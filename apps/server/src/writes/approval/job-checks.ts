@@ -3,7 +3,7 @@ import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, permitCopy } from '../../auth/access/masks.ts';
 import { forPast, isMovedUnder } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { Job } from '../jobs/job.ts';
 import { permitMoments, readsPast } from '../jobs/job-moment.ts';
@@ -45,14 +45,14 @@ export class JobChecks implements JobGate {
     const { kind, path, target, author, body } = spec;
     permitMoments(may, author, body);
     const written = writtenPaths(spec);
-    if (!written.every((each) => may(author, 'edit', each))) throw refuse('NO_RIGHT', { about: 'edit' });
+    if (!written.every((each) => may(author, 'edit', each))) throw apiError('NO_RIGHT', { about: 'edit' });
     // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.
     const asked = kind === 'edit' ? written : writtenPaths({ kind, path, target });
     const confirmed = kind === 'undo' ? written.slice(0, 1) : asked;
     for (const each of confirmed) writes.permitPath(each, author);
     // The preview of a copy stores the data of its source.
     const plansCopy = kind === 'copyPlan' && target !== null;
-    if (plansCopy && !may(author, 'edit', target)) throw refuse('NO_RIGHT', { about: 'edit' });
+    if (plansCopy && !may(author, 'edit', target)) throw apiError('NO_RIGHT', { about: 'edit' });
     if (kind !== 'copy' && kind !== 'move' && !plansCopy) return;
     const { paths = [path] } = body;
     for (const each of paths) permitCopy(sides.sourceOf(spec), each, author);
@@ -71,7 +71,7 @@ export class JobChecks implements JobGate {
     const { at, below } = body;
     for await (const nodes of pastNodes(await pastAt(at), path, below))
       if (nodes.some((node) => !rules.hides(node.path) && isMovedUnder(rules, 'hides', node.path)))
-        throw refuse('NO_RIGHT', { about: 'reveal' });
+        throw apiError('NO_RIGHT', { about: 'reveal' });
   }
 
   /**

@@ -14,7 +14,7 @@ import { commonAncestor, joinPath, movedPath, parentOrNull } from '@vivarium/jut
 import { permitCopy } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -51,16 +51,16 @@ export async function storeChosen(
 ): Promise<UploadResult> {
   const { state, digest } = jobs.view(id);
   const compared = jobs.body(id, 'compare');
-  if (state !== 'done' || !fits(compareBody, compared)) throw refuse('PLAN_NOT_READY');
+  if (state !== 'done' || !fits(compareBody, compared)) throw apiError('PLAN_NOT_READY');
   const [here, other] = [sides.here, sides.other(compared, author)];
-  if (other !== here && !other.may(author, 'export')) throw refuse('NO_RIGHT', { about: 'export' });
+  if (other !== here && !other.may(author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
   const wanted = new Set(paths);
   const items = (await jobs.allItems(id)).filter(
     ({ what, path }) => wanted.has(path) && (what === 'differs' || what === 'onlyOther'),
   );
-  if (items.length !== wanted.size) throw refuse('BAD_REQUEST');
+  if (items.length !== wanted.size) throw apiError('BAD_REQUEST');
   const root = commonAncestor(paths);
-  if (!here.may(author, 'edit', root)) throw refuse('NO_RIGHT', { about: 'edit' });
+  if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
   const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
   for (const item of items) await permitMasked(choice, item, author);
   async function* lines(): AsyncGenerator<Buffer> {
@@ -105,18 +105,18 @@ async function* linesOf(
   const { here, other, compared, withAcls, zxids } = choice;
   const now = await readNode(here, top, { data: false, acl: true });
   const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
-  if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw refuse('SUBTREE_CHANGED');
+  if (now === null ? what === 'differs' : hasChanged(now.node, 0)) throw apiError('SUBTREE_CHANGED');
   const keptAcl = withAcls ? null : await nearestAcl(here, top);
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
   const tree = inBulk(other.tree);
   const visit = async (source: string) => {
     const read = await readNode({ tree, kindOf: other.kindOf }, source, { data: true, acl: true });
     if (read?.node.made.kind === 'ephemeral') return null;
-    if (read === null || hasChanged(read.node, 1)) throw refuse('SUBTREE_CHANGED');
+    if (read === null || hasChanged(read.node, 1)) throw apiError('SUBTREE_CHANGED');
     const { data, acl, stat, made } = read.node;
     // An ACL whose hashes the server hides would lock out the users that it names.
     if (data === undefined || acl === undefined || (withAcls && isMaskedAcl(acl)))
-      throw refuse('NOAUTH', { about: source });
+      throw apiError('NOAUTH', { about: source });
     const { cversion, numChildren, isKeeper } = stat;
     const found = {
       path: movedPath(source, compared.otherPath, compared.path),
@@ -138,6 +138,6 @@ async function nearestAcl(side: Side, path: string): Promise<readonly AclView[]>
   const found = await side.tree.acl(path);
   if (typeof found === 'object') return found.acl;
   const parent = parentOrNull(path);
-  if (found === 'NOAUTH' || parent === null) throw refuse('NOAUTH', { about: path });
+  if (found === 'NOAUTH' || parent === null) throw apiError('NOAUTH', { about: path });
   return nearestAcl(side, parent);
 }

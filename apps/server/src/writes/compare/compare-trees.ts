@@ -3,7 +3,7 @@ import { JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { inBulk, valueBytes } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import { catchUp, readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
@@ -37,7 +37,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
   const [ours, theirs] = [forWalk(here), forWalk(other)];
   const visit: Visit<Pair> = async (path) => {
     const [a, b] = await Promise.all([read(ours, path), read(theirs, toOther(path))]);
-    if (a === null && b === null && path === body.path) throw refuse('NONODE');
+    if (a === null && b === null && path === body.path) throw apiError('NONODE');
     // The children of a znode that cannot be listed are unknown, not missing.
     const isListed =
       (a?.node.data !== undefined) === (b?.node.data !== undefined) || a === null || b === null;
@@ -58,7 +58,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
   const missing = new MissingSubtrees();
   try {
     for await (const { found, queued } of walk([body.path], visit, options)) {
-      if (queued + job.view.done > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+      if (queued + job.view.done > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
       // The author may have lost the right to view the other ensemble meanwhile.
       sides.other(body, author);
       for (const { path, here: a, other: b } of found) {

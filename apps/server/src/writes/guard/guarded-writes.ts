@@ -2,7 +2,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import { KEEPER_SYSTEM_PATH, type Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
@@ -88,7 +88,7 @@ export class GuardedWrites {
    * @throws NO_RIGHT, KEEPER_SYSTEM_TREE, and the errors of `SafeModeGuard.permit`
    */
   permit(path: string, author: Author, right: WriteRight = 'edit'): void {
-    if (!this.#may(author, right, path)) throw refuse('NO_RIGHT', { about: right });
+    if (!this.#may(author, right, path)) throw apiError('NO_RIGHT', { about: right });
     this.permitPath(path, author);
   }
 
@@ -98,7 +98,7 @@ export class GuardedWrites {
 
   /** Like `permit`, but does not check the author's right. */
   permitPath(path: string, author: Author): void {
-    if (this.isKeeperSystem(path)) throw refuse('KEEPER_SYSTEM_TREE');
+    if (this.isKeeperSystem(path)) throw apiError('KEEPER_SYSTEM_TREE');
     this.safeMode.permit(path, author.guard, author);
   }
 
@@ -110,7 +110,7 @@ export class GuardedWrites {
    */
   async run<T>(planned: PlannedWrite<T>, author: Author): Promise<{ value: T; seq: number }> {
     const [written] = await this.batch([planned], author);
-    if (written === undefined) throw refuse('INTERNAL');
+    if (written === undefined) throw apiError('INTERNAL');
     if (!written.ok) throw written.error;
     return written;
   }

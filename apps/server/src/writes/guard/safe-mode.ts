@@ -2,7 +2,7 @@ import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } fr
 import { isWithin } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
-import { FaultError, faultOf, refuse } from '../../base/faults.ts';
+import { apiError, FaultError, faultOf } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import { strictest } from '../../base/strictest-mode.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
@@ -142,7 +142,7 @@ export class SafeModeGuard {
 
   /** Checks whether `asker` may write at all, regardless of the path. @throws OTHER_TREE, LOCKED */
   accept(asker?: Requester): void {
-    if ((this.check?.doubt ?? null) !== null) throw refuse('OTHER_TREE');
+    if ((this.check?.doubt ?? null) !== null) throw apiError('OTHER_TREE');
     if (this.#isLocked(asker)) throw this.#lockedFor(asker);
   }
 
@@ -154,12 +154,12 @@ export class SafeModeGuard {
    */
   permit(path: string | null, guard: WriteGuard = {}, asker?: Requester): void {
     this.accept(asker);
-    if (this.#mode !== 'open' && guard.reviewed !== true) throw refuse('REVIEW_NEEDED');
+    if (this.#mode !== 'open' && guard.reviewed !== true) throw apiError('REVIEW_NEEDED');
     const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
-    if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw refuse('REASON_NEEDED');
+    if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw apiError('REASON_NEEDED');
     if (path === null) return;
     const prefix = this.protecting(path);
-    if (prefix !== null && guard.confirm !== prefix) throw refuse('PROTECTED', { about: prefix });
+    if (prefix !== null && guard.confirm !== prefix) throw apiError('PROTECTED', { about: prefix });
   }
 
   /** Returns the protected prefix that contains the path; null if there is none. */
@@ -177,7 +177,7 @@ export class SafeModeGuard {
     if (mode !== 'locked' && this.#isLocked(asker)) throw this.#lockedFor(asker);
     const { least } = this.decided;
     if (least !== null && strictest([mode, least.mode]) !== mode)
-      throw refuse('SET_AT_START', { about: least.setting });
+      throw apiError('SET_AT_START', { about: least.setting });
     await this.#set({ prefixes: this.#choice.prefixes, mode });
     await this.shareLock();
   }
@@ -218,8 +218,8 @@ export class SafeModeGuard {
     forMs?: number,
   ): Promise<void> {
     const { connection, otherName, rules } = this.#options;
-    if (name !== connection && name !== otherName) throw refuse('WRONG_NAME', { about: connection });
-    if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw refuse('REASON_SHORT');
+    if (name !== connection && name !== otherName) throw apiError('WRONG_NAME', { about: connection });
+    if (rules?.().isPersonal === true && reason.trim().length < REASON_MIN) throw apiError('REASON_SHORT');
     this.#unlocks.begin(asker, reason.trim(), ticket.trim(), forMs);
     await this.#changed();
   }
@@ -231,7 +231,7 @@ export class SafeModeGuard {
 
   /** Replaces the protected paths. @throws LOCKED, and BAD_REQUEST for an invalid path */
   async protect(prefixes: readonly string[], asker?: Requester): Promise<void> {
-    if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw refuse('BAD_REQUEST');
+    if (prefixes.some((prefix) => !/^\/(?:.*[^/])?$/s.test(prefix))) throw apiError('BAD_REQUEST');
     if (this.#isLocked(asker)) throw this.#lockedFor(asker);
     const { root } = this.#options;
     const elsewhere = this.#choice.prefixes.filter((prefix) => seenFrom(root, prefix).length === 0);
@@ -250,7 +250,7 @@ export class SafeModeGuard {
   }
 
   #lockedFor(asker: Requester): FaultError {
-    if (asker === undefined || this.#options.may?.(asker, 'unlock') !== false) return refuse('LOCKED');
+    if (asker === undefined || this.#options.may?.(asker, 'unlock') !== false) return apiError('LOCKED');
     return new FaultError({ ...faultOf('LOCKED', { about: 'unlock' }), next: WITHOUT_UNLOCK });
   }
 

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JobView } from '@vivarium/contract';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 
 /** Returns the format of an export's file, which is also the ending of its name. */
@@ -20,7 +20,8 @@ export function exportFileOf(job: Pick<JobView, 'query'>): string {
  */
 export async function wholeExport(dir: string, view: JobView): Promise<{ path: string; size: number }> {
   const { fileBytes, fault, state } = view;
-  if (fileBytes === null) throw fault?.code === 'FILE_DAMAGED' ? new FaultError(fault) : refuse('NOT_FOUND');
+  if (fileBytes === null)
+    throw fault?.code === 'FILE_DAMAGED' ? new FaultError(fault) : apiError('NOT_FOUND');
   const path = join(dir, exportFileOf(view));
   const { size } = await stat(path).catch((error: NodeJS.ErrnoException) => {
     throw (

@@ -11,7 +11,7 @@ import {
   type UndoOffer,
 } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { apiError, type FaultError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -123,7 +123,7 @@ export class JobRunner {
   /** @throws NOT_FOUND, OTHER_ENSEMBLE */
   view(id: string): JobView {
     const found = this.#jobs.get(id)?.view ?? this.#past.get(id)?.view;
-    if (found === undefined) throw this.#options.missing?.(id) ?? refuse('NOT_FOUND');
+    if (found === undefined) throw this.#options.missing?.(id) ?? apiError('NOT_FOUND');
     return found;
   }
 
@@ -135,8 +135,8 @@ export class JobRunner {
   /** Returns the body of the request that started a job. @throws NOT_FOUND; PLAN_NOT_READY for another kind */
   body<Kind extends JobKind>(id: string, kind: Kind): JobBodies[Kind] {
     const spec = this.spec(id);
-    if (spec === null) throw refuse('NOT_FOUND');
-    if (spec.kind !== kind) throw refuse('PLAN_NOT_READY');
+    if (spec === null) throw apiError('NOT_FOUND');
+    if (spec.kind !== kind) throw apiError('PLAN_NOT_READY');
     return spec.body as JobBodies[Kind];
   }
 
@@ -160,7 +160,7 @@ export class JobRunner {
     // A preview that was made with a shell's logins is valid only with them.
     const owner = this.spec(previewOf(spec) ?? '')?.loginOwner;
     if (owner !== undefined && owner !== spec.loginOwner)
-      throw refuse(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
+      throw apiError(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
     await this.#options.checks?.permitRestored(spec);
     await verify?.();
     await this.#options.checks?.permitSize(spec);
@@ -171,7 +171,7 @@ export class JobRunner {
   cancel(id: string): JobView {
     const view = this.view(id);
     const job = this.#jobs.get(id);
-    if (job === undefined || job.isOver) throw refuse('JOB_ENDED');
+    if (job === undefined || job.isOver) throw apiError('JOB_ENDED');
     job.cancel();
     return view;
   }
@@ -186,13 +186,13 @@ export class JobRunner {
     // A run is over before its end is audited and stored. Wait for that, or it would overwrite the state of the next.
     if (this.view(id).canResume) await this.ended(id);
     const before = this.spec(id);
-    if (!this.view(id).canResume || before === null) throw refuse('JOB_ENDED');
+    if (!this.view(id).canResume || before === null) throw apiError('JOB_ENDED');
     const guard = author.guard ?? confirmedBefore(before.author, author);
     const spec = { ...before, ...scope, author: { ...author, guard } };
     this.#options.checks?.permit(spec);
     await this.#options.checks?.permitSize(spec, this.view(id));
     // Another request may have resumed the job meanwhile.
-    if (!this.view(id).canResume) throw refuse('JOB_ENDED');
+    if (!this.view(id).canResume) throw apiError('JOB_ENDED');
     return this.#begin(id, spec);
   }
 
@@ -225,9 +225,9 @@ export class JobRunner {
 
   async #begin(id: string, spec: JobSpec, session?: WriteSession): Promise<JobView> {
     const work = this.#works[spec.kind] as JobHandler | undefined;
-    if (this.#isClosing || work === undefined) throw refuse('INTERNAL');
+    if (this.#isClosing || work === undefined) throw apiError('INTERNAL');
     const held = [...this.#jobs.values()].filter(({ isHeld }) => isHeld).length;
-    if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw refuse('TOO_MANY_JOBS');
+    if (held >= HELD_MAX || this.#running.size - held >= RUNNING_MAX) throw apiError('TOO_MANY_JOBS');
     const job: Job = new Job(id, spec, this.#options.wallMs, () => this.#soon(job));
     job.session = session;
     // The writes of an earlier run can still be undone if this one ends before its first.

@@ -3,7 +3,7 @@ import { OPEN_ACL, type Visit, type WalkOptions, walk, type ZooKeeper } from '@v
 import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath, NO_SESSION, sortByName, ZERO_ZXID } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { type KindSource, kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode, ReplicaSource } from '../../tree/replica.ts';
 import {
@@ -122,7 +122,7 @@ export async function* readSubtree(
   const reading = { kindOf: sources.kindOf, tree: inBulk(sources.tree, job.reading()) };
   const visit: Visit<SubtreeNode> = async (path) => {
     const read = await readNode(reading, path, wants);
-    if (read === null && path === top) throw refuse('NONODE');
+    if (read === null && path === top) throw apiError('NONODE');
     if (read === null) return null;
     const children = read.children.map((name) => joinPath(path, name));
     const isWanted = (child: string) =>
@@ -134,7 +134,7 @@ export async function* readSubtree(
     sizeOf: wants.data ? (path) => valueBytes(reading.tree, path) : undefined,
   };
   for await (const { found, queued } of walk([...(wants.tops ?? [top])], visit, options)) {
-    if (queued > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+    if (queued > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
     yield found;
   }
 }
@@ -159,7 +159,7 @@ export async function upToDate(job: Job, { client, replica }: Sources, top: stri
     const stat = await session.exists(top);
     return stat === null ? null : Math.max(stat.mzxid, stat.pzxid, session.lastZxid);
   });
-  if (newest === null) throw refuse('NONODE');
+  if (newest === null) throw apiError('NONODE');
   const source = replica();
   return source !== null && (await source.reaches(newest, CATCH_UP_MS)) ? source : null;
 }

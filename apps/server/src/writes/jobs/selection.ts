@@ -1,6 +1,6 @@
 import { type ExportBody, type SelectionMarks, type TickableRow, tickedBy } from '@vivarium/contract';
 import { isWithin, joinPath, topmostPaths } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Listings } from '../../tree/listing/listings.ts';
 
 /** A subtree, or some of the subtrees below it. */
@@ -9,11 +9,11 @@ type Scope = Pick<ExportBody, 'path' | 'paths' | 'selection' | 'marks'>;
 /** Checks the selection of a request, and returns whether there is one. @throws BAD_REQUEST */
 export function checkSelection({ path, paths, selection, marks }: Scope): boolean {
   if (marks && selection)
-    throw refuse('BAD_REQUEST', { about: 'body must not have both marks and selection' });
+    throw apiError('BAD_REQUEST', { about: 'body must not have both marks and selection' });
   if (paths && selection)
-    throw refuse('BAD_REQUEST', { about: 'body must not have both paths and selection' });
+    throw apiError('BAD_REQUEST', { about: 'body must not have both paths and selection' });
   if (paths?.some((each) => each === path || !isWithin(each, path)))
-    throw refuse('BAD_REQUEST', { about: 'all paths must lie below path' });
+    throw apiError('BAD_REQUEST', { about: 'all paths must lie below path' });
   return (paths ?? selection) !== undefined;
 }
 

@@ -1,7 +1,7 @@
 import { type CompareBody, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import type { MaskDeps } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
@@ -29,7 +29,7 @@ export class Sides {
   /** @throws NO_RIGHT, also for an unknown name, so that the answer does not show which ensembles exist */
   other({ ensemble }: Pick<CompareBody, 'ensemble'>, principal: Principal): Side {
     const side = ensemble === undefined ? this.here : this.#served.get(ensemble);
-    if (side?.may(principal, 'view') !== true) throw refuse('NO_RIGHT', { about: 'view' });
+    if (side?.may(principal, 'view') !== true) throw apiError('NO_RIGHT', { about: 'view' });
     return side;
   }
 
@@ -38,7 +38,7 @@ export class Sides {
     const ensemble = sourceEnsembleOf(spec);
     if (ensemble === null) return this.here;
     const side = this.other({ ensemble }, spec.author);
-    if (!side.may(spec.author, 'export')) throw refuse('NO_RIGHT', { about: 'export' });
+    if (!side.may(spec.author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
     return side;
   }
 

@@ -5,7 +5,7 @@ import type { Readable } from 'node:stream';
 import { fitsRequest, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { REQUEST_BYTES_MAX, UPLOAD_BYTES_MAX, type UploadResult, WRITE_BYTES_MAX } from '@vivarium/contract';
 import { makeFolder, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import { FaultError, refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, FaultError, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
@@ -38,7 +38,7 @@ export class Uploads {
   static async open(
     dir: string,
     wallMs: () => number,
-    missing = (_id: string): FaultError => refuse('BAD_UPLOAD'),
+    missing = (_id: string): FaultError => apiError('BAD_UPLOAD'),
   ): Promise<Uploads> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
     // Remove partial files that were left because the server was killed while receiving or converting an upload.
@@ -85,7 +85,7 @@ export class Uploads {
    * NEWER_FORMAT, FILE_DAMAGED
    */
   async head(id: string): Promise<UploadHead> {
-    if (!ID.test(id)) throw refuse('BAD_UPLOAD');
+    if (!ID.test(id)) throw apiError('BAD_UPLOAD');
     const path = this.#path(id);
     if (!existsSync(path)) throw this.#missing(id);
     // Convert a file that has no header line: the first release stored uploads unconverted.

@@ -3,7 +3,7 @@ import type { ControlBody, ControlResult } from '@vivarium/contract';
 import { ControlError, type EmbeddedEnsemble } from '@vivarium/host';
 import { type Control, consequenceOf, cutsAfter, type MemberView } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 
@@ -43,11 +43,11 @@ export class EnsembleControls {
     const { cuts } = this.#ensemble;
     const ids = this.#ensemble.members.map(({ sid }) => sid);
     const named = namedIn(control);
-    if (named.some((id) => !ids.includes(id))) throw refuse('NO_SUCH_MEMBER');
-    if (named[0] === named[1]) throw refuse('BAD_REQUEST');
+    if (named.some((id) => !ids.includes(id))) throw apiError('NO_SUCH_MEMBER');
+    if (named[0] === named[1]) throw apiError('BAD_REQUEST');
     const leader = verdict.kind === 'led' ? verdict.leader : null;
     const consequence = consequenceOf({ members, cuts, leader }, control);
-    if (control.action === 'handOver' && control.member !== leader) throw refuse('NOT_HANDED_OVER');
+    if (control.action === 'handOver' && control.member !== leader) throw apiError('NOT_HANDED_OVER');
     const record = await this.#begin(control, author);
     let gapMs: number | null = null;
     try {
@@ -61,7 +61,7 @@ export class EnsembleControls {
             ? error.fault.code
             : 'failed';
       await this.#audit.end([[record, code]]);
-      if (error instanceof ControlError) throw refuse(error.code);
+      if (error instanceof ControlError) throw apiError(error.code);
       throw error;
     }
     // Ignore a failure to record the outcome, because the action has already happened.
@@ -77,7 +77,7 @@ export class EnsembleControls {
     const { isDone, gapMs } = await measureHandOver(this.#client(), () =>
       this.#ensemble.handOver(leader, to),
     );
-    if (!isDone) throw refuse('NOT_HANDED_OVER');
+    if (!isDone) throw apiError('NOT_HANDED_OVER');
     return gapMs;
   }
 

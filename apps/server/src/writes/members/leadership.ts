@@ -2,7 +2,7 @@ import { type HandOverReport, handOver, type ZooKeeper, ZooKeeperError } from '@
 import type { ControlBody, ControlResult } from '@vivarium/contract';
 import { consequenceOf } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import { CONFIG_PATH } from './change-members.ts';
@@ -37,12 +37,12 @@ export class LeaderTransfer {
     const { viewModel, serverOf } = this.#options;
     const { members, cuts, verdict } = viewModel.current;
     const leader = verdict.kind === 'led' ? verdict.leader : null;
-    if (control.member !== leader) throw refuse('NOT_HANDED_OVER');
+    if (control.member !== leader) throw apiError('NOT_HANDED_OVER');
     const consequence = consequenceOf({ members, cuts, leader }, control);
     const next = control.to === null ? null : await serverOf(control.to);
-    if (control.to !== null && next === null) throw refuse('NO_SUCH_MEMBER');
+    if (control.to !== null && next === null) throw apiError('NO_SUCH_MEMBER');
     const { isDone, gapMs } = await this.#ask(next, author);
-    if (!isDone) throw refuse('NOT_HANDED_OVER');
+    if (!isDone) throw apiError('NOT_HANDED_OVER');
     return { consequence: { ...consequence, cutOff: [...consequence.cutOff] }, gapMs };
   }
 
@@ -64,8 +64,8 @@ export class LeaderTransfer {
       return (await writes.run({ intent, right: 'operate', write }, { ...author, guard })).value;
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
-      if (NOT_ASKABLE.includes(error.codeName)) throw refuse('CANNOT_HAND_OVER');
-      throw error.codeName === 'NEWCONFIGNOQUORUM' ? refuse('NOT_HANDED_OVER') : error;
+      if (NOT_ASKABLE.includes(error.codeName)) throw apiError('CANNOT_HAND_OVER');
+      throw error.codeName === 'NEWCONFIGNOQUORUM' ? apiError('NOT_HANDED_OVER') : error;
     }
   }
 }

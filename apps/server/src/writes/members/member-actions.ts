@@ -1,6 +1,6 @@
 import type { ControlBody, ControlResult, FailoverView, MembersBody, MembersView } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { LiveSource } from '../../source/source.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
@@ -43,7 +43,7 @@ export function memberActions({ source, writes, audit, connection }: MemberActio
     failover: (id) => viewModel.failover(id),
     async control(body, author) {
       if (controls !== null) return controls.act(body, author);
-      if (body.action !== 'handOver') throw refuse('NOT_EMBEDDED');
+      if (body.action !== 'handOver') throw apiError('NOT_EMBEDDED');
       return leadership.handOver(body, author);
     },
     members: () => changes.view(),

@@ -3,7 +3,7 @@ import type { OwnerLookup, OwningApplication } from '@vivarium/applications';
 import { inParallel } from '@vivarium/base';
 import { type CleanupRule, type CountName, JOB_NODES_MAX, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, type Stat } from '@vivarium/jute';
-import { asFaultError, refuse } from '../../base/faults.ts';
+import { apiError, asFaultError } from '../../base/faults.ts';
 import { ChangeTimes } from '../../tree/listing/change-times.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
@@ -104,7 +104,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
   const leaves: CleanupCandidate[] = [];
   const see = ({ path, stat, made, fault, hasStat }: SubtreeNode): void => {
     if (hasStat) times.see(stat);
-    if (path === top && fault !== null) throw refuse('NOAUTH');
+    if (path === top && fault !== null) throw apiError('NOAUTH');
     if (path === top) return;
     job.advance(1);
     judge.see({ path, stat });
@@ -118,7 +118,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
     const wanted = chunk.filter(({ path }) => anyDepth === true || path === top || parentOf(path) === top);
     for (const node of wanted) see(node);
     seen += wanted.length;
-    if (seen > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+    if (seen > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
     // The walk goes level by level, so no child comes after a grandchild.
     if (wanted.length < chunk.length) break;
   }
@@ -197,7 +197,7 @@ async function bySelection(survey: Survey, applicationsToo: boolean): Promise<Cl
     }
     groups.push(group);
     nodes += group.length;
-    if (nodes > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+    if (nodes > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
   }
   return groups;
 }

@@ -1,7 +1,7 @@
 import { isMaskedAcl } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { selectedTops } from '../jobs/selection.ts';
@@ -53,15 +53,15 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const source: NodeToDelete[] = [];
   for await (const chunk of readSubtree(job, side, from, { data: true, acl: true, except, tops, only })) {
     const hidesSource = hiddenFrom(side, job.author);
-    if (chunk.some(({ path }) => hidesSource(path))) throw refuse('NO_RIGHT', { about: 'reveal' });
+    if (chunk.some(({ path }) => hidesSource(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;
-      if (node.hasStat && hasChanged(path, stat)) throw refuse('SUBTREE_CHANGED');
+      if (node.hasStat && hasChanged(path, stat)) throw apiError('SUBTREE_CHANGED');
       if (!isForeign) checks.see(acl ?? null);
       if (containers.see(node)) report.add('likelyContainers');
       if (fault === null && !made.isKnown) report.add('kindUnknown');
       if (kind !== 'move' || !isTicked({ op: 'delete', path })) continue;
-      if (made.kind === 'ephemeral') throw refuse('EPHEMERALS_INSIDE');
+      if (made.kind === 'ephemeral') throw apiError('EPHEMERALS_INSIDE');
       source.push({ path, stat, made });
     }
     const aliasOf = isForeign ? null : tools.aliasOf;

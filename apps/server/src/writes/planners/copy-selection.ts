@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { isWithin, isWithinAny, movedPath, parentOf } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
@@ -23,7 +23,7 @@ export async function placeSelection(
 ): Promise<string[]> {
   const placeOf = (path: string): string => movedPath(path, job.spec.path, target);
   const sources = new Set(selected);
-  if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw refuse('TARGET_INSIDE');
+  if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw apiError('TARGET_INSIDE');
   await catchUp(job, tools);
   const exist = (paths: readonly string[]): Promise<boolean[]> =>
     inParallel(

@@ -1,7 +1,7 @@
 import { createHash, type Hash } from 'node:crypto';
 import { type DeleteTreeBody, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { hex64, nameOf } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, sizeOf, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { isTooFar, SequenceCounters } from '../jobs/sequence-counters.ts';
@@ -48,7 +48,7 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
   const found = digest.digest('hex');
   // A preview of an earlier release stored no steps, only this digest.
   if (job.spec.kind !== 'delete') job.digest(found);
-  else if (found !== job.spec.body.digest) throw refuse('SUBTREE_CHANGED');
+  else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
   const checks = await StepChecks.open(job, tools, job.spec.path);
   const { isUnseen = false } = job.spec.body;
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>
@@ -62,8 +62,8 @@ export function checkDeleteIntent(
   { typedName, ephemeralsToo }: Partial<Pick<DeleteTreeBody, 'typedName' | 'ephemeralsToo'>>,
 ): void {
   const name = nameOf(path);
-  if ((total ?? 0) > TYPED_NAME_ABOVE && typedName !== name) throw refuse('WRONG_NAME', { about: name });
-  if (countOf({ counts }, 'ephemeral') > 0 && ephemeralsToo !== true) throw refuse('EPHEMERALS_INSIDE');
+  if ((total ?? 0) > TYPED_NAME_ABOVE && typedName !== name) throw apiError('WRONG_NAME', { about: name });
+  if (countOf({ counts }, 'ephemeral') > 0 && ephemeralsToo !== true) throw apiError('EPHEMERALS_INSIDE');
 }
 
 function digestNode(digest: Hash, { path, stat, fault }: SubtreeNode): void {

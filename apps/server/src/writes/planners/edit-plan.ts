@@ -1,7 +1,7 @@
 import { setRequestBytes } from '@vivarium/client';
 import type { EditPlanBody } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import { type CurrentNodeResult, liveReaderOf } from '../plans/live-node.ts';
@@ -16,7 +16,7 @@ const CHUNK = 32;
 /** Plans new values that are written in one transaction. @throws TOO_LARGE if they or their undo exceed one request */
 export async function planEdit({ job, tools, draft }: PlannerContext<'editPlan' | 'edit'>): Promise<void> {
   // Only the preview knows the values.
-  if (!job.is('editPlan')) throw refuse('PLAN_NOT_READY');
+  if (!job.is('editPlan')) throw apiError('PLAN_NOT_READY');
   const { edits } = job.spec.body;
   draft.report.names('change', 'failed');
   await catchUp(job, tools);

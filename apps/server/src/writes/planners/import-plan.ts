@@ -1,6 +1,6 @@
 import { type ImportFinding, importPlanBody, isFolderFormat } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { fits } from '../../base/fits.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { liveReaderOf } from '../plans/live-node.ts';
@@ -20,7 +20,7 @@ export async function planImport({
   // An import plans for itself only if an earlier release made its preview, which stored no steps.
   const preview = job.spec.kind === 'import' ? tools.jobs.view(job.spec.body.plan) : null;
   const body = preview === null ? job.spec.body : tools.jobs.body(preview.id, 'importPlan');
-  if (!fits(importPlanBody, body)) throw refuse('PLAN_NOT_READY');
+  if (!fits(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
   const { root, source } = await tools.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;

@@ -2,7 +2,7 @@ import { setRequestBytes } from '@vivarium/client';
 import { type PlanReplacements, REPLACEMENTS_SHOWN } from '@vivarium/contract';
 import { isWithin, Perms } from '@vivarium/jute';
 import { type Bytes, isJson, type ReplacedText, replaceText } from '@vivarium/values';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { catchUp } from '../jobs/read-subtree.ts';
 import { systemPathOf } from '../jobs/sides.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
@@ -21,7 +21,7 @@ const AROUND = 30;
 export async function planReplace(planning: PlannerContext<'replacePlan' | 'replace'>): Promise<void> {
   const { job, tools, draft } = planning;
   // Only the preview knows the texts, so a job whose preview has lost its steps cannot plan for itself.
-  if (!job.is('replacePlan')) throw refuse('PLAN_NOT_READY');
+  if (!job.is('replacePlan')) throw apiError('PLAN_NOT_READY');
   draft.report.names('change', 'replacements', 'same', 'masked', 'skipped', 'failed');
   const { kept, isTicked, hasChanged } = await readSelection(
     job,
@@ -44,7 +44,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
     const nodes = await Promise.all(chunk.map(read));
     for (const [at, path] of chunk.entries()) {
       const node = nodes[at] ?? null;
-      if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat)) throw refuse('SUBTREE_CHANGED');
+      if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat))
+        throw apiError('SUBTREE_CHANGED');
       const refusal = await planValue({ job, tools, draft }, checks, path, node);
       if (refusal !== null) draft.leaveOut('failed', path, refusal);
     }

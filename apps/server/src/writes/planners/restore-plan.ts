@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { RESTORE_LISTED, type RestorePlan, type RestoreStep } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { PastTree } from '@vivarium/observe';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Replica } from '../../tree/replica.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { catchUp, upToDate } from '../jobs/read-subtree.ts';
@@ -57,7 +57,7 @@ export async function planRestore({
   const checks = await StepChecks.open(job, tools, path);
   const found = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
   if (job.spec.kind !== 'restore') job.digest(found);
-  else if (found !== job.spec.body.digest) throw refuse('SUBTREE_CHANGED');
+  else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
 }
 
 /**

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import Type from 'typebox';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -24,7 +24,7 @@ export async function releasedCleanupSteps(jobs: JobRunner, id: string): Promise
   const format = { header: 'vivarium-cleanup', version: 1, schema: planned, isCounted: true };
   const file = new JsonLines(join(jobs.folder(id), 'planned.jsonl'), format);
   const all = kind === 'cleanupPlan' && state === 'done' ? await file.read() : null;
-  if (all === null || all.length !== countsOf({ counts }).get('delete')) throw refuse('PLAN_NOT_READY');
+  if (all === null || all.length !== countsOf({ counts }).get('delete')) throw apiError('PLAN_NOT_READY');
   return all.map(({ path, czxid, mzxid, pzxid, cversion, aversion, numChildren, subtree }) => ({
     op: 'delete',
     path,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { PlanCount } from '@vivarium/contract';
 import { MISSING, makeFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { readOn } from '../../storage/files/whole-lines.ts';
@@ -88,7 +88,7 @@ export class StoredPlan {
     const found = await file.read();
     if (file.problem !== null) throw reportProblem(file.path, file.problem).refusal;
     if (found === null) return null;
-    if ((await sizeOf(dir)) === null) throw refuse('PLAN_NOT_READY');
+    if ((await sizeOf(dir)) === null) throw apiError('PLAN_NOT_READY');
     return new StoredPlan(dir, found);
   }
 

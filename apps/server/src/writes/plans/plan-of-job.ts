@@ -1,6 +1,6 @@
 import { isReadOnlyJob, isTooLargeToUndo } from '@vivarium/contract';
 import { nullIfSystemError } from '@vivarium/platform';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { countsOf } from '../jobs/job-counts.ts';
@@ -35,7 +35,7 @@ export async function makePlan(job: Job, tools: JobContext, planner: Planner): P
     await draft.finish();
     // A refusal that is only predicted stops no script: the record is whole, and the servers may not check at all.
     const lacksRecord = report.counted('noUndo') > 0 || isTooLargeToUndo(report.counts);
-    if (lacksRecord && !mayLackUndo(job.spec, jobs)) throw refuse('NO_UNDO');
+    if (lacksRecord && !mayLackUndo(job.spec, jobs)) throw apiError('NO_UNDO');
     const plan = await writer.complete({
       counts: report.counts,
       znodes: draft.znodes,
@@ -81,7 +81,7 @@ export function planOfJob(job: Job, tools: JobContext, planner: Planner): Promis
     const preview = previewOf(spec);
     const ticks = ticksOf(spec);
     if (ticks !== undefined) {
-      if (preview === undefined) throw refuse('PLAN_NOT_READY');
+      if (preview === undefined) throw apiError('PLAN_NOT_READY');
       return { plan: await storeTicked(tools.jobs, preview, ticks, dir), spec, isResumed: false };
     }
     const shown = preview === undefined ? null : await StoredPlan.open(tools.jobs.folder(preview));
@@ -97,7 +97,7 @@ export async function storedPlanOf(jobs: JobRunner, id: string): Promise<JobStep
   const { state, kind } = jobs.view(id);
   const spec = jobs.spec(id);
   const plan = isReadOnlyJob(kind) && state !== 'done' ? null : await StoredPlan.open(jobs.folder(id));
-  if (plan === null || spec === null) throw refuse('PLAN_NOT_READY');
+  if (plan === null || spec === null) throw apiError('PLAN_NOT_READY');
   return { plan, spec, isResumed: false };
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@vivarium/contract';
 import { isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { nullIfSystemError } from '@vivarium/platform';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
@@ -78,7 +78,7 @@ async function narrow(
   store: (steps: readonly PlannedStep[]) => Promise<void>,
 ): Promise<Omit<PlanSummary, 'sha256'>> {
   const [spec, plan] = [jobs.spec(id), await StoredPlan.open(jobs.folder(id))];
-  if (spec === null || plan === null) throw refuse('PLAN_NOT_READY');
+  if (spec === null || plan === null) throw apiError('PLAN_NOT_READY');
   await plan.verify();
   const isTicked = tickedBy(ticks);
   const tally = new Tally(plan.summary);

@@ -17,7 +17,7 @@ import {
   Shell,
   type TreeWriter,
 } from '@vivarium/shell';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
@@ -83,7 +83,7 @@ export class ShellSession {
       timeZone,
       hides,
       writer: () => {
-        if (this.#writer === null) throw refuse('NO_RIGHT', { about: 'edit' });
+        if (this.#writer === null) throw apiError('NO_RIGHT', { about: 'edit' });
         return this.#writer;
       },
       unavailable: UNAVAILABLE,
@@ -112,7 +112,7 @@ export class ShellSession {
     return this.#turns.run(async () => {
       await this.#connect();
       const now = this.#shell.plan(line);
-      if (now !== null && now.right !== 'view' && !isSame(now, plan)) throw refuse('BAD_REQUEST');
+      if (now !== null && now.right !== 'view' && !isSame(now, plan)) throw apiError('BAD_REQUEST');
       const writes = plan !== null && plan.right !== 'view';
       this.#watches ||= plan?.command === 'addWatch' || plan?.options.has('w') === true;
       const abort = new AbortController();

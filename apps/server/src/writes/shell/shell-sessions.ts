@@ -4,7 +4,7 @@ import { commonStart } from '@vivarium/shell';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { permitReveal } from '../../auth/access/masks.ts';
 import type { Author } from '../../base/author.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -66,7 +66,7 @@ export class ShellSessions {
   /** Long-polls for a shell's watch events; returns an empty list on timeout. */
   async events(session: string, author: Author): Promise<ShellLine[]> {
     const shell = this.#sessions.get(session);
-    if (shell === undefined || shell.owner !== idOf(author)) throw refuse('NOT_FOUND');
+    if (shell === undefined || shell.owner !== idOf(author)) throw apiError('NOT_FOUND');
     return this.#shown(await shell.events(), author);
   }
 
@@ -125,7 +125,7 @@ export class ShellSessions {
   /** Closes the least recently used shell that is idle. @throws TOO_MANY if all shells are busy */
   #makeRoom(): void {
     const [oldest] = [...this.#sessions].filter(([, shell]) => !shell.isBusy);
-    if (oldest === undefined) throw refuse('TOO_MANY');
+    if (oldest === undefined) throw apiError('TOO_MANY');
     void this.#end(oldest[0]);
   }
 

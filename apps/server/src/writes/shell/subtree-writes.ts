@@ -3,7 +3,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import type { JobItem, JobKind, JobView } from '@vivarium/contract';
 import { ErrorCode } from '@vivarium/jute';
 import type { TreeWriter } from '@vivarium/shell';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
@@ -36,7 +36,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
   return {
     async deleteAll(path, batch) {
       if (consent !== undefined) {
-        if (path === '/') throw refuse('ROOT_UNDELETABLE');
+        if (path === '/') throw apiError('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
         checkDeleteIntent(await tickedView(jobs, plan, consent.ticks), consent);
         await carryOut(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...ticked });
@@ -86,7 +86,7 @@ async function reviewed<Kind extends JobKind>(
   }
   const plan = jobs.view(consent.plan);
   if (plan.kind !== kind || plan.state !== 'done' || !isDeepStrictEqual(jobs.body(plan.id, kind), asked))
-    throw refuse('PLAN_NOT_READY');
+    throw apiError('PLAN_NOT_READY');
   return plan;
 }
 
@@ -152,7 +152,7 @@ async function endOf({ jobs, signal }: LineContext, { id }: JobView): Promise<Jo
   await jobs.ended(id);
   signal.removeEventListener('abort', cancel);
   const job = jobs.view(id);
-  if (job.state === 'cancelled' || job.state === 'interrupted') throw refuse('UNKNOWN_OUTCOME');
+  if (job.state === 'cancelled' || job.state === 'interrupted') throw apiError('UNKNOWN_OUTCOME');
   return job;
 }
 

@@ -3,7 +3,7 @@ import { isWithin } from '@vivarium/jute';
 import type { Plan, TreeWriter } from '@vivarium/shell';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import type { MayHere } from '../../base/principal.ts';
 import { sha256, UNKNOWN_COUNTER } from '../../storage/audit/audit-log.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
@@ -69,7 +69,7 @@ function permit({ writes, may, rules }: WritingDeps, { plan, author, consent }: 
   const right = rightOf(plan);
   if (consent !== undefined) {
     // The other confirmations wait until it is known whether there is a question, so that the user is asked once.
-    if (!may(author, right, path)) throw refuse('NO_RIGHT', { about: right });
+    if (!may(author, right, path)) throw apiError('NO_RIGHT', { about: right });
     writes.safeMode.accept(author);
     return;
   }
@@ -77,7 +77,7 @@ function permit({ writes, may, rules }: WritingDeps, { plan, author, consent }: 
     // A script sees no plan, so it would not learn that the job leaves a protected path, or waits for approval.
     const below = writes.safeMode.view.prefixes.find((prefix) => isWithin(prefix, path));
     if (below !== undefined) writes.permit(below, author, right);
-    if (rules().needsApproval) throw refuse('SUBTREE_BY_JOB');
+    if (rules().needsApproval) throw apiError('SUBTREE_BY_JOB');
   }
   writes.permit(path, author, right);
 }
@@ -118,7 +118,7 @@ async function changeEnsemble(
 /** Returns why a command did not do its work; null if it did. The exit code does not say so, because `redo` succeeds. */
 function failureOf({ code, cut, outcome }: ShellReply): Error | null {
   if (code !== null) return new FaultError({ code, meaning: '', next: '' });
-  if (cut === 'time') return refuse('UNKNOWN_OUTCOME');
+  if (cut === 'time') return apiError('UNKNOWN_OUTCOME');
   const result = (outcome?.result ?? null) as { readonly connected?: boolean } | null;
   return result === null || result.connected === false ? new Error('the command wrote nothing') : null;
 }

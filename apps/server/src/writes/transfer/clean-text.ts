@@ -5,7 +5,7 @@ import { TextDecoder } from 'node:util';
 import { createGunzip } from 'node:zlib';
 import { UPLOAD_BYTES_MAX } from '@vivarium/contract';
 import { hasCode } from '@vivarium/platform';
-import { refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, tooLarge } from '../../base/faults.ts';
 import { fromLegacy, type LegacyEncoding, NotUtf8 } from './legacy-encoding.ts';
 
 const GZIP = Buffer.from([0x1f, 0x8b]);
@@ -46,7 +46,7 @@ async function* unpacked(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
     }
   } catch (error) {
     if (!hasCode(error, 'Z_DATA_ERROR', 'Z_BUF_ERROR')) throw error;
-    throw refuse('BAD_UPLOAD', { about: 'GZIP' });
+    throw apiError('BAD_UPLOAD', { about: 'GZIP' });
   }
   if (bytes > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
 }
@@ -63,7 +63,7 @@ async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
         rest = bytes;
         continue;
       }
-      if (isTar(bytes)) throw refuse('BAD_UPLOAD', { about: 'TAR' });
+      if (isTar(bytes)) throw apiError('BAD_UPLOAD', { about: 'TAR' });
       wide = wideDecoder(bytes);
       if (wide === null && bytes.readUIntBE(0, 3) === 0xefbbbf) bytes = bytes.subarray(3);
     }
@@ -76,7 +76,7 @@ async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     const whole = bytes.subarray(0, end);
     if (!isUtf8(whole))
       throw whole.includes(0)
-        ? refuse('BAD_UPLOAD', { about: 'BINARY' })
+        ? apiError('BAD_UPLOAD', { about: 'BINARY' })
         : new NotUtf8(line + badLine(whole), bytes);
     line += count(whole, LF);
     yield whole;

@@ -1,5 +1,5 @@
 import { JOB_NODES_MAX, UPLOAD_BYTES_MAX } from '@vivarium/contract';
-import { refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, tooLarge } from '../../base/faults.ts';
 
 /** Adds up the znodes of an upload. Nesting, aliases and implied parents can make them far larger than the file. */
 export class ImportSize {
@@ -10,7 +10,7 @@ export class ImportSize {
   add(path: string, dataBytes = 0): void {
     this.#nodes += 1;
     this.#bytes += Buffer.byteLength(path) + dataBytes;
-    if (this.#nodes > JOB_NODES_MAX) throw refuse('TOO_MANY_NODES');
+    if (this.#nodes > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
     if (this.#bytes > UPLOAD_BYTES_MAX) throw tooLarge('EXPANDED');
   }
 }

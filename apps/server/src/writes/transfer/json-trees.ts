@@ -1,7 +1,7 @@
 import { TokenType } from '@streamparser/json';
 import { type AclView, PATH_DEPTH_MAX } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, tooLarge } from '../../base/faults.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { type Findings, type FormatReader, plainNode } from './found-node.ts';
 import { entries, type Grammar, items, JsonReader, type Token, value } from './json-tokens.ts';
@@ -55,7 +55,7 @@ function* branch(path: string, start: Token, into: Findings, depth = 1): Grammar
  * export that another tool has wrapped in the array.
  */
 function* listItem(start: Token, into: Findings): Grammar {
-  if (start.kind !== TokenType.LEFT_BRACE) throw refuse('BAD_UPLOAD', { about: `LIST ${start.line}` });
+  if (start.kind !== TokenType.LEFT_BRACE) throw apiError('BAD_UPLOAD', { about: `LIST ${start.line}` });
   const fields: [string, unknown][] = [];
   yield* entries(function* (key, first) {
     if (key === 't' && first.kind === TokenType.LEFT_BRACKET) yield* items((item) => listItem(item, into));

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 import type { UploadResult } from '@vivarium/contract';
 import { type Bytes, decode } from '@vivarium/values';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 
 export type LegacyEncoding = NonNullable<UploadResult['encoding']>['name'];
 
@@ -21,7 +21,7 @@ export class NotUtf8 extends FaultError {
     const lines = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
     const likely =
       decode(Uint8Array.from(isUtf8(lines) ? bytes : lines) as Bytes).steps[0] === 'gbk' ? 'gbk' : 'latin1';
-    super(refuse('BAD_UPLOAD', { about: `ENCODING ${line} ${likely}` }).fault);
+    super(apiError('BAD_UPLOAD', { about: `ENCODING ${line} ${likely}` }).fault);
     this.likely = likely;
   }
 }
@@ -46,7 +46,7 @@ export async function* fromLegacy(
   const checked = (text: string): Buffer => {
     const bad = text.indexOf('\ufffd');
     line += (bad < 0 ? text : text.slice(0, bad)).split('\n').length - 1;
-    if (bad >= 0) throw refuse('BAD_UPLOAD', { about: `NOT_GBK ${line}` });
+    if (bad >= 0) throw apiError('BAD_UPLOAD', { about: `NOT_GBK ${line}` });
     return Buffer.from(text);
   };
   for await (const chunk of chunks) yield checked(decoder.decode(chunk, { stream: true }));

@@ -1,4 +1,4 @@
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { apiError, type FaultError } from '../../base/faults.ts';
 
 /** Matches a name that begins or ends with a space character that YAML and Java read as a part of it. */
 export const SPECIAL_SPACE_AT_EDGE = /^[\u00a0\u2000-\u200b\u202f\u3000]|[\u00a0\u2000-\u200b\u202f\u3000]$/;
@@ -6,5 +6,5 @@ export const FENCE = /^\s*(?:```|~~~)/;
 
 /** Creates the refusal of a file that cannot be parsed. Its `about` is `SYNTAX`, the line and the cause, if known. */
 export function syntaxFault(line: number, cause: string | null = null): FaultError {
-  return refuse('BAD_UPLOAD', { about: cause === null ? `SYNTAX ${line}` : `SYNTAX ${line} ${cause}` });
+  return apiError('BAD_UPLOAD', { about: cause === null ? `SYNTAX ${line}` : `SYNTAX ${line} ${cause}` });
 }

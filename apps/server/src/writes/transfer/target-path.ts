@@ -1,5 +1,5 @@
 import { checkPath, ShellError } from '@vivarium/shell';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { checkNewPath } from '../znodes/write-limits.ts';
 
 /**
@@ -13,7 +13,7 @@ export function targetPath(typed: string): string {
     checkPath(path);
   } catch (error) {
     if (!(error instanceof ShellError)) throw error;
-    throw refuse('BADARGUMENTS', { about: typed });
+    throw apiError('BADARGUMENTS', { about: typed });
   }
   return path;
 }

@@ -9,7 +9,7 @@ import {
   type TextExportedNode,
   type UploadResult,
 } from '@vivarium/contract';
-import { refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
 import type { FormatReader, FoundNode, UploadChoice } from './found-node.ts';
 import { inOrder } from './in-order.ts';
@@ -90,7 +90,7 @@ async function convert(
       ABOUT_VALUES.includes(first?.code ?? '');
     if (isEmpty && first?.code === 'PATH_BYTES') throw tooLarge(first.code);
     if (isEmpty && !isUnderstood)
-      throw refuse('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
+      throw apiError('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
     return { ...(await writeAll(intake, scratch, to)), ...reading };
   } finally {
     await scratch.close();

@@ -1,6 +1,6 @@
 import { parseObject, sequenceCounterOf } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Findings, FormatReader, FoundNode } from './found-node.ts';
 import { LineReader } from './line-reader.ts';
 import { aclEntry, aclOf, bytesOf } from './node-line.ts';
@@ -56,7 +56,7 @@ export function vivariumFields(fields: Fields, line: number, into: Findings): vo
 
 function rootOf({ format, version, root }: Fields, line: number): string | null {
   const isKnown = format === 'vivarium-znodes' && Number(version) <= VERSION;
-  if (!isKnown) throw refuse('BAD_UPLOAD', { about: `VERSION ${line}` });
+  if (!isKnown) throw apiError('BAD_UPLOAD', { about: `VERSION ${line}` });
   return typeof root === 'string' && root.startsWith('/') ? root : null;
 }
 

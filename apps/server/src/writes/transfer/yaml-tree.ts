@@ -1,7 +1,7 @@
 import { yamlMistakeOf } from '@vivarium/config';
 import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
 import { Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
-import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Findings, FormatReader } from './found-node.ts';
 import { plantTree } from './plain-tree.ts';
 import { syntaxFault } from './syntax-fault.ts';
@@ -48,7 +48,7 @@ function readYaml(text: string, into: Findings): void {
     if (error !== undefined) throw faultOf(error, text, lineAt);
     const tree = values.document(contents);
     if (tree.kind === 'null') continue;
-    if (tree.kind === 'list') throw refuse('BAD_UPLOAD', { about: `LIST ${tree.line}` });
+    if (tree.kind === 'list') throw apiError('BAD_UPLOAD', { about: `LIST ${tree.line}` });
     if (tree.kind !== 'map') {
       const [start = 0, end = 0] = contents?.range ?? [];
       const { cause, offset } = yamlMistakeOf({ code: 'IMPOSSIBLE', message: '', pos: [start, end] }, text);
@@ -78,6 +78,6 @@ function faultOf(error: YAMLError, text: string, lineAt: (offset: number) => num
   if (error.code === 'RESOURCE_EXHAUSTION') return tooLarge('PATH_DEPTH');
   const { cause, offset } = yamlMistakeOf(error, text);
   if (cause !== 'FENCE' && UNQUOTED.includes(error.code))
-    return refuse('BAD_UPLOAD', { about: `QUOTES ${lineAt(error.pos[0])}` });
+    return apiError('BAD_UPLOAD', { about: `QUOTES ${lineAt(error.pos[0])}` });
   return syntaxFault(lineAt(offset), cause);
 }

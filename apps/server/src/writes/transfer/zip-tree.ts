@@ -1,7 +1,7 @@
 import { pathPartsOf, ZipArchive, type ZipEntry } from '@vivarium/backups';
 import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
 import { hasCode } from '@vivarium/platform';
-import { type FaultError, refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
 import { type Findings, plainNode, type UploadChoice } from './found-node.ts';
 import { isPath } from './intake.ts';
@@ -112,13 +112,13 @@ async function add({ entry, parts }: ZipEntryPath, root: string, into: Findings)
 }
 
 function refusal(cause: string, { name }: ZipEntry): FaultError {
-  return refuse('BAD_UPLOAD', { about: `ZIP_${cause} ${name.slice(0, QUOTED_LENGTH)}` });
+  return apiError('BAD_UPLOAD', { about: `ZIP_${cause} ${name.slice(0, QUOTED_LENGTH)}` });
 }
 
 /** Turns an error of the reader into a refusal. Errors of the disk stay as they are. */
 function damaged(error: Error, entry?: ZipEntry): never {
   if ('syscall' in error) throw error;
-  if (error.message.includes('encryption')) throw refuse('BAD_UPLOAD', { about: 'ZIP_PASSWORD' });
-  if (entry === undefined) throw refuse('BAD_UPLOAD', { about: 'ZIP' });
+  if (error.message.includes('encryption')) throw apiError('BAD_UPLOAD', { about: 'ZIP_PASSWORD' });
+  if (entry === undefined) throw apiError('BAD_UPLOAD', { about: 'ZIP' });
   throw refusal(hasCode(error, 'ERR_BUFFER_TOO_LARGE') ? 'SIZE' : 'ENTRY', entry);
 }

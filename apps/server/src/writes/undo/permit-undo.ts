@@ -1,6 +1,6 @@
 import type { MaskDeps } from '../../auth/access/masks.ts';
 import { isMovedUnder } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { UndoStep } from './undo-step.ts';
 
@@ -20,7 +20,7 @@ export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal
         !rules.hides(path) &&
         isMovedUnder(rules, 'hides', path, { sinceMs: write?.atMs }),
     );
-  if (reveals && !deps.may(principal, 'reveal')) throw refuse('NO_RIGHT', { about: 'reveal' });
+  if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
   return reveals;
 }
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { UNDO_OFFER_MS, type UndoOffer } from '@vivarium/contract';
 import { nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { FaultError, refuse, StoredFileError } from '../../base/faults.ts';
+import { apiError, FaultError, StoredFileError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import type { EncodedLines } from '../../storage/files/encoded-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
@@ -74,7 +74,7 @@ export class UndoStore {
   static async open(
     dir: string,
     wallMs: () => number,
-    missing = (_id: string): FaultError => refuse('NOT_UNDOABLE'),
+    missing = (_id: string): FaultError => apiError('NOT_UNDOABLE'),
   ): Promise<UndoStore> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
     const found: { id: string; bytes: number; atMs: number }[] = [];
@@ -135,7 +135,7 @@ export class UndoStore {
     if (!isKept) return new UndoLedger(null);
     const file = this.#file(id);
     const earlier = this.has(id) ? await file.read() : [];
-    if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
+    if (file.problem === 'newer') throw apiError('NEWER_FORMAT');
     this.#running.add(id);
     return new UndoLedger({
       earlier,
@@ -198,9 +198,9 @@ export class UndoStore {
     if (!this.has(id)) throw this.#missing(id);
     const file = this.#file(id);
     const steps = await this.#last.read(file);
-    if (file.problem === 'newer') throw refuse('NEWER_FORMAT');
-    if (steps.length === 0 && file.lost > 0) throw refuse('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
-    if (steps.length === 0) throw refuse('NOT_UNDOABLE');
+    if (file.problem === 'newer') throw apiError('NEWER_FORMAT');
+    if (steps.length === 0 && file.lost > 0) throw apiError('FILE_DAMAGED', { about: `undo/${id}.jsonl` });
+    if (steps.length === 0) throw apiError('NOT_UNDOABLE');
     return { steps: withoutDuplicates(steps.toReversed()), lost: file.lost };
   }
 

@@ -1,7 +1,7 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { WritingJob } from '@vivarium/contract';
 import { joinPath, parentOf, type Stat } from '@vivarium/jute';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { LiveNode } from '../plans/live-node.ts';
 import { type DeleteStep, mismatch } from '../plans/step.ts';
@@ -77,7 +77,7 @@ export function racingDelete(path: string, first: LiveNode): JobWrite<Stat> {
   const read = async (client: ZooKeeper): Promise<void> => {
     const { data, stat } = await client.getData(path);
     const code = mismatch({ czxid, aversion }, stat);
-    if (code !== null) throw refuse(code);
+    if (code !== null) throw apiError(code);
     last = { ...first, data, stat };
   };
   const write = async (client: ZooKeeper): Promise<Stat> => {

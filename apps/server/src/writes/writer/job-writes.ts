@@ -1,7 +1,7 @@
 import { inParallel } from '@vivarium/base';
 import { checkRequest, fitsRequest, type ZooKeeper } from '@vivarium/client';
 import type { WritingJob } from '@vivarium/contract';
-import { FaultError, refuse } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk } from '../../tree/tree-reader.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
@@ -177,7 +177,7 @@ function withLastCheck<T>(
       synced ??= client.sync('/');
       const [, stat] = await Promise.all([synced, cheapStat(tree, intent.path, oldBytes)]);
       const code = stat === 'NONODE' ? stat : stat === 'NOAUTH' ? null : mismatch(expects, stat);
-      if (code !== null) throw refuse(code);
+      if (code !== null) throw apiError(code);
     };
     return { intent, before: check, write: send };
   });

@@ -1,5 +1,5 @@
 import { FAULT_TEXTS, type FaultCode, type WritingJob } from '@vivarium/contract';
-import { type FaultError, refuse } from '../../base/faults.ts';
+import { apiError, type FaultError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
 import { isAboutZnode } from '../plans/plan-draft.ts';
@@ -87,7 +87,7 @@ export class StepResults {
     const hasChanged = this.#job.counted('changedSince') > 0;
     const failure = this.#failure ?? (hasChanged ? 'SUBTREE_CHANGED' : this.#job.items.at(-1)?.detail);
     const [code = '', ...about] = failure?.split(' ') ?? [];
-    if (code === 'TOO_LARGE') return refuse(code, { about: about.join(' ') });
-    return refuse(Object.hasOwn(FAULT_TEXTS, code) ? (code as FaultCode) : 'NOTHING_WRITTEN');
+    if (code === 'TOO_LARGE') return apiError(code, { about: about.join(' ') });
+    return apiError(Object.hasOwn(FAULT_TEXTS, code) ? (code as FaultCode) : 'NOTHING_WRITTEN');
   }
 }

@@ -2,7 +2,7 @@ import type { WritingJob } from '@vivarium/contract';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { hiddenFrom } from '../../auth/access/masks.ts';
 import { forPast } from '../../auth/access/past-rules.ts';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -118,7 +118,7 @@ export class StepRunner {
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
     const hides = hiddenFrom(forPast(this.#tools.sides.sourceOf(spec), since), author);
     if (steps.some((step) => step.op === 'create' && step.from && hides(step.from)))
-      throw refuse('NO_RIGHT', { about: 'reveal' });
+      throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
     await catchUp(this.#job, this.#maker);
     const parents = new Map<string, Promise<CurrentNodeResult>>();

@@ -3,7 +3,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { CreateBody } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import { sessionHash, type UnheardCreate, unheardCreate } from '../undo/undo-step.ts';
 
 const COUNTER_DIGITS = 10;
@@ -19,7 +19,7 @@ export async function inverseOfCreate(
     : unheardCreate(path, data, client.lastZxid);
   if (!kind.includes('ephemeral')) return step;
   const { state } = client;
-  if (!('sessionId' in state) || state.sessionId === null) throw refuse('CONNECTIONLOSS');
+  if (!('sessionId' in state) || state.sessionId === null) throw apiError('CONNECTIONLOSS');
   return { ...step, ownerSha256: sessionHash(BigInt(state.sessionId)) };
 }
 

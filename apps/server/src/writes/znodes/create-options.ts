@@ -1,6 +1,6 @@
 import type { CreateModeName, CreateOptions } from '@vivarium/client';
 import type { AclView, CreateKind } from '@vivarium/contract';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 
 const MODES: Record<CreateKind, CreateModeName> = {
   persistent: 'persistent',
@@ -25,7 +25,7 @@ export function createOptions(
   ttlMs: number | null,
   acl: readonly AclView[] | undefined,
 ): CreateOptions {
-  if ((ttlMs !== null) !== kind.startsWith('ttl')) throw refuse('BAD_REQUEST');
+  if ((ttlMs !== null) !== kind.startsWith('ttl')) throw apiError('BAD_REQUEST');
   return {
     mode: MODES[kind],
     ...(acl === undefined ? {} : { acl }),

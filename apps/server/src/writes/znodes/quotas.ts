@@ -3,7 +3,7 @@ import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/con
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { isPassing, refuse } from '../../base/faults.ts';
+import { apiError, isPassing } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
@@ -43,8 +43,8 @@ export class Quotas {
    * @throws KEEPER_NO_QUOTAS, BELOW_CHROOT
    */
   async read(path: string): Promise<QuotaView> {
-    if (this.#writes.keeperRelease !== null) throw refuse('KEEPER_NO_QUOTAS');
-    if (this.#hasChroot) throw refuse('BELOW_CHROOT');
+    if (this.#writes.keeperRelease !== null) throw apiError('KEEPER_NO_QUOTAS');
+    if (this.#hasChroot) throw apiError('BELOW_CHROOT');
     for (let at: string | null = path; at !== null && at !== '/'; at = parentOrNull(at)) {
       const limits = await textOf(this.#tree, `${ROOT}${at}/${LIMITS}`);
       if (limits === null) continue;
@@ -74,12 +74,13 @@ export class Quotas {
    */
   async write({ path, limits, guard }: QuotaBody, author: Author): Promise<QuotaView> {
     // ZooKeeper does not store a quota for the root. `/zookeeper` and the nodes below it have no quotas either.
-    if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/')) throw refuse('BAD_REQUEST');
+    if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'))
+      throw apiError('BAD_REQUEST');
     const now = await this.read(path);
     if (limits !== null) {
-      if ((await this.#client().exists(path)) === null) throw refuse('NONODE');
+      if ((await this.#client().exists(path)) === null) throw apiError('NONODE');
       await this.#checkNotNested(now);
-    } else if (now.at !== path) throw refuse('NONODE');
+    } else if (now.at !== path) throw apiError('NONODE');
     const undo = await this.store(path, limits && formatLimits(limits), { ...author, guard });
     return { ...(await this.read(path)), ...(undo === undefined ? {} : { undo }) };
   }
@@ -115,14 +116,14 @@ export class Quotas {
     const now = await afterLostReply(this.#client(), () => this.read(path));
     const own = now.at === path ? now.limits : null;
     const isThat = own === null || left === null ? own === left : formatLimits(own) === formatLimits(left);
-    if (!isThat) throw refuse('NOT_UNDOABLE');
+    if (!isThat) throw apiError('NOT_UNDOABLE');
     if (limits !== null) await this.#checkNotNested(now);
     return this.store(path, text ?? (limits && formatLimits(limits)), author);
   }
 
   async #checkNotNested({ path, at }: QuotaView): Promise<void> {
     const isNested = at === null ? (await quotasBelow(this.#tree, path)).length > 0 : at !== path;
-    if (isNested) throw refuse('QUOTA_NESTED', { about: at ?? path });
+    if (isNested) throw apiError('QUOTA_NESTED', { about: at ?? path });
   }
 }
 

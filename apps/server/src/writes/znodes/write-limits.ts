@@ -1,7 +1,7 @@
 import { checkRequest, type ZooKeeper } from '@vivarium/client';
 import { type Fault, JAVA_VALUE_BYTES_MAX, PATH_BYTES_MAX, PATH_DEPTH_MAX } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { faultOf, refuse, tooLarge } from '../../base/faults.ts';
+import { apiError, faultOf, tooLarge } from '../../base/faults.ts';
 
 /** Returns the limit that the path of a new znode exceeds; null if there is none. */
 export function limitOfPath(path: string): 'PATH_DEPTH' | 'PATH_BYTES' | null {
@@ -36,7 +36,7 @@ export async function checkSize(client: ZooKeeper, requestBytes: number): Promis
 /** @throws LIMIT_UNKNOWN unless the author is a script, or has confirmed each of these members */
 export function requireConfirmed(uncheckedMembers: readonly string[], { confirmedMembers }: Author): void {
   if (confirmedMembers !== undefined && uncheckedMembers.some((name) => !confirmedMembers.includes(name)))
-    throw refuse('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') });
+    throw apiError('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') });
 }
 
 /** Returns the warnings of a single write. */

@@ -1,5 +1,5 @@
 import type { ZooKeeper } from '@vivarium/client';
-import { refuse } from '../../base/faults.ts';
+import { apiError } from '../../base/faults.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
@@ -47,7 +47,7 @@ export function sessionOpener(options: SessionOpenerOptions): SessionOpener {
     const client = (): ZooKeeper => {
       if (!['closed', 'expired', 'auth-failed'].includes(own.state.name)) return own;
       // A job can outlast the session. With other logins, it would have other permissions and another `auth` ACL.
-      if (own.hasOwnLogin) throw refuse('SHELL_ENDED');
+      if (own.hasOwnLogin) throw apiError('SHELL_ENDED');
       return usual();
     };
     const tree = clientTree(client);
