@@ -5,7 +5,7 @@ import { useApplicationsTexts } from '../pages/applications/en.ts';
 import { type ApplicationListItem, useListed } from '../pages/applications/use-listed.ts';
 import { useFindingTexts } from '../shared/health/en.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { visible } from '../shared/path.ts';
+import { escapeInvisible } from '../shared/path.ts';
 import buttonCss from '../shared/ui/button.module.css';
 import { Button } from '../shared/ui/button.tsx';
 import { Popup, type PopupProps, usePopup } from '../shared/ui/popup.tsx';
@@ -46,7 +46,7 @@ export function ApplicationTabs({ recipes, isOnRecipes }: ApplicationTabsProps) 
               key={each.id}
               {...linkOf(each.id)}
               className={buttonCss.option}
-              title={visible(each.root)}
+              title={escapeInvisible(each.root)}
               aria-current={each.id === app ? 'page' : undefined}
             >
               <Face of={each} hasRoot={each.isNameShared} />
@@ -76,7 +76,7 @@ function Face({ of, hasRoot }: { readonly of: ApplicationListItem; readonly hasR
     <>
       {level === null ? null : <Icon size={13} className={css.mark} data-level={level} />}
       {name}
-      {hasRoot ? <span className={`mono ${css.root}`}>{visible(root)}</span> : null}
+      {hasRoot ? <span className={`mono ${css.root}`}>{escapeInvisible(root)}</span> : null}
       {level === null ? null : <span className="unseen"> ({t(`level.${level}`)})</span>}
     </>
   );

@@ -4,7 +4,7 @@ import { useGuardTexts } from '../shared/guard/en.ts';
 import css from '../shared/guard/guard.module.css';
 import { useGuardChange } from '../shared/guard/use-guard-change.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
-import { visible } from '../shared/path.ts';
+import { escapeInvisible } from '../shared/path.ts';
 import { useLive } from '../shared/stores/live.ts';
 import { useRightBlock } from '../shared/stores/write-block.ts';
 import { Button } from '../shared/ui/button.tsx';
@@ -24,7 +24,7 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   const { submit, fault } = useGuardChange();
   const block = useRightBlock('unlock');
   const accept = (ensemble: 'same' | 'new') => () => void submit({ action: 'accept', ensemble });
-  const path = visible(expected.node?.path ?? '/');
+  const path = escapeInvisible(expected.node?.path ?? '/');
   const textOf = ({ zxid, node }: TreeDoubt['found']): string => {
     if (node !== null)
       return t('doubt.node', { zxid, path, time: formatStamp(node.ctimeMs), czxid: node.czxid });

@@ -3,7 +3,7 @@ import { Suspense } from 'react';
 import { useSavedConnections } from '../shared/connection/use-saved.ts';
 import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { visible } from '../shared/path.ts';
+import { escapeInvisible } from '../shared/path.ts';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
@@ -23,7 +23,7 @@ export function NotFound() {
   const t = useTranslate();
   const { pathname } = useLocation();
   return (
-    <Missing text={t('notFound.page', { path: visible(pathname) })}>
+    <Missing text={t('notFound.page', { path: escapeInvisible(pathname) })}>
       {(isHome ? [] : MAIN_PAGES).map(({ to, name }) => (
         <li key={to}>
           <Link to={to} params={{ conn: here }}>
@@ -49,7 +49,7 @@ export function NoEnsemble() {
       </Suspense>
     );
   return (
-    <Missing text={t('notFound.connection', { name: visible(here) })}>
+    <Missing text={t('notFound.connection', { name: escapeInvisible(here) })}>
       {worstFirst(data?.ensembles ?? []).map(({ name, title }) => (
         <li key={name}>
           <a href={pageAddress(`/c/${encodeURIComponent(name)}`)}>{title}</a>

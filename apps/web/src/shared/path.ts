@@ -42,13 +42,13 @@ const HIDDEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u00a0\u2000-\u200a\u2800\u3164]/gu;
 /**
  * Escapes invisible characters and those that change the text direction, so that no name can imitate another.
  */
-export function visible(text: string): string {
+export function escapeInvisible(text: string): string {
   return text.replace(HIDDEN, (hidden) => `\\u{${hidden.codePointAt(0)?.toString(16) ?? ''}}`);
 }
 
-/** Like `visible`, but also shows leading and trailing spaces. */
+/** Like `escapeInvisible`, but also shows leading and trailing spaces. */
 export function visibleName(name: string): string {
-  return visible(name).replace(/^ +| +$/g, (spaces) => '\\u{20}'.repeat(spaces.length));
+  return escapeInvisible(name).replace(/^ +| +$/g, (spaces) => '\\u{20}'.repeat(spaces.length));
 }
 
 /** Shortens a path in the middle. Callers should show the full path in a `title` attribute. */

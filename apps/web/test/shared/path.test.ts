@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { decodedName, lineageOf, nameOf, parentOf, shortPath, visible } from '../../src/shared/path.ts';
+import {
+  decodedName,
+  escapeInvisible,
+  lineageOf,
+  nameOf,
+  parentOf,
+  shortPath,
+} from '../../src/shared/path.ts';
 
 describe('znode paths', () => {
   it('have parents, names and ancestors', () => {
@@ -15,8 +22,8 @@ describe('znode paths', () => {
   });
 
   it('escape hidden characters and those that change the text direction', () => {
-    expect(visible('a\u202eb\u200bc\u0007')).toBe('a\\u{202e}b\\u{200b}c\\u{7}');
-    expect(visible('中文 plain')).toBe('中文 plain');
+    expect(escapeInvisible('a\u202eb\u200bc\u0007')).toBe('a\\u{202e}b\\u{200b}c\\u{7}');
+    expect(escapeInvisible('中文 plain')).toBe('中文 plain');
   });
 
   it('are shortened in the middle', () => {

@@ -2,7 +2,7 @@ import type { TextLanguage } from '@vivarium/base';
 import type { DeclaredDestination } from '@vivarium/config';
 import type { AlertView, Finding, FindingLevel } from '@vivarium/contract';
 import type { ReportLine } from '../report/fix-lines.ts';
-import { visible } from '../report/print-report.ts';
+import { escapeInvisible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
 import { alertDetails, alertHeading, alertPlace, alertText, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
@@ -140,7 +140,7 @@ function chatMessage(
   language: TextLanguage,
 ) {
   const heading = alertHeading(alert, language);
-  const place = alertPlace(alert, clipped(visible(sender.title), TITLE_MAX), language);
+  const place = alertPlace(alert, clipped(escapeInvisible(sender.title), TITLE_MAX), language);
   const texts = choicesOf(details, language).map((lines) =>
     chatText(heading, [place, ...lines.map(plainLine)], sender, language),
   );
@@ -155,7 +155,7 @@ function chatText(
   language: TextLanguage,
 ): ChatText {
   const link = { text: localize((t) => t.open)[language], url: `${pageOf(sender)}/health` };
-  return { heading: `[Vivarium] ${clipped(visible(heading), HEADING_MAX)}`, lines, link, language };
+  return { heading: `[Vivarium] ${clipped(escapeInvisible(heading), HEADING_MAX)}`, lines, link, language };
 }
 
 function slackText(
@@ -169,7 +169,7 @@ function slackText(
   const sign =
     endedMs === null ? SLACK_SIGNS[level] : isUnconfirmed ? ':grey_question:' : ':white_check_mark:';
   const what = `${alertHeading(alert, language)} (${alertPlace(alert, title, language)})`;
-  const first = `${sign} ${escaped(visible(what))}. <${url}|${localize((t) => t.open)[language]}>`;
+  const first = `${sign} ${escaped(escapeInvisible(what))}. <${url}|${localize((t) => t.open)[language]}>`;
   const marked = (line: ReportLine): string => {
     const text = escaped(plainLine(line));
     return line.isCode && !text.includes('```') ? `\`\`\`${text}\`\`\`` : text;
@@ -180,7 +180,7 @@ function slackText(
 
 /** Shows control characters, so that a name cannot add lines of its own to a message. */
 function plainLine({ text, isCode }: ReportLine): string {
-  return isCode ? text.split('\n').map(visible).join('\n') : visible(text);
+  return isCode ? text.split('\n').map(escapeInvisible).join('\n') : escapeInvisible(text);
 }
 
 function clipped(text: string, charsMax: number): string {

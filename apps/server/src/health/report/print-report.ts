@@ -34,25 +34,25 @@ interface Style {
 }
 
 /** Replaces control characters, which could steer a terminal, and those that reorder text. */
-export const visible = (text: string): string =>
+export const escapeInvisible = (text: string): string =>
   text.replace(
     /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
-const escaped = (text: string): string => visible(text).replace(/[\\`*_[\]<>|~&#]/g, '\\$&');
+const escaped = (text: string): string => escapeInvisible(text).replace(/[\\`*_[\]<>|~&#]/g, '\\$&');
 const indented = (text: string, spaces: number): string =>
   text
     .split('\n')
-    .map((line) => ' '.repeat(spaces) + visible(line))
+    .map((line) => ' '.repeat(spaces) + escapeInvisible(line))
     .join('\n');
 
 const STYLES = {
   text: {
-    title: visible,
-    heading: (text) => `\n${visible(text)}`,
-    line: visible,
-    item: (text) => `  ${visible(text)}`,
-    subitem: (text) => `    ${visible(text)}`,
+    title: escapeInvisible,
+    heading: (text) => `\n${escapeInvisible(text)}`,
+    line: escapeInvisible,
+    item: (text) => `  ${escapeInvisible(text)}`,
+    subitem: (text) => `    ${escapeInvisible(text)}`,
     code: (text) => indented(text, 6),
     subcode: (text) => indented(text, 8),
   },

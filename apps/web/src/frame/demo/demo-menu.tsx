@@ -5,7 +5,7 @@ import { factSentence } from '../../pages/recipes/fact-sentence.ts';
 import { useRemoveDemo, useStartDemo, useSwitchDemo } from '../../shared/demo/demo-store.ts';
 import { type DemoTranslate, useDemoTexts } from '../../shared/demo/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
@@ -74,14 +74,14 @@ function Actor({ actor, tDemo, onLeave }: ActorProps) {
       <span className={css.roots}>
         {roots.map((root) => (
           <ZnodeLink key={root} path={root} className="mono" onClick={onLeave}>
-            {visible(root)}
+            {escapeInvisible(root)}
           </ZnodeLink>
         ))}
       </span>
       <span className={`label ${css.says}`}>
         {state === 'removing' ? tDemo('removing') : null}
         {takenRoot !== null
-          ? tDemo('taken', { path: visible(takenRoot) })
+          ? tDemo('taken', { path: escapeInvisible(takenRoot) })
           : trouble !== null
             ? tDemo('trouble')
             : null}
@@ -155,7 +155,7 @@ function Remove({ view, tDemo, onClose, onDone }: RemoveProps) {
     <Dialog title={tDemo('remove.title')} danger onClose={onClose}>
       <p>{tDemo('remove.what')}</p>
       <ul className={`mono ${dialogCss.op}`}>
-        {view.actors.flatMap(({ roots }) => roots.map((root) => <li key={root}>{visible(root)}</li>))}
+        {view.actors.flatMap(({ roots }) => roots.map((root) => <li key={root}>{escapeInvisible(root)}</li>))}
       </ul>
       <p className={dialogCss.note}>
         {tDemo('remove.other')}

@@ -3,7 +3,7 @@ import { Check, Copy, X } from 'lucide-react';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { initialsOf } from '../../shared/initials.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -152,7 +152,7 @@ function Step({ step, on }: { readonly step: AccessStep; readonly on: string }) 
         return [t('step.role', { role: tCommon(`role.${step.role}`) }), null];
       case 'path':
         if (step.below.length === 0) return [t('nowhere'), null];
-        return [t('step.path', { below: step.below.map(visible).join(', ') }), null];
+        return [t('step.path', { below: step.below.map(escapeInvisible).join(', ') }), null];
     }
   })();
   const Icon = step.isMet ? Check : X;

@@ -1,7 +1,7 @@
 import type { AccessPage } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { readable, visible } from '../../shared/path.ts';
+import { escapeInvisible, readable } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -64,7 +64,7 @@ export function Lines({ lines }: Pick<AccessPage, 'lines'>) {
                 </p>
                 {writesNowhere
                   ? t('nowhere')
-                  : below.length > 0 && t('below', { paths: below.map(visible).join(', ') })}
+                  : below.length > 0 && t('below', { paths: below.map(escapeInvisible).join(', ') })}
               </>
             ),
           },

@@ -2,7 +2,7 @@ import type { AccessRow, Right } from '@vivarium/contract';
 import { Check, Minus } from 'lucide-react';
 import { Tag } from '../../shared/ensembles/tag.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import type { AccessSearch } from '../../shared/url/access-search.ts';
@@ -25,7 +25,7 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
       {!row.rights.includes(right) ? (
         <Minus className="faint" size={15} aria-label={t('refused')} />
       ) : right === 'edit' && row.below.length > 0 ? (
-        <small>{t('below', { paths: row.below.map(visible).join(', ') })}</small>
+        <small>{t('below', { paths: row.below.map(escapeInvisible).join(', ') })}</small>
       ) : (
         <Check className={css.met} size={15} strokeWidth={2} aria-label={t('granted')} />
       )}

@@ -8,7 +8,7 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { formatCount, formatInputTime, formatTime } from '../../shared/i18n/format.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
@@ -149,7 +149,7 @@ export function Filters({ search, counts, onGo }: FiltersProps) {
             title={t('application.clear')}
             onClick={() => onGo({ application: undefined })}
           >
-            <span className="soft">{t('application')}</span> {visible(application)}
+            <span className="soft">{t('application')}</span> {escapeInvisible(application)}
             <X size={12} />
           </Button>
         )}

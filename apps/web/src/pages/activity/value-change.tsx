@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
 import { useActivityTexts } from '../../shared/activity/en.ts';
 import { writtenTextsQuery } from '../../shared/api/history.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
 import css from './details.module.css';
 
@@ -33,5 +33,5 @@ export function ValueChange({ write }: { readonly write: ActivityWrite }) {
 
 /** Replaces invisible characters with visible symbols, except for line breaks. */
 function visibleText(text: string): string {
-  return text.split('\n').map(visible).join('\n');
+  return text.split('\n').map(escapeInvisible).join('\n');
 }

@@ -3,7 +3,7 @@ import { Navigate, useNavigate, useSearch } from '@tanstack/react-router';
 import { detailsQuery } from '../../shared/api/application-page.ts';
 import { TryProcesses } from '../../shared/demo/try-processes.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
@@ -64,7 +64,9 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
   const { data: details, error } = useQuery(detailsQuery(of));
   const problems = useShownProblems(details);
   if (error !== null && faultOf(error).code === 'NOT_FOUND')
-    return <Absent title={t('absent', { id: visible(id) })} why={t('absent.why')} isPartial={isPartial} />;
+    return (
+      <Absent title={t('absent', { id: escapeInvisible(id) })} why={t('absent.why')} isPartial={isPartial} />
+    );
   if (details === undefined) return <Waiting error={error} />;
   const go = (next: ApplicationsSearch) =>
     void navigate({ search: (now: ApplicationsSearch) => ({ ...now, ...next }), replace: true });

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
@@ -63,7 +63,7 @@ export function useOwnColumns<Row extends ProcessRow | UnitRow>(
     const text = ({ cells }: Row): string | null => {
       const value = cells[nth] ?? null;
       if (value === null) return null;
-      if (typeof value !== 'number') return typeof value === 'string' ? visible(value) : local(value);
+      if (typeof value !== 'number') return typeof value === 'string' ? escapeInvisible(value) : local(value);
       if (type === 'time') return timeText(value);
       return type === 'bytes' ? formatBytes(value, t) : type === 'count' ? formatCount(value) : String(value);
     };
@@ -79,8 +79,8 @@ export function nameColumn<Row extends { readonly name: string; readonly path: s
   return {
     head,
     variant: 'mono',
-    cell: ({ name, path }) => <ZnodeLink path={path}>{visible(name)}</ZnodeLink>,
-    title: ({ name }) => visible(name),
+    cell: ({ name, path }) => <ZnodeLink path={path}>{escapeInvisible(name)}</ZnodeLink>,
+    title: ({ name }) => escapeInvisible(name),
     width: widthOf([head, ...rows.map(({ name }) => name)], 320),
   };
 }
@@ -116,10 +116,10 @@ interface CopyChipProps {
 
 export function CopyChip({ state, process, path = null }: CopyChipProps) {
   const word = useApplicationsTexts()(`copy.${state}`);
-  const title = process === undefined ? word : `${visible(process)}: ${word}`;
+  const title = process === undefined ? word : `${escapeInvisible(process)}: ${word}`;
   const face = (
     <State tone={state}>
-      {process === undefined ? word : visible(process)}
+      {process === undefined ? word : escapeInvisible(process)}
       {process === undefined ? null : <span className="unseen"> ({word})</span>}
     </State>
   );

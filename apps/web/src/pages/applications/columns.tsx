@@ -12,7 +12,7 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
@@ -120,7 +120,7 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
   const t = useApplicationsTexts();
   const block = useRightBlock('operate');
   const { submit, isPending } = useSubmit(forgetMutation);
-  const name = visible(process);
+  const name = escapeInvisible(process);
   const forget = () =>
     submit(
       { id, process },
@@ -147,7 +147,7 @@ export function useUnitColumns({ units }: ApplicationDetails, rows: readonly Uni
   const local = useLocalText();
   const own = useOwnColumns(units?.columns ?? [], rows);
   if (units === null) return [];
-  const part = ({ part }: UnitRow) => (part === null ? null : visible(part));
+  const part = ({ part }: UnitRow) => (part === null ? null : escapeInvisible(part));
   return [
     nameColumn(local(units.name), rows),
     ...(units.part === null

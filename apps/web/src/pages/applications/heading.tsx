@@ -7,7 +7,7 @@ import { usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { isWithin, shortPath, visible } from '../../shared/path.ts';
+import { escapeInvisible, isWithin, shortPath } from '../../shared/path.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { isReadingOff, useRightBlock } from '../../shared/stores/write-block.ts';
@@ -51,7 +51,7 @@ export function Heading({ details, problems, hasFailed }: HeadingProps) {
       data-state={worst?.level ?? claim ?? 'none'}
     >
       {first === null ? null : <strong>{first + t('between.sentences')}</strong>}
-      {withLeaders(local(details.summary), details.leaders.map(visible)).map((part, nth) => (
+      {withLeaders(local(details.summary), details.leaders.map(escapeInvisible)).map((part, nth) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a sentence have no other identity.
         <span key={nth} className={nth % 2 === 1 ? css.leader : undefined}>
           {part}
@@ -88,11 +88,11 @@ export function Tools({ details }: DetailsProps) {
               {t('forget.open')}
             </Button>
           ) : null}
-          <ZnodeLink path={root} className={buttonClass()} title={visible(root)}>
+          <ZnodeLink path={root} className={buttonClass()} title={escapeInvisible(root)}>
             <ListTree size={13} />
             <span>
               {before}
-              <span className="mono">{shortPath(visible(root), 22)}</span>
+              <span className="mono">{shortPath(escapeInvisible(root), 22)}</span>
               {after}
             </span>
           </ZnodeLink>
@@ -119,7 +119,7 @@ function ForgetDialog({ details, onClose }: DetailsProps & { readonly onClose: (
   const name = useLocalText()(details.name);
   const { submit, isPending, fault } = useSubmit(forgetMutation);
   return (
-    <Dialog title={t('forget.title', { name, root: visible(details.root) })} onClose={onClose}>
+    <Dialog title={t('forget.title', { name, root: escapeInvisible(details.root) })} onClose={onClose}>
       <p>{t('forget.effect')}</p>
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose} autoFocus>

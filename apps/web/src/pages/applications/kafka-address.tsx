@@ -1,6 +1,6 @@
 import { Navigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { here } from '../../shared/wire/address.ts';
 import { useApplicationsTexts } from './en.ts';
@@ -26,6 +26,6 @@ export function KafkaAddress() {
         <Navigate to="/c/$conn/applications" params={{ conn: here }} search={{ app: found.id, q }} replace />
       </Forwarding>
     );
-  const title = root === undefined ? t('kafka.none') : t('kafka.noneAt', { root: visible(root) });
+  const title = root === undefined ? t('kafka.none') : t('kafka.noneAt', { root: escapeInvisible(root) });
   return <Absent title={title} why={t('kafka.why')} isPartial={isPartial} />;
 }

@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ApplicationAt } from '../../shared/api/application-page.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -198,7 +198,7 @@ function UnitsPane({ details: { units }, search, go, rows, columns }: PaneProps<
       </span>
       {process === undefined ? null : (
         <Button aria-pressed title={t('process.clear')} onClick={() => go({ process: undefined })}>
-          <span className="cut">{t('process.only', { name: visible(process) })}</span>
+          <span className="cut">{t('process.only', { name: escapeInvisible(process) })}</span>
           <X size={12} strokeWidth={2} aria-hidden="true" />
         </Button>
       )}

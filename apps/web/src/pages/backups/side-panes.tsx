@@ -2,7 +2,7 @@ import type { BackupsView } from '@vivarium/contract';
 import { Check, CircleHelp, Minus } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -46,7 +46,7 @@ export function SchedulePane({ view, onSchedule }: SchedulePaneProps) {
               ))
           )}
           <Fact name={t('store')}>
-            <span className="mono">{visible(store)}</span>
+            <span className="mono">{escapeInvisible(store)}</span>
           </Fact>
           {transactions === undefined ? null : (
             <Fact name={t('transactions')}>

@@ -5,7 +5,7 @@ import { formatStamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { isHeld, jobTitle } from '../../shared/jobs/job-labels.ts';
 import jobCss from '../../shared/jobs/jobs.module.css';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Fact } from '../../shared/ui/facts.tsx';
@@ -89,7 +89,11 @@ function Facts({ record }: { readonly record: AuditRecord }) {
   const nameOf = useMemberName();
   const { path, kind, job } = record;
   const isPath = path?.startsWith('/') === true && kind !== 'guard';
-  const where = isPath ? <ZnodeLink path={path}>{visible(path)}</ZnodeLink> : path && visible(path);
+  const where = isPath ? (
+    <ZnodeLink path={path}>{escapeInvisible(path)}</ZnodeLink>
+  ) : (
+    path && escapeInvisible(path)
+  );
   const jobLink =
     job === null || kind === 'job' ? null : (
       <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }}>

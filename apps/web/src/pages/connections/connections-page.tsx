@@ -6,7 +6,7 @@ import { useGuardTexts } from '../../shared/guard/en.ts';
 import { GuardButton } from '../../shared/guard/guard-button.tsx';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useLabel } from '../../shared/stores/use-label.ts';
@@ -105,7 +105,7 @@ function GuardPane() {
         <p className="label">{t('prefixes')}</p>
         <ul className={`mono row ${css.prefixes}`}>
           {guard.prefixes.map((prefix) => (
-            <li key={prefix}>{visible(prefix)}</li>
+            <li key={prefix}>{escapeInvisible(prefix)}</li>
           ))}
         </ul>
       </div>

@@ -4,7 +4,7 @@ import type { FailoverView } from '@vivarium/contract';
 import { electionCostQuery } from '../../shared/api/activity.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useLanguage } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
 import { here } from '../../shared/wire/address.ts';
@@ -41,9 +41,9 @@ export function ElectionCost({ view: { summary, marks } }: { readonly view: Fail
                   params={{ conn: here }}
                   search={{ application, ...searchOfTime(summary.startedAtMs, atMs) }}
                 >
-                  {visible(name[language])}
+                  {escapeInvisible(name[language])}
                 </Link>
-                {t('cost.change', { text: visible(text[language]) })}
+                {t('cost.change', { text: escapeInvisible(text[language]) })}
               </span>
             </li>
           ))}

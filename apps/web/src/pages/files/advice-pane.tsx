@@ -2,7 +2,7 @@ import type { AdviceStep, FilesVerdict, RepairResult } from '@vivarium/contract'
 import { useState } from 'react';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { ProcedureLink } from '../../shared/health/fix-steps.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { createStore, useStore } from '../../shared/store.ts';
 import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
@@ -49,7 +49,7 @@ export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVer
         {result === null ? null : (
           <div className={css.body} data-testid="repaired" ref={scrollIntoView}>
             <Callout title={t('repair.done')}>
-              <span className="mono">{visible(result.to)}</span>
+              <span className="mono">{escapeInvisible(result.to)}</span>
             </Callout>
             <Steps steps={result.steps} />
           </div>

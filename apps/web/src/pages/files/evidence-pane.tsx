@@ -3,7 +3,7 @@ import { Check, CircleHelp, TriangleAlert } from 'lucide-react';
 import { filesReportMutation } from '../../shared/api/files.ts';
 import { Level, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { ReportMenu } from '../../shared/health/report-menu.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -40,7 +40,7 @@ export function EvidencePane({ verdict }: { readonly verdict: FilesVerdict }) {
         columns={[
           { head: t('check'), cell: ({ title }) => local(title), fit: 'wrap' },
           ...copies.map(({ name }, at) => ({
-            head: visible(name),
+            head: escapeInvisible(name),
             fit: 'wrap' as const,
             cell: ({ cells }: FileCheck) => cells[at] && <Result {...cells[at]} />,
           })),

@@ -2,7 +2,7 @@ import type { CopyView } from '@vivarium/contract';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatBytes, formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useFilesTexts } from './en.ts';
 import css from './lanes.module.css';
@@ -19,13 +19,13 @@ export function FileList({ copy }: { readonly copy: CopyView }) {
       : t('damageAt', { text: local(damage.label), byte: damage.byte }));
   return (
     <Table
-      label={t('list', { name: visible(copy.name) })}
+      label={t('list', { name: escapeInvisible(copy.name) })}
       rows={copy.files.toReversed()}
       rowData={({ damage }) => ({ 'data-damaged': damage !== null })}
       className={css.list}
       isFlush
       columns={[
-        { head: t('column.file'), value: ({ name }) => visible(name), variant: 'mono' },
+        { head: t('column.file'), value: ({ name }) => escapeInvisible(name), variant: 'mono' },
         {
           head: t('column.zxids'),
           cell: ({ from, to }) => (from.zxid === to.zxid ? from.zxid : `${from.zxid} – ${to.zxid}`),

@@ -3,7 +3,7 @@ import type { CopyView, FilesVerdict } from '@vivarium/contract';
 import { Check, ChevronDown, ChevronRight, History, ListTree, TriangleAlert } from 'lucide-react';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { buttonClass, Choice } from '../../shared/ui/button.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { useSize } from '../../shared/ui/use-size.ts';
@@ -28,7 +28,9 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
   const x = scaleOf((zoom && near) ?? wholeRange(copies) ?? { from: 0, to: 0 }, width);
   const axis: Axis = { x, width, ticks: ticksOf(marks, x, width), end: isOne ? null : newestEnd(verdict) };
   const caption =
-    agree === false ? t('disagree') : !isOne && newest !== null && t('newest', { name: visible(newest) });
+    agree === false
+      ? t('disagree')
+      : !isOne && newest !== null && t('newest', { name: escapeInvisible(newest) });
   const tools = (
     <>
       <Legend hasOthers={!isOne} />
@@ -102,9 +104,9 @@ function Lane({ copy, axis, isListed, onList }: LaneProps) {
   const { name, state, last, files } = copy;
   const Chevron = isListed ? ChevronDown : ChevronRight;
   return (
-    <section className={css.lane} aria-label={visible(name)} data-state={state} data-testid="copy">
+    <section className={css.lane} aria-label={escapeInvisible(name)} data-state={state} data-testid="copy">
       <div className={css.about}>
-        <h3>{visible(name)}</h3>
+        <h3>{escapeInvisible(name)}</h3>
         <strong>
           {state === 'intact' ? <Check size={13} /> : <TriangleAlert size={13} />}
           {local(copy.label)}

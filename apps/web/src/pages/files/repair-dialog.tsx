@@ -5,7 +5,7 @@ import { repairMutation, repairPlanQuery } from '../../shared/api/files.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
@@ -39,7 +39,7 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
     void submit({ copy, without, to: to.trim() }, { onSuccess: (done) => done.refusal ?? onRepaired(done) });
   };
   return (
-    <Dialog title={t('repair.title', { name: visible(copy) })} onClose={onClose}>
+    <Dialog title={t('repair.title', { name: escapeInvisible(copy) })} onClose={onClose}>
       <Form className={dialogCss.form} onSubmit={onSubmit}>
         {isPossible ? (
           <>
@@ -100,7 +100,7 @@ function Losses({ plan: { summary, changes, lost, lostCount, unreadable } }: { r
                 <span className={css.soft}>{local(why)}</span>
                 <time className={`mono ${css.soft}`}>{formatStamp(atMs)}</time>
                 {paths.map((path) => (
-                  <p key={path} className="mono" title={visible(path)}>
+                  <p key={path} className="mono" title={escapeInvisible(path)}>
                     <WrappingPath path={path} charsMax={64} />
                   </p>
                 ))}

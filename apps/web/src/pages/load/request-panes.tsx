@@ -3,7 +3,7 @@ import { hostOf, type LoadView } from '@vivarium/contract';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { count } from '../../shared/i18n/plural.ts';
-import { readable, visible } from '../../shared/path.ts';
+import { escapeInvisible, readable } from '../../shared/path.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -143,7 +143,9 @@ export function PathsPane({ view, period }: RequestPaneProps) {
     <Ranking
       name="paths"
       caption={
-        most && most.reads.perSecond > 0 ? t('paths.caption', { share, path: visible(most.path) }) : null
+        most && most.reads.perSecond > 0
+          ? t('paths.caption', { share, path: escapeInvisible(most.path) })
+          : null
       }
       ranking={paths}
       own={

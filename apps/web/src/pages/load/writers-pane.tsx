@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { LoadView } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
 import { here } from '../../shared/wire/address.ts';
@@ -90,7 +90,7 @@ function Target({ row: { path, error } }: { readonly row: WriterRow }) {
   const t = useLoadTexts();
   if (path !== null)
     return (
-      <span className="mono" title={visible(path)}>
+      <span className="mono" title={escapeInvisible(path)}>
         <Name of={path} />
       </span>
     );

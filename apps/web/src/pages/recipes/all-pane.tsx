@@ -5,7 +5,7 @@ import { useApplications } from '../../shared/applications/use-applications.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { isWithin, visible } from '../../shared/path.ts';
+import { escapeInvisible, isWithin } from '../../shared/path.ts';
 import type { RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
@@ -36,7 +36,7 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
       to="/c/$conn/recipes/$kind"
       params={{ conn: here, kind: page }}
       search={{ path }}
-      title={visible(path)}
+      title={escapeInvisible(path)}
     >
       <WrappingPath path={path} charsMax={80} />
     </Link>

@@ -2,7 +2,7 @@ import type { ConfigurationFacts, ConfigurationVersion } from '@vivarium/contrac
 import { formatBytes, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { Diff } from '../../shared/ui/diff.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
@@ -74,7 +74,7 @@ function Version({ version, before, isOpen, tRecipe }: VersionProps) {
         ) : before?.text == null ? (
           // biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard.
           <pre className={`mono ${css.text}`} tabIndex={0}>
-            {version.text.split('\n').map(visible).join('\n')}
+            {version.text.split('\n').map(escapeInvisible).join('\n')}
           </pre>
         ) : (
           <Diff

@@ -1,6 +1,6 @@
 import type { DemoFact } from '@vivarium/contract';
 import type { DemoTranslate } from '../../shared/demo/en.ts';
-import { nameOf, visible } from '../../shared/path.ts';
+import { escapeInvisible, nameOf } from '../../shared/path.ts';
 
 /** Describes an event of a demo scenario in one sentence. */
 export function factSentence({ client, what, path, about }: DemoFact, t: DemoTranslate): string {
@@ -11,7 +11,7 @@ export function factSentence({ client, what, path, about }: DemoFact, t: DemoTra
 function nodeText(text: string | null): string {
   if (text === null) return '';
   const name = text.startsWith('/') ? nameOf(text) : text;
-  return visible(name)
+  return escapeInvisible(name)
     .replace(/^_c_[0-9a-f-]{36}-/, '')
     .replace(/\d{6}(\d{4})$/, '$1');
 }

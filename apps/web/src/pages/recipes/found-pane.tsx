@@ -2,7 +2,7 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import type { FoundRecipe, RecipeConfidence } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { KIND_OF, type RecipePageName } from '../../shared/recipes/recipe-kinds.ts';
 import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { WrappingPath } from '../../shared/ui/links.tsx';
@@ -45,7 +45,7 @@ export function FoundPane({ page, found, recipes, shown, tRecipe, children }: Fo
             {
               head: tRecipe('column.path'),
               value: ({ path }) => path,
-              title: ({ path }) => visible(path),
+              title: ({ path }) => escapeInvisible(path),
               variant: 'mono',
               fit: 'wrap',
               cell: (recipe) => (

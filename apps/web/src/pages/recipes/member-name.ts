@@ -1,4 +1,4 @@
-import { decodedName, visible } from '../../shared/path.ts';
+import { decodedName, escapeInvisible } from '../../shared/path.ts';
 
 export interface MemberLabel {
   /** Short form for drawings. If the name is a URL, this is only its host and port. */
@@ -11,5 +11,5 @@ export interface MemberLabel {
 export function memberName(id: string): MemberLabel {
   const text = decodedName(id) ?? id;
   const host = /^[a-z][a-z0-9+.-]*:\/\/([^/?#]+)/i.exec(text)?.[1];
-  return { short: visible(host ?? text), full: visible(text) };
+  return { short: escapeInvisible(host ?? text), full: escapeInvisible(text) };
 }

@@ -3,7 +3,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { Fact, Figures } from '../../shared/ui/facts.tsx';
 import { SessionName } from '../../shared/ui/links.tsx';
@@ -59,7 +59,7 @@ export function QueuePart({ facts, moment, tRecipe }: RecipeViewProps<QueueFacts
         <p className={`label ${css.fact}`}>
           {tRecipe('queue.claims')}{' '}
           <ZnodeLink path={facts.claimsPath} className="mono">
-            {visible(facts.claimsPath)}
+            {escapeInvisible(facts.claimsPath)}
           </ZnodeLink>
         </p>
       )}

@@ -4,7 +4,7 @@ import { RECIPE_KINDS } from '@vivarium/contract';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { PAGE_OF } from '../../shared/recipes/recipe-kinds.ts';
 import type { RecipeQueryState } from '../../shared/recipes/use-recipe.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
@@ -43,7 +43,7 @@ export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: Recip
       <header className={css.head}>
         <h2 className={css.title}>
           <ZnodeLink path={path} className={`mono ${css.path}`} title={tRecipe('open')}>
-            {visible(path)}
+            {escapeInvisible(path)}
           </ZnodeLink>
         </h2>
         {view === null || view.facts.kind === 'none' ? null : (
@@ -69,7 +69,7 @@ export function RecipePane({ path, kind, as, followed, onTreat, tRecipe }: Recip
         )}
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrolling content must be reachable by keyboard. */}
-      <section className={css.body} tabIndex={0} aria-label={visible(path)} data-testid="recipe">
+      <section className={css.body} tabIndex={0} aria-label={escapeInvisible(path)} data-testid="recipe">
         <FaultNote fault={fault} />
         {isGone ? <p className={css.gone}>{tRecipe('gone')}</p> : null}
         {view === null ? (

@@ -1,4 +1,4 @@
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import type { RecipeTranslate } from './en.ts';
 
 /** Returns the text to show for the value of a recipe's znode; null if the value is empty or binary. */
@@ -7,5 +7,5 @@ export function valueText(
   tRecipe: RecipeTranslate,
 ): string | null {
   if (isMasked) return tRecipe('masked');
-  return text === null ? null : visible(text);
+  return text === null ? null : escapeInvisible(text);
 }

@@ -1,7 +1,7 @@
 import type { BlastRadius } from '@vivarium/contract';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
@@ -36,7 +36,7 @@ export function BlastLists({ blast }: { readonly blast: BlastRadius }) {
           <ul>
             {holdings.map(({ path, part, next }) => (
               <li key={path}>
-                {t(part, { path: visible(path) })}
+                {t(part, { path: escapeInvisible(path) })}
                 {next === null ? null : (
                   <span className={css.aside}> · {t('next', { name: recipeName(next) })}</span>
                 )}

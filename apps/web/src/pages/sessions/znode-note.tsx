@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { X } from 'lucide-react';
 import { freshNodeSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
-import { visible } from '../../shared/path.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { IconButton } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
@@ -21,7 +21,11 @@ export function ZnodeNote({ path, hasLink, onClose }: ZnodeNoteProps) {
   const t = useSessionTexts();
   const { data, error } = useQuery(freshNodeSessionsQuery(path));
   return (
-    <section className={css.znode} aria-label={t('of', { path: visible(path) })} data-testid="znode-note">
+    <section
+      className={css.znode}
+      aria-label={t('of', { path: escapeInvisible(path) })}
+      data-testid="znode-note"
+    >
       <PathLink path={path} />
       <ErrorNote error={error} />
       {data === undefined ? null : (

@@ -22,7 +22,7 @@ import { capital } from '../i18n/capital.ts';
 import { formatTime, formatTook } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
-import { readable, shortPath, visible } from '../path.ts';
+import { escapeInvisible, readable, shortPath } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
 import { sourceHas } from '../source.ts';
 import type { ActivityTranslate } from './en.ts';
@@ -191,8 +191,8 @@ function withShortNames(line: EntryLine, { shorten }: EntryTexts): EntryLine {
 
 function applicationLine(entry: ApplicationEntry, { at, language }: EntryTexts): EntryLine {
   const { name, text, zookeeper } = entry;
-  const doer = visible(name[language]);
-  const change = at('application.change', { name: doer, text: visible(text[language]) });
+  const doer = escapeInvisible(name[language]);
+  const change = at('application.change', { name: doer, text: escapeInvisible(text[language]) });
   const detail = mentionsZooKeeper(entry) ? zookeeper.text[language] : '';
   return plainLine(change, detail, doer);
 }
@@ -276,7 +276,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     case 'controlled': {
       const text = actionSentence(facts, actions);
       const name = facts.op.startsWith('demo ') ? workloadName(facts.about, texts.demo) : facts.about;
-      return { text, name: visible(name), variant: 'plain', detail: '', ...done };
+      return { text, name: escapeInvisible(name), variant: 'plain', detail: '', ...done };
     }
     case 'quorumLost':
     case 'quorumBack':

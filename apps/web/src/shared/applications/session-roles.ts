@@ -1,7 +1,7 @@
 import type { ApplicationClient, EndedSession, RecognisedApplications } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { type Translate, type UiLanguage, useLanguage, useTranslate } from '../i18n/language.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useApplications, useRoleNames } from './use-applications.ts';
 
 /** Role of a session in a product that was recognised from its znodes, such as a broker in Kafka. */
@@ -54,7 +54,7 @@ export function rolesIn(
       for (const { session, role, name, impact } of clients) {
         if (roles.has(session)) continue;
         const text = roleText({ role, name, certainty }, { roles: list?.roles, language, t });
-        const effect = visible(impact[language]);
+        const effect = escapeInvisible(impact[language]);
         roles.set(session, {
           text,
           role,
@@ -69,6 +69,6 @@ export function roleText(
   { role, name, certainty }: NonNullable<EndedSession['client']>,
   { roles, language, t }: RoleLabels,
 ): string {
-  const text = `${roles?.[role]?.[language] ?? role} ${visible(name)}`.trim();
+  const text = `${roles?.[role]?.[language] ?? role} ${escapeInvisible(name)}`.trim();
   return certainty === 'certain' ? text : t('probably.role', { role: text });
 }

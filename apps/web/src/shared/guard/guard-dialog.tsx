@@ -2,7 +2,7 @@ import type { GuardView, SafeMode } from '@vivarium/contract';
 import { X } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useServerNowMs } from '../stores/clock.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button, Choice, IconButton } from '../ui/button.tsx';
@@ -84,11 +84,11 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
         <ul className={css.prefixes}>
           {prefixes.map((prefix) => (
             <li key={prefix}>
-              <span className="mono">{visible(prefix)}</span>
+              <span className="mono">{escapeInvisible(prefix)}</span>
               {prefix === '/zookeeper' ? null : (
                 <IconButton
                   icon={X}
-                  label={t('prefixes.drop', { path: visible(prefix) })}
+                  label={t('prefixes.drop', { path: escapeInvisible(prefix) })}
                   variant="quiet"
                   block={block}
                   disabled={isLocked}

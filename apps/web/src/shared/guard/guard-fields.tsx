@@ -1,6 +1,6 @@
 import type { Right, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useLive } from '../stores/live.ts';
 import { useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
@@ -108,9 +108,9 @@ export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
       )}
       {prefix === null ? null : (
         <div className={css.guarded} data-testid="protected">
-          <span>{t('protected.is', { prefix: visible(prefix) })}</span>
+          <span>{t('protected.is', { prefix: escapeInvisible(prefix) })}</span>
           <Field
-            label={t('protected.type', { prefix: visible(prefix) })}
+            label={t('protected.type', { prefix: escapeInvisible(prefix) })}
             value={typed.confirm}
             data-confirms
             onText={(text) => set({ confirm: text })}

@@ -1,6 +1,6 @@
 import type { GuardView } from '@vivarium/contract';
 import { ShieldAlert } from 'lucide-react';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { ListBanner } from '../ui/list-banner.tsx';
 import { scope } from '../wire/address.ts';
 import { useGuardTexts } from './en.ts';
@@ -11,7 +11,7 @@ export function GuardWarnings({ of }: { readonly of: Pick<GuardView, 'configWarn
   const items = [
     ...(of.unmatched ?? []).map(({ kind, path }) => ({
       key: JSON.stringify([scope, kind, path]),
-      content: t(`unmatched.${kind}`, { path: visible(path) }),
+      content: t(`unmatched.${kind}`, { path: escapeInvisible(path) }),
     })),
     ...[...new Set(of.configWarnings)].map((text) => ({
       key: JSON.stringify(text),

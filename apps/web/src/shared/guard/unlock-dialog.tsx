@@ -2,7 +2,7 @@ import { type GuardView, REASON_MIN, UNLOCKED_MS } from '@vivarium/contract';
 import { LockOpen, ShieldCheck, UsersRound } from 'lucide-react';
 import { useState } from 'react';
 import { formatTime } from '../i18n/format.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { useLive } from '../stores/live.ts';
 import { Button } from '../ui/button.tsx';
@@ -72,7 +72,7 @@ export function UnlockDialog({ guard, onUnlocked, onClose }: UnlockDialogProps) 
             {own.length === 0 ? null : (
               <li>
                 <ShieldCheck size={16} />
-                {t('unlock.protected', { paths: own.map(visible).join(', ') })}
+                {t('unlock.protected', { paths: own.map(escapeInvisible).join(', ') })}
               </li>
             )}
             {needsApproval === true ? (

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { Finding, FindingLevel, LocalText } from '@vivarium/contract';
 import { Clock, Copy, Lightbulb, TriangleAlert } from 'lucide-react';
 import { useLanguage } from '../i18n/language.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useShorten } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
@@ -16,7 +16,7 @@ const ICONS = { now: TriangleAlert, soon: Clock, advice: Lightbulb } as const;
 /** Returns a function that picks the page's language from a text of the server, which can contain names of znodes. */
 export function useLocalText(): (text: LocalText) => string {
   const language = useLanguage();
-  return (text) => visible(text[language]);
+  return (text) => escapeInvisible(text[language]);
 }
 
 /** Like `useLocalText`, with the short names of members. Fixes keep the whole addresses. */
@@ -47,9 +47,9 @@ export function Subject({ finding: { subject, link } }: { readonly finding: Find
     subject.kind === 'znode' ? (
       <WrappingPath path={subject.name} charsMax={60} />
     ) : (
-      t(`subject.${subject.kind}`, { name: shorten(visible(subject.label ?? subject.name)) })
+      t(`subject.${subject.kind}`, { name: shorten(escapeInvisible(subject.label ?? subject.name)) })
     );
-  const title = visible(subject.name);
+  const title = escapeInvisible(subject.name);
   if (link === null) return <span title={title}>{name}</span>;
   // The server names the page, so the router's types cannot check it; the page's route validates the query.
   const to = `/c/$conn/${link.page}` as '/c/$conn/jobs';

@@ -3,7 +3,7 @@ import { HOUR_MS } from '@vivarium/timeline';
 import { useState } from 'react';
 import { muteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -35,7 +35,7 @@ export function MuteDialog({ finding, alike = [], text, onClose }: MuteDialogPro
   const units = alike.length === 0 ? (finding.units ?? []) : [];
   const { submit, isPending, fault } = useSubmit(muteMutation);
   const onSuccess = (): void => {
-    showToast(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: visible(unit) }));
+    showToast(unit === '' ? t('mute.done') : t('mute.unitDone', { unit: escapeInvisible(unit) }));
     onClose();
   };
   const onSubmit = (): void => {

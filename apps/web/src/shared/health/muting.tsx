@@ -3,7 +3,7 @@ import { Bell, BellOff } from 'lucide-react';
 import { unmuteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatShortStamp } from '../i18n/format.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
@@ -44,10 +44,10 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
 export function MutedBy({ finding }: { readonly finding: Finding }) {
   const t = useMuteTexts();
   const by = ({ who, untilMs, reason }: MuteView): string =>
-    t('mute.by', { who, time: formatShortStamp(untilMs), reason: visible(reason) });
+    t('mute.by', { who, time: formatShortStamp(untilMs), reason: escapeInvisible(reason) });
   if (finding.mute !== null) return by(finding.mute);
   return finding.partialMutes?.map(({ mute, units, count }) => {
-    const names = visible(units.slice(0, UNITS_SHOWN).join(', '));
+    const names = escapeInvisible(units.slice(0, UNITS_SHOWN).join(', '));
     return (
       <p key={names} className="soft">
         {t(count > UNITS_SHOWN ? 'mute.many' : 'mute.some', { names, n: count - UNITS_SHOWN, by: by(mute) })}

@@ -1,6 +1,6 @@
 import { type CountName, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
-import { nameOf, visible } from '../path.ts';
+import { escapeInvisible, nameOf } from '../path.ts';
 import { Checkbox, Field } from '../ui/field.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
@@ -76,7 +76,7 @@ export function useDeleteConsent(plan: JobView | undefined, isHarmful: boolean):
       )}
       {needsName ? (
         <Field
-          label={t('delete.type', { name: visible(name), n })}
+          label={t('delete.type', { name: escapeInvisible(name), n })}
           value={typedName}
           onText={(text) => setHeld({ ...given, typedName: text })}
           autoFocus={countOf(plan, 'unticked') === 0}

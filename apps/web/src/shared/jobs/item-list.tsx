@@ -1,7 +1,7 @@
 import type { JobItem, JobView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { readable, visible } from '../path.ts';
+import { escapeInvisible, readable } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Marked } from '../ui/marked.tsx';
@@ -38,7 +38,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
   const detailOf = (item: JobItem) => {
     if (isChangedItem(job, item)) return changeText(item.detail, t);
     if (item.detail === null) return '';
-    const text = visible(item.detail.replace(/[\r\n\t]+/g, ' '));
+    const text = escapeInvisible(item.detail.replace(/[\r\n\t]+/g, ' '));
     return (
       reasonText(item, t, transfer, idOf) ?? (
         <span className="mono">
@@ -78,7 +78,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
           // An unreadable line of an import file has no path.
           cell: ({ path, what, detail }) =>
             path === '/' && detail?.startsWith('BAD_UPLOAD') ? null : (
-              <ZnodeLink path={path} title={visible(path)}>
+              <ZnodeLink path={path} title={escapeInvisible(path)}>
                 {what === 'name' ? <Marked text={readable(path)} mark={mark} /> : <Name of={path} />}
               </ZnodeLink>
             ),

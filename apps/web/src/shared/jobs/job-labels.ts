@@ -9,7 +9,7 @@ import {
   SELECTION_QUERY,
   writtenPaths,
 } from '@vivarium/contract';
-import { nameOf, parentOf, visible } from '../path.ts';
+import { escapeInvisible, nameOf, parentOf } from '../path.ts';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 import { isPartial } from './outcome.ts';
@@ -19,11 +19,11 @@ export function jobTitle(job: JobView, t: TranslateJob): string {
   const own = ownTitle(job, t);
   if (own !== null) return own;
   const id = job.kind === 'restore' ? backupOfMoment(job.query ?? '') : null;
-  if (id !== null) return t('restoreBackup', { path: visible(job.path), id });
+  if (id !== null) return t('restoreBackup', { path: escapeInvisible(job.path), id });
   return t(`kind.${job.kind}`, {
     path: sourceOf(job),
-    target: visible(job.target ?? ''),
-    query: visible(job.query ?? ''),
+    target: escapeInvisible(job.target ?? ''),
+    query: escapeInvisible(job.query ?? ''),
   });
 }
 
@@ -31,26 +31,28 @@ export function jobTitle(job: JobView, t: TranslateJob): string {
 function ownTitle(job: JobView, t: TranslateJob): string | null {
   const { kind, path, target, query, isSubset } = job;
   if (isSubset && (kind === 'delete' || kind === 'copy' || kind === 'move' || kind === 'acl'))
-    return t(`subset.${kind}`, { path: sourceOf(job), target: visible(target ?? '') });
+    return t(`subset.${kind}`, { path: sourceOf(job), target: escapeInvisible(target ?? '') });
   if ((kind === 'cleanup' || kind === 'cleanupPlan') && query === SELECTION_QUERY)
-    return t(kind === 'cleanup' ? 'subset.delete' : 'selection.cleanupPlan', { path: visible(path) });
+    return t(kind === 'cleanup' ? 'subset.delete' : 'selection.cleanupPlan', { path: escapeInvisible(path) });
   if ((kind === 'import' || kind === 'importPlan') && query?.startsWith(COMPARISON_QUERY)) {
-    const source = visible(query.slice(COMPARISON_QUERY.length));
-    return t(`comparison.${kind}`, { source, target: visible(target ?? path) });
+    const source = escapeInvisible(query.slice(COMPARISON_QUERY.length));
+    return t(`comparison.${kind}`, { source, target: escapeInvisible(target ?? path) });
   }
   if ((kind === 'import' || kind === 'importPlan') && isFolderFormat(query))
-    return t(`${query}.${kind}`, { target: visible(target ?? path) });
+    return t(`${query}.${kind}`, { target: escapeInvisible(target ?? path) });
   if ((kind === 'replace' || kind === 'replacePlan') && query === null)
-    return t(`withheld.${kind}`, { path: visible(path) });
-  if (kind === 'export' && query === 'zip') return t('zip.export', { path: visible(path) });
+    return t(`withheld.${kind}`, { path: escapeInvisible(path) });
+  if (kind === 'export' && query === 'zip') return t('zip.export', { path: escapeInvisible(path) });
   if (kind === 'move' && target !== null && parentOf(target) === parentOf(path))
-    return t('rename', { path: visible(path), name: visible(nameOf(target)) });
+    return t('rename', { path: escapeInvisible(path), name: escapeInvisible(nameOf(target)) });
   return null;
 }
 
 /** Returns a job's path as text. The source of a copy from another ensemble begins with that ensemble's name. */
 export function sourceOf({ kind, path, query }: JobView): string {
-  return visible((kind === 'copy' || kind === 'copyPlan') && query !== null ? `${query}: ${path}` : path);
+  return escapeInvisible(
+    (kind === 'copy' || kind === 'copyPlan') && query !== null ? `${query}: ${path}` : path,
+  );
 }
 
 /** Says how many jobs wait for approval, wait for the ensemble, and run. */

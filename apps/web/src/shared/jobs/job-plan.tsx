@@ -2,7 +2,7 @@ import { backupOfMoment, type JobPlan, type JobView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { formatCount, formatStamp } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import { countName, sourceOf, toldCounts } from './job-labels.ts';
@@ -34,7 +34,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
         </Fact>
       ) : null}
       <Fact name={t('plan.target')} isMono>
-        {paths.map(visible).join('\n')}
+        {paths.map(escapeInvisible).join('\n')}
       </Fact>
       {pastMs === undefined ? null : (
         <Fact name={t('plan.past')}>
@@ -47,7 +47,7 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
       )}
       {acl === undefined ? null : (
         <Fact name={t('plan.acl')} isMono>
-          {acl.map((entry) => visible(aclText([entry]))).join('\n')}
+          {acl.map((entry) => escapeInvisible(aclText([entry]))).join('\n')}
         </Fact>
       )}
       <Fact name={t('plan.nodes')}>
@@ -60,8 +60,8 @@ export function PlanFacts({ job, plan }: { readonly job: JobView; readonly plan:
       <Fact name={t('plan.who')} isMono>
         {job.who}
       </Fact>
-      <Fact name={t('plan.reason')}>{reason === null ? <None /> : visible(reason)}</Fact>
-      <Fact name={t('plan.ticket')}>{ticket === null ? <None /> : visible(ticket)}</Fact>
+      <Fact name={t('plan.reason')}>{reason === null ? <None /> : escapeInvisible(reason)}</Fact>
+      <Fact name={t('plan.ticket')}>{ticket === null ? <None /> : escapeInvisible(ticket)}</Fact>
       <Fact name={t('plan.expires')}>{t('plan.local', { time: formatStamp(plan.untilMs) })}</Fact>
     </dl>
   );

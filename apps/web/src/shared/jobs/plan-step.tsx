@@ -3,7 +3,7 @@ import { LockOpen, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { formatBytes, formatSpan } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { readable, visible } from '../path.ts';
+import { escapeInvisible, readable } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
@@ -33,7 +33,7 @@ export function Step({ row, top, isKept }: StepProps) {
   const lead = top !== undefined && path.startsWith(`${top}/`) ? `${top}/` : '';
   const name = (
     <>
-      {lead === '' ? null : <span className="unseen">{visible(lead)}</span>}
+      {lead === '' ? null : <span className="unseen">{escapeInvisible(lead)}</span>}
       <Name of={path.slice(lead.length)} />
     </>
   );
@@ -91,7 +91,8 @@ export function isPlainlyOpen({ op, acl, warnings }: PlanRow): boolean {
   return op === 'create' && warnings.length === 0 && listed(acl?.after ?? []) === 'world:anyone:cdrwa';
 }
 
-const listed = (acl: readonly AclView[]): string => acl.map((entry) => visible(aclText([entry]))).join(', ');
+const listed = (acl: readonly AclView[]): string =>
+  acl.map((entry) => escapeInvisible(aclText([entry]))).join(', ');
 
 function notesOf(row: PlanRow, t: TranslateJob, idOf: (alias: string) => string): string[] {
   const { kind, ttlMs, counter, detail } = row;
@@ -113,7 +114,7 @@ function Reason({ row: { path, what = '', detail } }: { readonly row: PlanRow })
   const t = useJobTexts();
   const transfer = useTransferTexts();
   const reason = reasonText({ path, what, detail: detail ?? null }, t, transfer, useSessionId());
-  return <div className="soft">{reason ?? visible(detail ?? what)}</div>;
+  return <div className="soft">{reason ?? escapeInvisible(detail ?? what)}</div>;
 }
 
 function Value({ value }: { readonly value: PlanValue }) {
@@ -124,17 +125,17 @@ function Value({ value }: { readonly value: PlanValue }) {
   if (value.text === null) return <em>{t('value.binary', { size })}</em>;
   const text = excerptOf(value) ?? '';
   const [first = ''] = /^.{0,120}/u.exec(text) ?? [];
-  if (first === value.text) return visible(first);
+  if (first === value.text) return escapeInvisible(first);
   return (
     <details>
       <summary>
-        {visible(first)} <em>{t('value.cut', { size })}</em>
+        {escapeInvisible(first)} <em>{t('value.cut', { size })}</em>
       </summary>
       {text
         .slice(first.length)
         .replace(/^\r?\n/, '')
         .split(/\r?\n/)
-        .map(visible)
+        .map(escapeInvisible)
         .join('\n')}
     </details>
   );

@@ -1,5 +1,5 @@
 import { type JobView, type PlanRow, tickedBy, withTick } from '@vivarium/contract';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { LongTable } from '../ui/table/long-table.tsx';
 import { type RowSelection, Table } from '../ui/table/table.tsx';
 import type { CommonProps } from '../ui/table/types.ts';
@@ -96,7 +96,7 @@ function useRowTicks(
     all: isAll ? 'all' : open.some(isTicked) || hasWrites(counted) ? 'some' : 'none',
     isByBoxOnly: true,
     allLabel: t('rows.tickAll'),
-    label: ({ op, path }) => `${t(`op.${op}`)} ${visible(path)}`,
+    label: ({ op, path }) => `${t(`op.${op}`)} ${escapeInvisible(path)}`,
     has: (row) => !isLocked(row) && isTicked(row),
     isLocked,
     onToggle: (_at, row) => tick([row], !isTicked(row)),

@@ -1,7 +1,7 @@
 import type { JobView, SelectionMarks } from '@vivarium/contract';
 import { useState } from 'react';
 import { planReplace, replaceMutation } from '../api/jobs.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { Checkbox, Field } from '../ui/field.tsx';
 import { useJobTexts } from './en.ts';
 import { countOf } from './job-labels.ts';
@@ -54,7 +54,7 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
   return (
     <PlanDialog
       title={t(marks ? 'title.replaceSelected' : 'kind.replace', {
-        query: visible(query),
+        query: escapeInvisible(query),
         path: titlePath(top),
       })}
       isWide

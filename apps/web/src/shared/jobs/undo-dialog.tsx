@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { GuardFields, useGuardDraft } from '../guard/guard-fields.tsx';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -67,13 +67,17 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           {data.missingParents === undefined ? null : (
             <p className={css.warn}>
               {t(data.lost === undefined ? 'missingParents' : 'lostParents')}{' '}
-              <span className={`mono ${css.paths}`}>{data.missingParents.map(visible).join(', ')}</span>
+              <span className={`mono ${css.paths}`}>
+                {data.missingParents.map(escapeInvisible).join(', ')}
+              </span>
             </p>
           )}
           {data.restoredParents === undefined ? null : (
             <p>
               {t('restoredParents')}{' '}
-              <span className={`mono ${css.paths}`}>{data.restoredParents.map(visible).join(', ')}</span>
+              <span className={`mono ${css.paths}`}>
+                {data.restoredParents.map(escapeInvisible).join(', ')}
+              </span>
             </p>
           )}
           <p>{t('writes', { n: data.writes })}</p>

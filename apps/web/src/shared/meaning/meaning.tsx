@@ -3,7 +3,7 @@ import { Link } from '@tanstack/react-router';
 import { useDeferredValue } from 'react';
 import { meaningQuery } from '../api/application-page.ts';
 import { Copyable, useLocalText } from '../health/finding-parts.tsx';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { Callout } from '../ui/facts.tsx';
 import { Field } from '../ui/field.tsx';
 import { usePastMoment } from '../url/past-moment.ts';
@@ -50,7 +50,7 @@ export function MeaningNote({ check: { effects, isPending, hasFailed } }: Meanin
   const local = useLocalText();
   const others = effects.slice(EFFECTS_MAX);
   const roots = others.flatMap(({ name, below }) =>
-    below === null ? [] : `${local(name)} (${visible(below)})`,
+    below === null ? [] : `${local(name)} (${escapeInvisible(below)})`,
   );
   if (effects.length === 0 && !isPending && !hasFailed) return null;
   return (
@@ -73,7 +73,8 @@ function EffectNote({ of: { text, name, effect, command, below } }: { readonly o
   const t = useMeaningTexts();
   const local = useLocalText();
   const isHarmful = effect.risk === 'harmful';
-  const title = below === null ? local(text) : t('below', { name: local(name), root: visible(below) });
+  const title =
+    below === null ? local(text) : t('below', { name: local(name), root: escapeInvisible(below) });
   return (
     <div data-risk={effect.risk}>
       <Callout tone={isHarmful ? 'caution' : 'plain'} title={title}>
@@ -104,7 +105,7 @@ export function MeaningField({
   const t = useMeaningTexts();
   return needsName ? (
     <Field
-      label={t('type', { name: visible(name) })}
+      label={t('type', { name: escapeInvisible(name) })}
       value={typed}
       onText={setTyped}
       autoFocus={isFocused}

@@ -1,7 +1,7 @@
 import { type AccessHere, type EnsembleView, LOWEST_ROLE, type Right } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
 import { type MessageKey, type Translate, useTranslate } from '../i18n/language.ts';
-import { isWithin, visible } from '../path.ts';
+import { escapeInvisible, isWithin } from '../path.ts';
 import { type StreamState, useLive } from './live.ts';
 
 type Block = Extract<MessageKey, `write.${string}`>;
@@ -81,7 +81,9 @@ export function useRightBlock(right: Right, ...paths: readonly string[]): string
 function useBlockText(right: Right, blockOf: (now: StreamState) => Block | null): string | null {
   const t: Translate = useTranslate();
   const block = useLive(blockOf);
-  const below = useLive(({ guard }) => guard?.access?.below.map(visible).join(t('between.items')) ?? '');
+  const below = useLive(
+    ({ guard }) => guard?.access?.below.map(escapeInvisible).join(t('between.items')) ?? '',
+  );
   if (block === null) return null;
   return t(block, { role: t(`role.${LOWEST_ROLE[right]}`), below, way: t('fault.withoutUnlock') });
 }

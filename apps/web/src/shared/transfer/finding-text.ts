@@ -5,7 +5,7 @@ import {
   type JobItem,
   uploadCause,
 } from '@vivarium/contract';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import type { TranslateTransfer } from './en.ts';
 import { en } from './en.ts';
 
@@ -38,7 +38,7 @@ export function formatName(format: string | null | undefined): string {
 
 /** Describes a problem in an import file and its line. */
 export function findingText({ code, line, about, times }: ImportFinding, t: TranslateTransfer): string {
-  const values = { line, times, about: visible(about ?? '') };
+  const values = { line, times, about: escapeInvisible(about ?? '') };
   return (
     (line === 0 ? translateKey(`entry.${code}`, t, values) : null) ??
     translateKey(`finding.${code}`, t, values) ??
@@ -62,7 +62,7 @@ export function failedLineText(
 /** Explains why a whole import file was rejected. Returns null if the fault's general text is sufficient. */
 export function fileFaultText(fault: Fault, t: TranslateTransfer): string | null {
   const cause = uploadCause(fault);
-  return cause && t(cause.key, { ...cause.values, name: visible(cause.values.name) });
+  return cause && t(cause.key, { ...cause.values, name: escapeInvisible(cause.values.name) });
 }
 
 function translateKey(

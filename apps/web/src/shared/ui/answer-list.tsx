@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import css from './answer-list.module.css';
 import { Name } from './name.tsx';
 import { Pane } from './pane.tsx';
@@ -51,7 +51,7 @@ export function AnswerList({ title, caption, none, rows }: AnswerListProps) {
           {
             head: t('name'),
             fit: 'fill',
-            title: ({ name }) => visible(name),
+            title: ({ name }) => escapeInvisible(name),
             cell: (row) => <Label {...row} />,
           },
           {

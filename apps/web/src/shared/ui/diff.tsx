@@ -1,6 +1,6 @@
 import { type DiffRow, type DiffSection, diffSections, HEX_LINE_BYTES } from '@vivarium/values';
 import { memo, useMemo, useState } from 'react';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import css from './diff.module.css';
 import { useDiffTexts } from './diff-en.ts';
 import { withoutLineEnds } from './line-ends.ts';
@@ -108,7 +108,7 @@ function Line({ row }: { readonly row: DiffRow }) {
 
 /** Keeps tabs, which are common in data, and escapes other invisible characters. */
 function visibleText(text: string): string {
-  return text.split('\t').map(visible).join('\t');
+  return text.split('\t').map(escapeInvisible).join('\t');
 }
 
 function blocksOf(rows: readonly DiffRow[]): DiffRow[][] {

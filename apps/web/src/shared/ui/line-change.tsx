@@ -1,5 +1,5 @@
 import { lineEndOf, withoutLineEnd } from '../line-end.ts';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { EdgeSpaces } from './edge-spaces.tsx';
 import css from './line-change.module.css';
 
@@ -47,15 +47,15 @@ export function LineChange({ before, after, isExcerpt = false }: LineChangeProps
   const end = [...tail].slice(0, AROUND).join('');
   return (
     <span className={`mono ${css.change}`} title={`− ${before}\n+ ${after}`} data-line-change>
-      <span>{visible(head === lead ? lead.trimStart() : `…${head}`)}</span>
+      <span>{escapeInvisible(head === lead ? lead.trimStart() : `…${head}`)}</span>
       <del>
-        <EdgeSpaces text={visible(removed)} />
+        <EdgeSpaces text={escapeInvisible(removed)} />
       </del>
       {' → '}
       <ins>
-        <EdgeSpaces text={visible(added)} />
+        <EdgeSpaces text={escapeInvisible(added)} />
       </ins>
-      <span>{visible(end === tail ? tail : `${end}…`)}</span>
+      <span>{escapeInvisible(end === tail ? tail : `${end}…`)}</span>
     </span>
   );
 }

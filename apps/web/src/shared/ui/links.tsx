@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { Fragment, type ReactNode } from 'react';
 import { useSessionRoles } from '../applications/session-roles.ts';
-import { readable, shortPath, visible } from '../path.ts';
+import { escapeInvisible, readable, shortPath } from '../path.ts';
 import { sourceHas } from '../source.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { here } from '../wire/address.ts';
@@ -11,7 +11,7 @@ import { ZnodeLink } from './znode-link.tsx';
 /** Shows a path as a link to its znode. A long path is shortened in the middle and may wrap after a slash. */
 export function PathLink({ path }: { readonly path: string }) {
   return (
-    <ZnodeLink path={path} className={`mono ${css.path}`} title={visible(path)}>
+    <ZnodeLink path={path} className={`mono ${css.path}`} title={escapeInvisible(path)}>
       <WrappingPath path={path} charsMax={46} />
     </ZnodeLink>
   );

@@ -1,5 +1,5 @@
 import { COUNTER_STEPS_MAX, type CounterPlan } from '@vivarium/contract';
-import { visible } from '../path.ts';
+import { escapeInvisible } from '../path.ts';
 import { useUndoTexts } from './en.ts';
 import css from './undo.module.css';
 
@@ -17,7 +17,7 @@ export interface LossNotesProps {
 export function LossNotes({ by, counters, containers = 0 }: LossNotesProps) {
   const t = useUndoTexts();
   const { lost = 0, lostPaths = [] } = counters ?? {};
-  const shown = lostPaths.slice(0, PATHS_SHOWN).map(visible);
+  const shown = lostPaths.slice(0, PATHS_SHOWN).map(escapeInvisible);
   return (
     <>
       {containers === 0 ? null : (

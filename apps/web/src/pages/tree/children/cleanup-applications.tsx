@@ -1,5 +1,5 @@
 import type { JobItem } from '@vivarium/contract';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
@@ -13,7 +13,9 @@ interface CleanupApplicationsProps {
 export function CleanupApplications({ items, isSelected }: CleanupApplicationsProps) {
   const t = useChildrenTexts();
   const applications = items.filter(({ what }) => what === 'application' || what === 'maybeApplication');
-  const commands = items.filter(({ what }) => what === 'command').map(({ detail }) => visible(detail ?? ''));
+  const commands = items
+    .filter(({ what }) => what === 'command')
+    .map(({ detail }) => escapeInvisible(detail ?? ''));
   if (applications.length === 0) return null;
   return (
     <div className={isSelected ? `caution ${css.wraps}` : 'soft'} data-testid="cleanup-applications">
@@ -21,7 +23,7 @@ export function CleanupApplications({ items, isSelected }: CleanupApplicationsPr
         const key = detail === null ? 'unknown' : what === 'application' ? 'known' : 'maybe';
         return (
           <p key={`${what} ${path} ${detail}`}>
-            {t(`application.${key}`, { name: detail ?? '', path: visible(path) })}
+            {t(`application.${key}`, { name: detail ?? '', path: escapeInvisible(path) })}
           </p>
         );
       })}

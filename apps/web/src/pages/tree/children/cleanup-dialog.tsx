@@ -2,7 +2,7 @@ import { type CleanupRule, UNCHANGED_DAYS_MAX } from '@vivarium/contract';
 import { useState } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { titlePath } from '../../../shared/jobs/scope.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
@@ -66,7 +66,7 @@ function RuleForm({ path, rule, onPreview, onEdit }: RuleFormProps) {
   return (
     <Form className={dialogCss.form} onSubmit={submit} onChange={onEdit}>
       <p className={css.wraps}>
-        {t(anyChildless ? 'rule.aboutWide' : 'rule.about', { path: visible(path) })}
+        {t(anyChildless ? 'rule.aboutWide' : 'rule.about', { path: escapeInvisible(path) })}
       </p>
       <div className={css.rule}>
         <Field

@@ -1,5 +1,5 @@
 import type { JobItem } from '@vivarium/contract';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
@@ -34,5 +34,5 @@ function Value({ path }: { readonly path: string }) {
   const text = new TextDecoder().decode(bytesOfBase64(node.data)).replace(/\s+/g, ' ');
   if (/[\p{Cc}\uFFFD]/u.test(text)) return <span className="soft">{t('value.binary')}</span>;
   const shown = text.length > SHOWN_CHARS ? `${text.slice(0, SHOWN_CHARS)}…` : text;
-  return <span className="mono soft">{visible(shown)}</span>;
+  return <span className="mono soft">{escapeInvisible(shown)}</span>;
 }

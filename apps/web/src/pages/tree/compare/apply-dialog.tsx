@@ -6,7 +6,7 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
 import { here } from '../../../shared/wire/address.ts';
@@ -30,7 +30,7 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
     doneText: (job) => t('apply.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
     onDone: () => onClose(true),
   });
-  const [from, to] = [compared.other, compared.path].map(visible) as [string, string];
+  const [from, to] = [compared.other, compared.path].map(escapeInvisible) as [string, string];
   const label = useLabel();
   const source = useEnsembles().data?.ensembles.find(({ name }) => name === compared.ensemble);
   const sides =

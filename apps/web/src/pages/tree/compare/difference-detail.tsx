@@ -5,7 +5,7 @@ import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { comparedNodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { lettersOf } from '../../../shared/perms.ts';
 import { Diff } from '../../../shared/ui/diff.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
@@ -69,10 +69,12 @@ export function DifferenceDetail({
     <>
       <dl className={css.sides}>
         <dt>{t('here')}</dt>
-        <dd className="mono">{a === null ? '—' : <ZnodeLink path={path}>{visible(path)}</ZnodeLink>}</dd>
+        <dd className="mono">
+          {a === null ? '—' : <ZnodeLink path={path}>{escapeInvisible(path)}</ZnodeLink>}
+        </dd>
         <dt>{t('there')}</dt>
         <dd className="mono">
-          {b === null ? '—' : visible(`${compared.ensemble ?? ''} ${otherPath}`.trimStart())}
+          {b === null ? '—' : escapeInvisible(`${compared.ensemble ?? ''} ${otherPath}`.trimStart())}
         </dd>
       </dl>
       {detail?.includes('kind') === true ? <p>{t('kind.note')}</p> : null}

@@ -2,7 +2,7 @@ import type { JobItem, JobView } from '@vivarium/contract';
 import { useMemo } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { whatName } from '../../../shared/jobs/job-labels.ts';
-import { compareNames, visible } from '../../../shared/path.ts';
+import { compareNames, escapeInvisible } from '../../../shared/path.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { LongTable } from '../../../shared/ui/table/long-table.tsx';
 import type { RowSelection } from '../../../shared/ui/table/table.tsx';
@@ -49,7 +49,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
     all: chosen.size === 0 ? 'none' : chosen.size === applicable.length ? 'all' : 'some',
     isByBoxOnly: true,
     allLabel: t('all'),
-    label: ({ path }) => t('choose', { path: visible(path) }),
+    label: ({ path }) => t('choose', { path: escapeInvisible(path) }),
     has: ({ path }) => chosen.has(path),
     isLocked: (item) => !canApply(item),
     onAll: (isOn) => onChoose(new Set(isOn && isComplete ? applicable : [])),
@@ -80,7 +80,7 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
           {
             head: t('detail'),
             cell: ({ path }) => <Name of={relative(path, job.path)} />,
-            title: ({ path }) => visible(path),
+            title: ({ path }) => escapeInvisible(path),
             variant: 'mono',
           },
           {

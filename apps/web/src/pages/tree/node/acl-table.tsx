@@ -1,7 +1,7 @@
 import type { NodeView } from '@vivarium/contract';
 import { Lock } from 'lucide-react';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { lettersOf, PERMS } from '../../../shared/perms.ts';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -23,8 +23,8 @@ export function AclTable({ node }: { readonly node: Pick<NodeView, 'acl' | 'aclF
       rows={node.acl}
       end={tNode('acl.note')}
       columns={[
-        { head: tNode('acl.scheme'), cell: ({ scheme }) => visible(scheme), variant: 'mono' },
-        { head: tNode('acl.id'), cell: ({ id }) => visible(id), variant: 'mono', fit: 'wrap' },
+        { head: tNode('acl.scheme'), cell: ({ scheme }) => escapeInvisible(scheme), variant: 'mono' },
+        { head: tNode('acl.id'), cell: ({ id }) => escapeInvisible(id), variant: 'mono', fit: 'wrap' },
         {
           head: tNode('acl.perms'),
           fit: 'wrap',

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { EnsembleCard } from '@vivarium/contract';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
 import { titlePath } from '../../../shared/jobs/scope.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
 import { here, pageAddress } from '../../../shared/wire/address.ts';
@@ -17,7 +17,9 @@ export function useCrossing(from: string, path: string, to: string, target: stri
   const own = ownCard(cards);
   const place = (name: string, at: string): string => {
     const card = name === '' ? own : cards.find((each) => each.name === name);
-    return from === to ? titlePath(at) : `${visible(card?.title ?? (name || here))}: ${titlePath(at)}`;
+    return from === to
+      ? titlePath(at)
+      : `${escapeInvisible(card?.title ?? (name || here))}: ${titlePath(at)}`;
   };
   const open = (): void => {
     const query = Object.entries({ copy: path, source: own?.name ?? here, target });

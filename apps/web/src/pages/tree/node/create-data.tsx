@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import { indentOnTab } from './indent.ts';
@@ -19,7 +19,7 @@ export function DataField({ data, onData }: DataProps) {
   const mayLeave = useRef(true);
   const isEscaped = useRef(false);
   if (typeof data !== 'string')
-    return <p>{tValue('file.chosen', { name: visible(data.name), size: data.bytes.length })}</p>;
+    return <p>{tValue('file.chosen', { name: escapeInvisible(data.name), size: data.bytes.length })}</p>;
   const indents = data.includes('\n');
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const { key } = event;

@@ -6,7 +6,7 @@ import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.t
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
-import { joinPath, visible } from '../../../shared/path.ts';
+import { escapeInvisible, joinPath } from '../../../shared/path.ts';
 import { ALL_PERMS, aclText } from '../../../shared/perms.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
@@ -99,7 +99,7 @@ export function CreateDialog({
       },
       {
         onSuccess: (made) => {
-          offerUndo(tNode('create.made', { path: visible(made.path) }), made.undo, guard.guard);
+          offerUndo(tNode('create.made', { path: escapeInvisible(made.path) }), made.undo, guard.guard);
           if (!addsAnother) return onMade(made.path);
           onAdded(made.path);
           setAdded(made.path);
@@ -113,7 +113,7 @@ export function CreateDialog({
   return (
     <Dialog title={tNode('create.title')} onClose={onClose}>
       <Form className={css.form} data-grows="true" onSubmit={() => submit(false)}>
-        <p className={`mono ${css.note}`}>{tNode('create.under', { path: visible(parent) })}</p>
+        <p className={`mono ${css.note}`}>{tNode('create.under', { path: escapeInvisible(parent) })}</p>
         <Field
           id={nameId}
           label={tNode('create.name')}
@@ -167,7 +167,7 @@ export function CreateDialog({
         )}
         {added !== null && (typed === '' || isRepeat) ? (
           <p role="status" className={`${css.op} ${nodeCss.added}`}>
-            {tNode('create.made', { path: visible(added) })}
+            {tNode('create.made', { path: escapeInvisible(added) })}
           </p>
         ) : null}
         <SizeWarnings
@@ -212,5 +212,5 @@ function operation(path: string, kind: CreateKind, ttlMs: number, acl: readonly 
     ...(kind === 'container' ? ['-c'] : []),
     ...(isTtl(kind) ? [`-t ${ttlMs}`] : []),
   ];
-  return ['create', ...flags, visible(path), ...(acl === null ? [] : [aclText(acl)])].join(' ');
+  return ['create', ...flags, escapeInvisible(path), ...(acl === null ? [] : [aclText(acl)])].join(' ');
 }

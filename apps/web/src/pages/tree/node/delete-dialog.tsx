@@ -12,7 +12,7 @@ import { isSelection, type Scope, titlePath } from '../../../shared/jobs/scope.t
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useMeaningGuard } from '../../../shared/meaning/use-meaning.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
 import { DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -65,7 +65,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       { path: node.path, version: seen.version, czxid: seen.czxid, guard: guard.guard },
       {
         onSuccess: ({ undo }) => {
-          offerUndo(t('delete.done', { path: visible(node.path) }), undo, guard.guard);
+          offerUndo(t('delete.done', { path: escapeInvisible(node.path) }), undo, guard.guard);
           onGone();
         },
         onError: ({ code, current }) => {

@@ -13,7 +13,7 @@ import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useRightBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss } from '../../../shared/ui/dialog.tsx';
@@ -59,7 +59,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
     doneText(job) {
       const n = countOf(job, 'deleted');
       return isSubtree && !job.isSubset
-        ? tNode('delete.all', { n, path: visible(path) })
+        ? tNode('delete.all', { n, path: escapeInvisible(path) })
         : t('deleted', { n });
     },
     onDone,

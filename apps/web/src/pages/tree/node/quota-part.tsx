@@ -6,7 +6,7 @@ import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraftFor } from '../../../shared/guard/guard-fields.tsx';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
@@ -32,7 +32,7 @@ export function QuotaPart({ node, canWrite }: { readonly node: NodeView; readonl
         {data.at === null
           ? t('quota.none')
           : isAbove
-            ? t('quota.above', { path: visible(data.at) })
+            ? t('quota.above', { path: escapeInvisible(data.at) })
             : t('quota.here')}
       </p>
       <Bars quota={data} />

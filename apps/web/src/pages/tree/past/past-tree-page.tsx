@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { PastMembers } from '../../../shared/past/past-members.tsx';
-import { nameOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { TreeContext, useTree } from '../../../shared/stores/tree-context.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
@@ -32,7 +32,7 @@ export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
   useEffect(() => {
     void tree.reveal(path);
   }, [tree, path]);
-  usePageTitle(visible(nameOf(path)));
+  usePageTitle(escapeInvisible(nameOf(path)));
   const restored = (): void => {
     setRestoring(null);
     // Switch to the live tree, keeping the selection, to show the result of the restore.

@@ -3,7 +3,7 @@ import type { NodeView, PastChanges } from '@vivarium/contract';
 import { Undo2 } from 'lucide-react';
 import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { nameOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button } from '../../../shared/ui/button.tsx';
@@ -43,7 +43,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
     changes === undefined
       ? stat.numChildren
       : Math.max(0, changes.removed + changes.changed - (isOwn ? 1 : 0));
-  const name = visible(nameOf(path));
+  const name = escapeInvisible(nameOf(path));
   const whole =
     changes === undefined
       ? t('restore.subtree')

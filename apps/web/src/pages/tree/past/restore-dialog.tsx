@@ -11,7 +11,7 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { nameOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { Field } from '../../../shared/ui/field.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
@@ -38,7 +38,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const restoring = usePlanJob(preview, restoreMutation, {
     paths: [path],
     doneText: (job) =>
-      t('dialog.done', { n: countOf(job, 'created') + countOf(job, 'changed'), path: visible(path) }),
+      t('dialog.done', { n: countOf(job, 'created') + countOf(job, 'changed'), path: escapeInvisible(path) }),
     onDone,
   });
   const { plan } = restoring.preview;
@@ -78,7 +78,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
       ) : null}
       {needsName ? (
         <Field
-          label={t('dialog.type', { name: visible(name), n })}
+          label={t('dialog.type', { name: escapeInvisible(name), n })}
           value={typedName}
           onText={setTyped}
           data-confirms

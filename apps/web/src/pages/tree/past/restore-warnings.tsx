@@ -3,7 +3,7 @@ import { restoreWarningsQuery } from '../../../shared/api/past.ts';
 import { useLanguage } from '../../../shared/i18n/language.ts';
 import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { progressOf } from '../../../shared/meaning/use-meaning.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePastTreeTexts } from './en.ts';
 
@@ -17,7 +17,7 @@ export function RestoreWarnings({ path, moment }: { readonly path: string; reado
       <MeaningNote check={{ effects: [], ...progressOf([warnings]) }} />
       {warnings.data?.warnings.map(({ kind, root, title, text }) => (
         <p key={kind + root} className="caution" data-testid="restore-warning">
-          <strong>{visible(title[language])}</strong> {text[language]}
+          <strong>{escapeInvisible(title[language])}</strong> {text[language]}
         </p>
       ))}
       {moment.backup?.isExact === false ? (

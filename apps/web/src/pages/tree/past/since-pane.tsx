@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { PastChanges } from '@vivarium/contract';
 import { pastChangesQuery } from '../../../shared/api/past.ts';
-import { lineageOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, lineageOf } from '../../../shared/path.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Name } from '../../../shared/ui/name.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -33,7 +33,7 @@ export function SincePane({ moment, later }: MomentPair) {
   return (
     <Pane
       title={later === null ? t('since.title') : t('since.until', { time: momentText(later) })}
-      caption={t('since.in', { path: visible(top) })}
+      caption={t('since.in', { path: escapeInvisible(top) })}
       className={css.since}
     >
       <Table
@@ -51,7 +51,7 @@ export function SincePane({ moment, later }: MomentPair) {
             cell: ({ path, what }) => (
               <>
                 <b aria-hidden="true">{SIGN[what]}</b>{' '}
-                <ZnodeLink path={path} title={visible(path)}>
+                <ZnodeLink path={path} title={escapeInvisible(path)}>
                   <Name of={shortenedBy(top, path)} />
                 </ZnodeLink>
               </>

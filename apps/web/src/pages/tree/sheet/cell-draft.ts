@@ -1,5 +1,5 @@
 import { isMultiline, withoutLineEnd } from '../../../shared/line-end.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
 import { fitsCell, isPlainText } from '../node/draft.ts';
@@ -34,6 +34,7 @@ export function cellDraftOf(row: SheetRow): Draft | ReadOnlyReason {
   if (row.facts.bytes > PREVIEW_BYTES) return 'long';
   const stored = storedOf(row);
   const line = withoutLineEnd(stored?.text ?? '');
-  if (stored?.text == null || visible(line) !== line || chosenView(row.path) !== undefined) return 'encoded';
+  if (stored?.text == null || escapeInvisible(line) !== line || chosenView(row.path) !== undefined)
+    return 'encoded';
   return draftOver(stored, stored.text, stored.text);
 }

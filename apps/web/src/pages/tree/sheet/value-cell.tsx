@@ -2,7 +2,7 @@ import { Undo2 } from 'lucide-react';
 import type { MouseEvent, ReactNode } from 'react';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { nameOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { addressInValue, registrationInName } from '../../../shared/registration.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useDraftOf } from '../../../shared/stores/drafts.ts';
@@ -24,8 +24,8 @@ const LEAD_CHARS = { phone: 4, other: 24 };
 const TOLD_PARAMETERS = /^(group|version|timeout|weight)$/;
 
 function oneLine(text: string): string {
-  if (!text.includes('\n')) return visible(text);
-  return visible(
+  if (!text.includes('\n')) return escapeInvisible(text);
+  return escapeInvisible(
     text
       .replace(/\r?\n\s*/g, '↵ ')
       .replace(/\s+/g, ' ')
@@ -110,10 +110,10 @@ function Value({ row, mark: query }: Pick<ValueCellProps, 'row' | 'mark'>) {
   const size = lines ? t('value.lines', { n: lines }) : bytes > PREVIEW_BYTES && formatBytes(bytes, tCommon);
   const notes = isMatch
     ? [times > 1 && t('value.more', { n: times - 1 })]
-    : [size, ...(told ?? []).map((pair) => visible(pair.join('=')))];
+    : [size, ...(told ?? []).map((pair) => escapeInvisible(pair.join('=')))];
   return (
     <>
-      {address ? <b className="mono">{visible(address)}</b> : null}
+      {address ? <b className="mono">{escapeInvisible(address)}</b> : null}
       {line === undefined ? null : <small>{t('value.line', { n: line })}</small>}
       {text ? (
         <span className={address ? 'mono soft' : 'mono'} title={oneLine(text)} data-text>

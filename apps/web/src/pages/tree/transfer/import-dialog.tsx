@@ -8,7 +8,7 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { createStore } from '../../../shared/store.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
@@ -97,7 +97,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
         <Field
           label={t('import.target')}
           value={typed ?? withSlash(obvious ?? path)}
-          placeholder={visible(withSlash(path))}
+          placeholder={escapeInvisible(withSlash(path))}
           onText={setTyped}
         />
       </div>
@@ -187,7 +187,7 @@ function UploadNotes({ upload, target, isText }: UploadNotesProps) {
       <p data-testid="upload" hidden={isText && whole}>
         {t(holdsKey(upload), {
           n: nodes,
-          root: visible(isRelative ? target : root),
+          root: escapeInvisible(isRelative ? target : root),
           format: formatName(format),
         })}{' '}
         {whole ? '' : t('import.cut')}

@@ -1,6 +1,6 @@
 import type { Fault, UploadResult } from '@vivarium/contract';
 import type { UploadFormat } from '../../../shared/api/transfer.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { ENCODING_NAMES, formatName, ZIP_ENCODING_NAMES } from '../../../shared/transfer/finding-text.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
@@ -83,7 +83,7 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
           <p className={css.note}>
             {t(isZip ? 'read.names' : 'read.sample', { encoding: names[upload.encoding.name] })}
           </p>
-          <p className={`mono ${css.op}`}>{visible(upload.encoding.sample)}</p>
+          <p className={`mono ${css.op}`}>{escapeInvisible(upload.encoding.sample)}</p>
         </>
       )}
     </>

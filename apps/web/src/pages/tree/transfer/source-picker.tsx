@@ -1,7 +1,7 @@
 import { type ChangeEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { visible } from '../../../shared/path.ts';
+import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
@@ -27,9 +27,13 @@ export function SourcePicker({ picked, onPick }: SourcePickerProps) {
     if (files[0] !== undefined) onPick(target.webkitdirectory ? chosenFolder(files) : files[0]);
   };
   const describe = (what: PickedSource): string => {
-    if (what instanceof File) return `${visible(what.name)} · ${formatBytes(what.size, tCommon)}`;
+    if (what instanceof File) return `${escapeInvisible(what.name)} · ${formatBytes(what.size, tCommon)}`;
     const n = what.entries.filter(({ file }) => file !== null).length;
-    return t('import.folder', { name: visible(what.name), n, size: formatBytes(bytesOf(what), tCommon) });
+    return t('import.folder', {
+      name: escapeInvisible(what.name),
+      n,
+      size: formatBytes(bytesOf(what), tCommon),
+    });
   };
   return (
     <>

@@ -1,5 +1,5 @@
 import { isFolderFormat, type UploadResult } from '@vivarium/contract';
-import { joinPath, nameOf, parentOf, visible } from '../../../shared/path.ts';
+import { escapeInvisible, joinPath, nameOf, parentOf } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import css from './transfer.module.css';
@@ -22,7 +22,7 @@ export function TargetChoice({ upload: { root, format }, clicked, onChoose }: Ta
   const t = useTransferTexts();
   const isFiles = isFolderFormat(format);
   const option = (kind: 'into' | 'below' | 'source', path: string) => (
-    <Button onClick={() => onChoose(path)}>{t(`target.${kind}`, { path: visible(path) })}</Button>
+    <Button onClick={() => onChoose(path)}>{t(`target.${kind}`, { path: escapeInvisible(path) })}</Button>
   );
   return (
     <fieldset className={css.targets}>

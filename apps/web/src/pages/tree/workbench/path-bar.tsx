@@ -2,7 +2,7 @@ import { Copy, ListTree, Pencil } from 'lucide-react';
 import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { decodedName, lineageOf, nameOf, visible, visibleName } from '../../../shared/path.ts';
+import { decodedName, escapeInvisible, lineageOf, nameOf, visibleName } from '../../../shared/path.ts';
 import { siblingLabels } from '../../../shared/sibling-labels.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
@@ -102,7 +102,7 @@ function Crumbs({ path, onGo, onEdit }: CrumbsProps) {
           {step === path ? (
             <b>{crumbOf(nameOf(step))}</b>
           ) : (
-            <button type="button" title={visible(step)} onClick={() => onGo(step)}>
+            <button type="button" title={escapeInvisible(step)} onClick={() => onGo(step)}>
               {crumbOf(nameOf(step))}
             </button>
           )}

@@ -3,7 +3,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { shortPath, visible } from '../../../shared/path.ts';
+import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { keptChoice } from '../../../shared/stores/kept-choice.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -34,8 +34,8 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
           {t('events.title')}
         </button>
       </h2>
-      <span className={`caption ${css.scope}`} title={visible(folder)}>
-        {tNode('events.under', { path: shortPath(visible(folder), 60) })}
+      <span className={`caption ${css.scope}`} title={escapeInvisible(folder)}>
+        {tNode('events.under', { path: shortPath(escapeInvisible(folder), 60) })}
       </span>
       {isOpen ? (
         <Link to="/c/$conn/audit" params={{ conn: here }} search={folder === '/' ? {} : { path: folder }}>

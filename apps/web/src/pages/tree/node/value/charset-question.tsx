@@ -1,6 +1,6 @@
 import { type Bytes, decode, type Step, utf8, viewOf } from '@vivarium/values';
 import { useMemo } from 'react';
-import { visible } from '../../../../shared/path.ts';
+import { escapeInvisible } from '../../../../shared/path.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import css from '../node.module.css';
@@ -32,7 +32,7 @@ export function CharsetQuestion({ stored, steps, onChoose }: CharsetQuestionProp
       <p>{t('charset.ask', { name: t(`name.${guess}`) })}</p>
       {answers.map(({ step, sample, view }) => (
         <Button key={step} onClick={() => void onChoose(view).then(focusEditor)}>
-          {t('charset.use', { name: t(`name.${step}`), sample: visible(sample) })}
+          {t('charset.use', { name: t(`name.${step}`), sample: escapeInvisible(sample) })}
         </Button>
       ))}
     </div>

@@ -1,5 +1,5 @@
 import { type Format, type Problem, placeIn } from '@vivarium/values';
-import { visible } from '../../../../shared/path.ts';
+import { escapeInvisible } from '../../../../shared/path.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import css from '../node.module.css';
 import { useValueTexts } from './en.ts';
@@ -25,7 +25,7 @@ export function ProblemNote({
   const fill = {
     ...placeIn(text, at),
     name: t(`name.${step ?? format}`),
-    detail: visible(detail.slice(0, 120)),
+    detail: escapeInvisible(detail.slice(0, 120)),
     code,
   };
   return (

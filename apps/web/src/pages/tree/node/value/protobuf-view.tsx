@@ -1,7 +1,7 @@
 import { type FieldRow, fieldRows, messageTypeAt, type ProtobufField, ROWS_MAX } from '@vivarium/values';
 import { useMemo } from 'react';
 import { formatStamp } from '../../../../shared/i18n/format.ts';
-import { visible } from '../../../../shared/path.ts';
+import { escapeInvisible } from '../../../../shared/path.ts';
 import { type Column, Table } from '../../../../shared/ui/table/table.tsx';
 import node from '../node.module.css';
 import { useValueTexts } from './en.ts';
@@ -74,7 +74,7 @@ function Value({ name, value }: FieldRow) {
   const isTime = name === 'start_code' && /^1\d{12}$/.test(value ?? '');
   return (
     <span className={value?.startsWith('"') ? css.string : css.number}>
-      {visible(value ?? '')}{' '}
+      {escapeInvisible(value ?? '')}{' '}
       {isTime ? (
         <span className={css.aside}>{t('localTime', { time: formatStamp(Number(value)) })}</span>
       ) : null}

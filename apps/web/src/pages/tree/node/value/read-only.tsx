@@ -14,7 +14,7 @@ import {
 import { type ReactNode, useMemo, useRef } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
-import { visible } from '../../../../shared/path.ts';
+import { escapeInvisible } from '../../../../shared/path.ts';
 import { Part } from '../../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../../en.ts';
 import { CodeArea } from '../code/lazy-code-area.ts';
@@ -51,7 +51,7 @@ function Plain({ text }: { readonly text: string }) {
 
 /** Escapes the invisible characters of one line, except tabs. Removes a trailing carriage return. */
 function lineOf(line: string): string {
-  return line.replace(/\r$/, '').split('\t').map(visible).join('\t');
+  return line.replace(/\r$/, '').split('\t').map(escapeInvisible).join('\t');
 }
 
 /** Shows a text that cannot be edited; formatted and foldable if it is JSON and `formats`. */
