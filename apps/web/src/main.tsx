@@ -16,7 +16,7 @@ import { onLinkBack } from './shared/stores/link-back.ts';
 import { releaseClosedNodes } from './shared/stores/node-query.ts';
 import { TreeStore } from './shared/stores/tree-store.ts';
 import { watchVersion } from './shared/stores/version.ts';
-import { here, isHome, pageAddress } from './shared/wire/address.ts';
+import { currentEnsemble, isHome, pageAddress } from './shared/wire/address.ts';
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
@@ -27,8 +27,9 @@ onLinkBack(() => refetchUnreached(queries));
 const tree = new TreeStore();
 // Send the first requests before the first render, so that the server works while the browser does.
 if (!isHome) tree.session.start();
-if (location.pathname === pageAddress(`/c/${here}`) && location.search === '') readOverviewAhead(queries);
-if (location.pathname === pageAddress(`/c/${here}/tree`)) readTreeAhead(queries, tree);
+if (location.pathname === pageAddress(`/c/${currentEnsemble}`) && location.search === '')
+  readOverviewAhead(queries);
+if (location.pathname === pageAddress(`/c/${currentEnsemble}/tree`)) readTreeAhead(queries, tree);
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void speak(languageAtStart(), false).then(() =>
   createRoot(root).render(

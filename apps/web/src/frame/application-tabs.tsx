@@ -10,7 +10,7 @@ import buttonCss from '../shared/ui/button.module.css';
 import { Button } from '../shared/ui/button.tsx';
 import { Popup, type PopupProps, usePopup } from '../shared/ui/popup.tsx';
 import { useCombobox } from '../shared/ui/use-combobox.ts';
-import { here } from '../shared/wire/address.ts';
+import { currentEnsemble } from '../shared/wire/address.ts';
 import css from './application-tabs.module.css';
 import { Count } from './page-groups.tsx';
 import tabsCss from './page-tabs.module.css';
@@ -20,7 +20,7 @@ import { linkTo, type Page } from './pages.ts';
 const LIST_FROM = 8;
 
 const linkOf = (app: string) =>
-  ({ to: '/c/$conn/applications', params: { conn: here }, search: { app } }) as const;
+  ({ to: '/c/$conn/applications', params: { conn: currentEnsemble }, search: { app } }) as const;
 
 interface ApplicationTabsProps {
   /** The page that the last tab opens. */

@@ -8,7 +8,7 @@ import { Button, buttonClass } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
-import { here, pageAddress } from '../shared/wire/address.ts';
+import { currentEnsemble, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
 /** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */
@@ -16,14 +16,14 @@ export function ClosedConnection({ saved: { name, title, status } }: { readonly 
   const t = useSavedTexts();
   const { submit, isPending, fault } = useSubmit(switchEnsembleMutation);
   usePageTitle(title);
-  const isClosed = name === here && (status.kind === 'disconnected' || status.kind === 'failed');
+  const isClosed = name === currentEnsemble && (status.kind === 'disconnected' || status.kind === 'failed');
   const connect = () =>
     submit({ name, part: 'connection', isOn: true }, { onSuccess: () => location.reload() });
   return (
     <div className={css.page}>
       <Pane title={title} className={css.pane}>
         <div className={css.body}>
-          {name === here ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
+          {name === currentEnsemble ? <SavedStatus status={status} /> : <p>{t('moved')}</p>}
           <div className="row">
             {isClosed ? (
               <Button variant="primary" disabled={isPending} onClick={() => void connect()}>

@@ -7,7 +7,7 @@ import { escapeInvisible } from '../shared/path.ts';
 import { lazyPart } from '../shared/ui/lazy-part.tsx';
 import { usePageTitle } from '../shared/ui/page-title.ts';
 import { Pane } from '../shared/ui/pane.tsx';
-import { here, isHome, pageAddress } from '../shared/wire/address.ts';
+import { currentEnsemble, isHome, pageAddress } from '../shared/wire/address.ts';
 import css from './not-found.module.css';
 
 const ClosedConnection = lazyPart(async () => (await import('./closed-connection.tsx')).ClosedConnection);
@@ -26,7 +26,7 @@ export function NotFound() {
     <Missing text={t('notFound.page', { path: escapeInvisible(pathname) })}>
       {(isHome ? [] : MAIN_PAGES).map(({ to, name }) => (
         <li key={to}>
-          <Link to={to} params={{ conn: here }}>
+          <Link to={to} params={{ conn: currentEnsemble }}>
             {t(name)}
           </Link>
         </li>
@@ -41,7 +41,9 @@ export function NoEnsemble() {
   const { data } = useEnsembles();
   const { connections, error } = useSavedConnections();
   if (connections === undefined && error === null) return null;
-  const saved = connections?.find(({ name, formerName }) => here === name || here === formerName);
+  const saved = connections?.find(
+    ({ name, formerName }) => currentEnsemble === name || currentEnsemble === formerName,
+  );
   if (saved !== undefined)
     return (
       <Suspense>
@@ -49,7 +51,7 @@ export function NoEnsemble() {
       </Suspense>
     );
   return (
-    <Missing text={t('notFound.connection', { name: escapeInvisible(here) })}>
+    <Missing text={t('notFound.connection', { name: escapeInvisible(currentEnsemble) })}>
       {worstFirst(data?.ensembles ?? []).map(({ name, title }) => (
         <li key={name}>
           <a href={pageAddress(`/c/${encodeURIComponent(name)}`)}>{title}</a>

@@ -1,6 +1,6 @@
 import { lastingStorage } from '../shared/browser-storage.ts';
 import { createStore, useStore } from '../shared/store.ts';
-import { base, here } from '../shared/wire/address.ts';
+import { base, currentEnsemble } from '../shared/wire/address.ts';
 
 const STORED = 'vivarium.notifications';
 
@@ -31,7 +31,7 @@ export function notify(event: string, title: string, body: string): void {
   try {
     const note = new Notification(title, {
       body,
-      tag: `vivarium ${location.host} ${here} ${event}`,
+      tag: `vivarium ${location.host} ${currentEnsemble} ${event}`,
       icon: `${base}favicon.svg`,
     });
     note.onclick = () => window.focus();

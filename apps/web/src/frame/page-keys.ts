@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
 import { takesLetters } from '../shared/ui/letter-keys.ts';
-import { here } from '../shared/wire/address.ts';
+import { currentEnsemble } from '../shared/wire/address.ts';
 import { linkBack } from './link-back.ts';
 import { PAGES } from './pages.ts';
 
@@ -24,7 +24,7 @@ export function usePageKeys(): void {
       const isSearch = (event.ctrlKey || event.metaKey) && event.shiftKey && event.key.toLowerCase() === 'f';
       if (isSearch && !event.isComposing) {
         event.preventDefault();
-        void navigate({ to: '/c/$conn/search', params: { conn: here } });
+        void navigate({ to: '/c/$conn/search', params: { conn: currentEnsemble } });
         return;
       }
       const isOurs = !event.isComposing && !event.ctrlKey && !event.metaKey && !event.altKey;

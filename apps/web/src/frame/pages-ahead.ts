@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { shownSeriesQuery } from '../pages/metrics/use-series.ts';
 import { sessionsAheadQuery } from '../shared/api/sessions.ts';
 import { type StreamState, useLive } from '../shared/stores/live.ts';
-import { here } from '../shared/wire/address.ts';
+import { currentEnsemble } from '../shared/wire/address.ts';
 import { pageAt } from './pages.ts';
 
 /** Counts connections, because every status poll reports them. The number of sessions needs `mntr`. */
@@ -31,7 +31,7 @@ export function usePagesAhead(): void {
     let isShown = true;
     const load = async (): Promise<void> => {
       for (const to of ['/c/$conn/tree', '/c/$conn/sessions', '/c/$conn/metrics'] as const)
-        if (isShown) await router.preloadRoute({ to, params: { conn: here } });
+        if (isShown) await router.preloadRoute({ to, params: { conn: currentEnsemble } });
       if (isShown) await queries.prefetchQuery(shownSeriesQuery({}));
     };
     const timer = setTimeout(() => void load(), FIRST_PAGE_MS);

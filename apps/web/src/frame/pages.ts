@@ -19,7 +19,7 @@ import {
 import type { MessageKey } from '../shared/i18n/language.ts';
 import { RECIPE_PAGES, type RecipePageName } from '../shared/recipes/recipe-kinds.ts';
 import { sourceHas } from '../shared/source.ts';
-import { here } from '../shared/wire/address.ts';
+import { currentEnsemble } from '../shared/wire/address.ts';
 import {
   useApplicationCount,
   useFailoverCount,
@@ -202,7 +202,7 @@ interface PageLink {
 
 /** Returns the options of a link to a page. */
 export function linkTo({ to, kind, view }: Page): PageLink {
-  return { to, params: { conn: here, ...(kind && { kind }) }, search: { ...(view && { view }) } };
+  return { to, params: { conn: currentEnsemble, ...(kind && { kind }) }, search: { ...(view && { view }) } };
 }
 
 /** Returns the page that an address shows; undefined if there is none. */

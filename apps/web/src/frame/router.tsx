@@ -34,7 +34,7 @@ import {
 } from '../shared/url/page-search.ts';
 import { validateSearchSearch } from '../shared/url/search-search.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
-import { base, ensembleIn, here, isHome, pageAddress } from '../shared/wire/address.ts';
+import { base, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/wire/address.ts';
 import { Frame } from './frame.tsx';
 import { NotFound } from './not-found.tsx';
 import { PageFault } from './page-fault.tsx';
@@ -56,7 +56,7 @@ const root = createRootRoute({
   // Reload the document when the ensemble changes, because the stores hold the state of only one ensemble.
   beforeLoad: ({ location }) => {
     const name = ensembleIn(location.pathname);
-    if (name !== (isHome ? null : here))
+    if (name !== (isHome ? null : currentEnsemble))
       throw redirect({ href: pageAddress(location.href), reloadDocument: true });
   },
   notFoundComponent: NotFound,

@@ -7,7 +7,7 @@ import { verdictSentence } from '../shared/member/verdict.ts';
 import { useOfNow } from '../shared/stores/clock.ts';
 import { showsNoQuorum, urgentCountOf, useLive } from '../shared/stores/live.ts';
 import css from '../shared/ui/banner.module.css';
-import { base, here } from '../shared/wire/address.ts';
+import { base, currentEnsemble } from '../shared/wire/address.ts';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import problemIcon from './favicon-problem.svg';
 import { useLeaderNews } from './leader-news.ts';
@@ -59,7 +59,7 @@ export function GapNote() {
       <span>{t('gap.over', { took })}</span>
       <Link
         to="/c/$conn/failover/$id"
-        params={{ conn: here, id: String(last.id) }}
+        params={{ conn: currentEnsemble, id: String(last.id) }}
         onClick={() => setDismissed(last.id)}
       >
         {t('failover.open')}

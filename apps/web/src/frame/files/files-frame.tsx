@@ -4,7 +4,7 @@ import { ChevronDown, FolderOpen, Lock } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { Menu } from '../../shared/ui/menu.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { JobsButton } from '../jobs/jobs-button.tsx';
 import { LinkBanner } from '../link-banner.tsx';
 import { usePageKeys } from '../page-keys.ts';
@@ -65,7 +65,7 @@ function Content() {
       <Outlet />
     </>
   );
-  if (to === undefined) return <Navigate to="/c/$conn/files" params={{ conn: here }} replace />;
+  if (to === undefined) return <Navigate to="/c/$conn/files" params={{ conn: currentEnsemble }} replace />;
   if (to === '/c/$conn/files' || to === '/c/$conn/jobs') return page;
   if (to === '/c/$conn/activity') return <WithActivity>{page}</WithActivity>;
   return <WithTree isMoment={to !== '/c/$conn/tree' && to !== '/c/$conn/search'}>{page}</WithTree>;
@@ -78,13 +78,13 @@ function Copies() {
   const face = (
     <>
       <FolderOpen size={15} />
-      <span className={`cut ${css.name}`}>{here}</span>
+      <span className={`cut ${css.name}`}>{currentEnsemble}</span>
     </>
   );
   if (copies.length < 2) return <span className={css.chip}>{face}</span>;
   return (
     <Menu
-      label={t('copies', { name: here, n: copies.length })}
+      label={t('copies', { name: currentEnsemble, n: copies.length })}
       face={
         <>
           {face}
@@ -94,7 +94,7 @@ function Copies() {
       items={copies.map(({ name }) => ({
         id: name,
         text: name,
-        disabled: name === here,
+        disabled: name === currentEnsemble,
         run: () => location.assign(samePage(name, place)),
       }))}
     />
@@ -102,7 +102,9 @@ function Copies() {
 }
 
 function Path() {
-  const path = useQuery(openedCopyQuery(null)).data?.copies.find(({ name }) => name === here)?.path;
+  const path = useQuery(openedCopyQuery(null)).data?.copies.find(
+    ({ name }) => name === currentEnsemble,
+  )?.path;
   return (
     <span className="mono soft cut unseen-on-phone" title={path}>
       {path}

@@ -7,7 +7,7 @@ import { formatStamp, formatTime, formatTook } from '../../shared/i18n/format.ts
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { formatDate } from '../../shared/past/past-day.ts';
 import { useAt } from '../../shared/url/moment-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { epochOfHex } from '../../shared/zxid.ts';
 import barCss from '../timeline/timeline-bar.module.css';
 import { TimelineStrip } from '../timeline/timeline-strip.tsx';
@@ -31,7 +31,9 @@ export function FilesTimeline() {
   return (
     <TimelineStrip label={tCommon('timeline.label')}>
       <div className={barCss.side}>
-        <span className={`label ${barCss.detail} cut ${css.name}`}>{t('timeline.zxid', { name: here })}</span>
+        <span className={`label ${barCss.detail} cut ${css.name}`}>
+          {t('timeline.zxid', { name: currentEnsemble })}
+        </span>
         <span className={`mono ${barCss.zxid}`} data-testid="timeline-zxid">
           {logs?.lastZxid ?? '—'}
         </span>
@@ -78,7 +80,7 @@ function Field({ bars }: { readonly bars: Bars }) {
     // The cast is needed because the route is not known statically.
     await (keepsPage
       ? navigate({ to: '.', search: (now) => ({ ...now, at: next as undefined }) })
-      : navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { at: next } }));
+      : navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { at: next } }));
     setDragged(null);
   };
   const peak = Math.max(...bars.map(({ txns }) => txns));

@@ -14,7 +14,7 @@ import { Form } from '../../shared/ui/form.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { useAt, useTravel } from '../../shared/url/moment-search.ts';
 import { PastContext } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useFilesFrameTexts } from './en.ts';
 import css from './files-frame.module.css';
 import { typedMoment } from './typed-moment.ts';
@@ -46,10 +46,10 @@ export function WithTree({
   if (last === null)
     return (
       <>
-        <Band title={t('noTree', { name: here })} />
+        <Band title={t('noTree', { name: currentEnsemble })} />
         <p className={css.wait}>
           {t('noTree.why')}
-          <Link to="/c/$conn/activity" params={{ conn: here }}>
+          <Link to="/c/$conn/activity" params={{ conn: currentEnsemble }}>
             {t('seeActivity')}
           </Link>
         </p>
@@ -73,7 +73,7 @@ interface UnreadProps {
 function Unread({ part, copy, error }: UnreadProps) {
   const t = useFilesFrameTexts();
   const tCommon = useTranslate();
-  const title = t(`reading.${part}`, { name: here });
+  const title = t(`reading.${part}`, { name: currentEnsemble });
   const { done = 0, failure = null } = copy?.[part] ?? {};
   const total = Math.max(done, copy?.tree.total ?? 0);
   return (
@@ -83,7 +83,7 @@ function Unread({ part, copy, error }: UnreadProps) {
         {error !== null ? (
           <ErrorNote error={error} />
         ) : failure !== null ? (
-          <p role="alert">{t('failed', { name: here, why: failure })}</p>
+          <p role="alert">{t('failed', { name: currentEnsemble, why: failure })}</p>
         ) : done === 0 ? null : part === 'tree' ? (
           <>
             <progress value={done} max={total} aria-label={title} />
@@ -128,9 +128,9 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
   };
   const title =
     atMs === null || !hasLogs
-      ? t('last.snapshot', { name: here, zxid })
+      ? t('last.snapshot', { name: currentEnsemble, zxid })
       : t((damage ?? skipped) === null ? 'last' : 'last.good', {
-          name: here,
+          name: currentEnsemble,
           time: formatTime(atMs),
         });
   return (
@@ -158,7 +158,7 @@ function LastBand({ last, hasLogs }: { readonly last: LastTree; readonly hasLogs
           <TriangleAlert size={16} />
           <span>
             {`${notes.join(' ')} `}
-            <Link to="/c/$conn/files" params={{ conn: here }}>
+            <Link to="/c/$conn/files" params={{ conn: currentEnsemble }}>
               {t('seeFiles')}
             </Link>
           </span>

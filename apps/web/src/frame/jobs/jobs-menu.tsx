@@ -9,7 +9,7 @@ import { JobProgress } from '../../shared/jobs/job-progress.tsx';
 import { isPreview } from '../../shared/jobs/plan-counts.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { useLive } from '../../shared/stores/live.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './jobs-menu.module.css';
 
 const ENDED_MAX = 4;
@@ -34,7 +34,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
         <span className="caption">
           {isKnown ? jobsHeading(jobs, tJob).join(t('between.sentences')) : null}
         </span>
-        <Link to="/c/$conn/jobs" params={{ conn: here }} className={css.end} onClick={onClose}>
+        <Link to="/c/$conn/jobs" params={{ conn: currentEnsemble }} className={css.end} onClick={onClose}>
           {tJob('showAll')}
         </Link>
       </div>
@@ -42,7 +42,7 @@ export function JobsMenu({ onClose }: { readonly onClose: () => void }) {
         {[...current, ...ended].map((job) => (
           <li key={job.id}>
             <div className={css.line}>
-              <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job.id }} onClick={onClose}>
+              <Link to="/c/$conn/jobs/$id" params={{ conn: currentEnsemble, id: job.id }} onClick={onClose}>
                 {jobTitle(job, tJob)}
               </Link>
               {job.endedAtMs !== null || isHeld(job) ? <Outcome job={job} /> : null}

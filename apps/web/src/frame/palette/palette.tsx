@@ -5,7 +5,7 @@ import { readable } from '../../shared/path.ts';
 import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
-import { here, isHome } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import { type PaletteCommand, recentCommands } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 import css from './palette.module.css';
@@ -37,7 +37,8 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
     id: path,
     text: readable(path),
     note: t('bookmark'),
-    run: () => void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } })),
+    run: () =>
+      void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } })),
   }));
   const paths = usePathRows(isHome ? '' : typed);
   const { found, count } = useFoundRows(typed);

@@ -1,7 +1,7 @@
 import { useLocation } from '@tanstack/react-router';
 import { useEnsembles, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome, pageAddress } from '../../shared/wire/address.ts';
 import { openThere, samePage } from '../switcher/same-page.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
@@ -13,7 +13,7 @@ export function useEnsembleCommands(): readonly PaletteCommand[] {
   const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
   const { data } = useEnsembles();
   const all = data?.ensembles ?? [];
-  const current = isHome ? null : (all.find(({ name }) => name === here) ?? all[0]);
+  const current = isHome ? null : (all.find(({ name }) => name === currentEnsemble) ?? all[0]);
   const others = worstFirst(all).filter((card) => card !== current);
   const toForm = (id: 'add' | 'edit', path: string): PaletteCommand => ({
     id: `connection ${id}`,

@@ -9,7 +9,7 @@ import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { useFoundNodes } from '../../shared/ui/use-found-nodes.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
-import { here, isHome } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
@@ -51,7 +51,7 @@ export function useFoundRows(typed: string): FoundRows {
   const matches = isSearching ? [] : (list?.matches?.sessions ?? []);
   const matched = matches.toSorted((a, b) => rank(a.alias) - rank(b.alias));
   const open = (search: TreeSearch) => () =>
-    void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: here }, search }));
+    void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search }));
   const nodes = paths
     .slice(0, NODES_MAX)
     .map((path) => ({ id: path, text: readable(path), run: open({ path }) }));
@@ -65,7 +65,8 @@ export function useFoundRows(typed: string): FoundRows {
       id: `session ${alias}`,
       text: t('session', { alias: idOf(alias) }),
       note: [`${roleOf(alias)} ${address ?? ''}`.trim(), memberName(member)].filter(Boolean).join(' → '),
-      run: () => void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id: alias } }),
+      run: () =>
+        void navigate({ to: '/c/$conn/sessions', params: { conn: currentEnsemble }, search: { id: alias } }),
     })),
     ...nodes.slice(FIRST_NODES),
     ...(name === '' ? [] : inTree),

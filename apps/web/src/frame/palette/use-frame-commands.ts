@@ -13,7 +13,7 @@ import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { manualAddress } from '../../shared/ui/manual-link.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { here, isHome } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import { linkBack } from '../link-back.ts';
 import { MENU, PAGES } from '../pages.ts';
 import { chooseTheme, THEMES } from '../theme.ts';
@@ -53,7 +53,11 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
       id: `member ${id}`,
       text: tPalette('member', { name }),
       run: () =>
-        void navigate({ to: '/c/$conn/ensemble', params: { conn: here }, search: { member: String(id) } }),
+        void navigate({
+          to: '/c/$conn/ensemble',
+          params: { conn: currentEnsemble },
+          search: { member: String(id) },
+        }),
     }));
     const looks: PaletteCommand[] = [
       ...THEMES.map((theme) => ({

@@ -5,7 +5,7 @@ import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
 import { joinPath, nameMatcher, nameOf, parentOf, readable } from '../../shared/path.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { PaletteCommand } from './commands.ts';
 
 const SHOWN_MAX = 50;
@@ -34,7 +34,8 @@ export function usePathRows(typed: string): readonly PaletteCommand[] {
       isStale = true;
     };
   }, [folder]);
-  const go = (path: string) => navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
+  const go = (path: string) =>
+    navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   const open = (path: string): PaletteCommand => ({
     id: path,
     text: readable(path),

@@ -10,7 +10,7 @@ import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
-import { here, isHome, pageAddress } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome, pageAddress } from '../../shared/wire/address.ts';
 import { pageAt } from '../pages.ts';
 import { openThere, samePage } from './same-page.ts';
 import css from './switcher.module.css';
@@ -30,7 +30,7 @@ export function SwitcherList({ onClose }: { readonly onClose: () => void }) {
   const [typed, setTyped] = useState('');
   const all = worstFirst(data?.ensembles ?? []);
   // URLs from earlier releases call the first ensemble `local`. So use the first ensemble if no name matches.
-  const current = all.find(({ name }) => name === here) ?? data?.ensembles[0];
+  const current = all.find(({ name }) => name === currentEnsemble) ?? data?.ensembles[0];
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
   const found = all.filter(({ name, title, tag, members }) => {
     const text = [name, title, tag, ...members.map((member) => member.name)].join(' ').toLowerCase();

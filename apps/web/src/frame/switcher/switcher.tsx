@@ -11,7 +11,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
-import { here, isHome } from '../../shared/wire/address.ts';
+import { currentEnsemble, isHome } from '../../shared/wire/address.ts';
 import css from './switcher.module.css';
 
 const SwitcherList = lazyPart(async () => (await import('./switcher-list.tsx')).SwitcherList);
@@ -26,7 +26,7 @@ export function Switcher() {
   const { button, popup } = usePopup();
   const address = useLocation({ select: ({ href }) => href });
   useEffect(() => {
-    if (!isHome && label !== undefined) noteOpened(here);
+    if (!isHome && label !== undefined) noteOpened(currentEnsemble);
   }, [label]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another page closes the list.
   useEffect(() => popup?.onClose(), [address]);

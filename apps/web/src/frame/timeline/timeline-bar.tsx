@@ -9,7 +9,7 @@ import { useOfNow } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { live, treeAsOfMs, useLive } from '../../shared/stores/live.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
 import { type OutagePeriod, TIMELINE_PX, type TimelineShape, timelineShape } from './timeline-shape.ts';
@@ -80,7 +80,7 @@ export function TimelineBar() {
           <Link
             key={id}
             to="/c/$conn/failover/$id"
-            params={{ conn: here, id: String(id) }}
+            params={{ conn: currentEnsemble, id: String(id) }}
             className={css.fault}
             style={{ right: shape.widthPx - toPx - FAULT_MORE_PX, width: toPx - fromPx + 2 * FAULT_MORE_PX }}
             aria-label={t('timeline.fault', { id })}

@@ -5,7 +5,7 @@ import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './timeline-field.module.css';
 import { type Bars, barAt, barOf, barOfMoment, barsWithin, type Pick, pickOf } from './timeline-pick.ts';
 import { BAR_PX } from './timeline-shape.ts';
@@ -14,7 +14,7 @@ import { BAR_PX } from './timeline-shape.ts';
 const WORDS_PX = 480;
 /** Number of timeline bars by which Page Up and Page Down move the selection. */
 const PAGE_BARS = 20;
-const ACTIVITY = { to: '/c/$conn/activity', params: { conn: here } } as const;
+const ACTIVITY = { to: '/c/$conn/activity', params: { conn: currentEnsemble } } as const;
 
 interface Range {
   readonly anchorMs: number;

@@ -18,7 +18,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { SightLink } from '../../shared/ui/sight-link.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './activity.module.css';
 import { ActivityList } from './activity-list.tsx';
 import { DetailsPane } from './details-pane.tsx';
@@ -133,7 +133,11 @@ export function ActivityPage() {
               onTree={(entry) => {
                 const tree = treeBefore(entry);
                 if (tree !== null && page?.writesBy === 'tap')
-                  void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: tree.search });
+                  void navigate({
+                    to: '/c/$conn/tree',
+                    params: { conn: currentEnsemble },
+                    search: tree.search,
+                  });
               }}
             />
           )}

@@ -15,7 +15,7 @@ import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
 import { treeBefore } from './tree-before.ts';
@@ -126,7 +126,12 @@ function WriteFacts({ write }: { readonly write: ActivityWrite }) {
         <span className="mono">{client.address ?? at('noAddress')}</span>
       </Fact>
       <Fact name={at('session')}>
-        <Link to="/c/$conn/sessions" params={{ conn: here }} search={{ id: client.alias }} className="mono">
+        <Link
+          to="/c/$conn/sessions"
+          params={{ conn: currentEnsemble }}
+          search={{ id: client.alias }}
+          className="mono"
+        >
           {client.session}
         </Link>
       </Fact>
@@ -171,7 +176,7 @@ function JobFact({ job }: { readonly job: string }) {
   const { at } = useEntryTexts();
   return (
     <Fact name={at('job')}>
-      <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }} className="mono">
+      <Link to="/c/$conn/jobs/$id" params={{ conn: currentEnsemble, id: job }} className="mono">
         {job}
       </Link>
     </Fact>
@@ -220,7 +225,7 @@ function Acts({
       {tree === null ? null : (
         <Link
           to="/c/$conn/tree"
-          params={{ conn: here }}
+          params={{ conn: currentEnsemble }}
           search={tree.search}
           className={buttonClass('primary')}
         >
@@ -231,7 +236,7 @@ function Acts({
       {failover === null ? null : (
         <Link
           to="/c/$conn/failover/$id"
-          params={{ conn: here, id: String(failover) }}
+          params={{ conn: currentEnsemble, id: String(failover) }}
           className={buttonClass()}
         >
           {at('openRecord')}

@@ -9,7 +9,7 @@ import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { ApplicationsSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
@@ -37,11 +37,11 @@ export function ApplicationsPage() {
   return (
     <Forwarding from="applications">
       {first === undefined ? (
-        <Navigate to="/c/$conn/recipes/$kind" params={{ conn: here, kind: 'locks' }} replace />
+        <Navigate to="/c/$conn/recipes/$kind" params={{ conn: currentEnsemble, kind: 'locks' }} replace />
       ) : (
         <Navigate
           to="/c/$conn/applications"
-          params={{ conn: here }}
+          params={{ conn: currentEnsemble }}
           search={{ ...search, app: first.id }}
           replace
         />

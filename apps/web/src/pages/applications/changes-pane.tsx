@@ -9,7 +9,7 @@ import { formatStamp } from '../../shared/i18n/format.ts';
 import { live } from '../../shared/stores/live.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './applications.module.css';
 import { useTimeText } from './cells.tsx';
 import { useApplicationsTexts } from './en.ts';
@@ -35,7 +35,11 @@ export function ChangesPane({ id, untilMs }: { readonly id: string; readonly unt
     return t('changes.none', { time: formatStamp(Math.max(fromMs, watchedFromMs)) });
   };
   const all = (
-    <Link to="/c/$conn/activity" params={{ conn: here }} search={{ application: id, ...dayUntil(untilMs) }}>
+    <Link
+      to="/c/$conn/activity"
+      params={{ conn: currentEnsemble }}
+      search={{ application: id, ...dayUntil(untilMs) }}
+    >
       {t('changes.all')}
     </Link>
   );
@@ -74,7 +78,7 @@ function Change({ entry }: { readonly entry: ApplicationEntry }) {
         {failover === null ? (
           local(zookeeper.text)
         ) : (
-          <Link to="/c/$conn/failover/$id" params={{ conn: here, id: String(failover) }}>
+          <Link to="/c/$conn/failover/$id" params={{ conn: currentEnsemble, id: String(failover) }}>
             {local(zookeeper.text)}
           </Link>
         )}

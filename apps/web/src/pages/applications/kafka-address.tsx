@@ -2,7 +2,7 @@ import { Navigate, useSearch } from '@tanstack/react-router';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useApplicationsTexts } from './en.ts';
 import { Absent, Forwarding, Waiting } from './placeholders.tsx';
 import { useListed } from './use-listed.ts';
@@ -23,7 +23,12 @@ export function KafkaAddress() {
   if (found !== undefined)
     return (
       <Forwarding from="kafka">
-        <Navigate to="/c/$conn/applications" params={{ conn: here }} search={{ app: found.id, q }} replace />
+        <Navigate
+          to="/c/$conn/applications"
+          params={{ conn: currentEnsemble }}
+          search={{ app: found.id, q }}
+          replace
+        />
       </Forwarding>
     );
   const title = root === undefined ? t('kafka.none') : t('kafka.noneAt', { root: escapeInvisible(root) });

@@ -15,7 +15,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
 import { saveFrom } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { changedBackup, isOnlyVerified } from './backup-state.ts';
 import css from './backups.module.css';
 import { archiveName } from './commands.ts';
@@ -39,7 +39,7 @@ export function BackupActions({ backup, onRestore }: BackupActionsProps) {
   const t = useBackupTexts();
   if (backup.state === 'damaged') return null;
   const at = backupMoment(backup.id);
-  const tree = { to: '/c/$conn/tree', params: { conn: here }, className: buttonClass() } as const;
+  const tree = { to: '/c/$conn/tree', params: { conn: currentEnsemble }, className: buttonClass() } as const;
   return (
     <div className={css.buttons}>
       {/* This server has no secret key, so it cannot show an encrypted tree. */}

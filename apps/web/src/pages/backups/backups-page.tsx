@@ -11,7 +11,7 @@ import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../shared/ui/list-page.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane, Panes } from '../../shared/ui/pane.tsx';
-import { here, pageAddress } from '../../shared/wire/address.ts';
+import { currentEnsemble, pageAddress } from '../../shared/wire/address.ts';
 import { BackupActions, BackupDetails } from './backup-details.tsx';
 import css from './backups.module.css';
 import { BackupsHeading, Notices } from './backups-heading.tsx';
@@ -43,7 +43,11 @@ export function BackupsPage() {
             <div className={css.body}>
               <p>{t('denied.why')}</p>
               <p>
-                <a href={pageAddress(`/access?${new URLSearchParams({ right: 'backup', on: here })}`)}>
+                <a
+                  href={pageAddress(
+                    `/access?${new URLSearchParams({ right: 'backup', on: currentEnsemble })}`,
+                  )}
+                >
                   {tCommon('fault.why')}
                 </a>
               </p>

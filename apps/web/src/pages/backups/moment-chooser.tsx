@@ -8,7 +8,7 @@ import { Button } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useBackupTexts } from './en.ts';
 
 /** Offers the moments between the backups, if the tap has recorded any. */
@@ -21,7 +21,7 @@ export function MomentChooser() {
   if (fromMs === null) return null;
   const open = (): void => {
     const at = String(Date.parse(time ?? ''));
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { at } });
+    void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { at } });
   };
   return (
     <div>

@@ -12,14 +12,14 @@ import { Callout } from '../../shared/ui/facts.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type BackupProps, DownloadButton, Flaws } from './backup-details.tsx';
 import css from './backups.module.css';
 import { isInBucket, restoreCommand } from './commands.ts';
 import { useBackupTexts } from './en.ts';
 
 const WAYS = ['subtree', 'folder'] as const;
-const TREE = { to: '/c/$conn/tree', params: { conn: here } } as const;
+const TREE = { to: '/c/$conn/tree', params: { conn: currentEnsemble } } as const;
 
 type WayProps = BackupProps & { readonly onClose: () => void };
 

@@ -7,7 +7,7 @@ import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../shared/ui/intent-button.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { ProblemCallout } from './backup-details.tsx';
 import css from './backups.module.css';
 import { useBackupTexts } from './en.ts';
@@ -27,7 +27,7 @@ export function TreeChangeNotice({ backup: { id, treeChange } }: { readonly back
         {lastGoodId === null ? null : (
           <Link
             to="/c/$conn/backups"
-            params={{ conn: here }}
+            params={{ conn: currentEnsemble }}
             search={{ id: lastGoodId }}
             replace
             className={buttonClass('plain')}

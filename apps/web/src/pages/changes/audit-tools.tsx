@@ -8,7 +8,7 @@ import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Menu } from '../../shared/ui/menu.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useChangesTexts } from './en.ts';
 
 /** Menu that opens the timeline, exports the filtered audit records and verifies the audit log. */
@@ -37,7 +37,7 @@ export function AuditTools({ query }: { readonly query: AuditQuery }) {
           {
             id: 'timeline',
             text: t('timeline'),
-            run: () => void navigate({ to: '/c/$conn/activity', params: { conn: here } }),
+            run: () => void navigate({ to: '/c/$conn/activity', params: { conn: currentEnsemble } }),
           },
           {
             id: 'export',

@@ -12,7 +12,7 @@ import { Fact } from '../../shared/ui/facts.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { ChangeDiff } from '../../shared/undo/change-diff.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { Outcome, Sentence, useUndoBlock } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
 import css from './changes.module.css';
@@ -96,7 +96,7 @@ function Facts({ record }: { readonly record: AuditRecord }) {
   );
   const jobLink =
     job === null || kind === 'job' ? null : (
-      <Link to="/c/$conn/jobs/$id" params={{ conn: here, id: job }}>
+      <Link to="/c/$conn/jobs/$id" params={{ conn: currentEnsemble, id: job }}>
         {job}
       </Link>
     );

@@ -16,7 +16,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
 import type { AuditParams } from '../../shared/url/page-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { queryOf } from './audit-query.ts';
 import { AuditTools } from './audit-tools.tsx';
 import { ChangePane } from './change-pane.tsx';
@@ -109,7 +109,7 @@ function linkToEvent(entry: SingleEntry) {
   const path = entry.kind === 'znode' && entry.path !== '/' ? entry.path : null;
   const range = searchOfTime(timeOf(entry), timeOf(entry));
   const search = { ...range, ...(path === null ? {} : { path }), sel: keyOfEntry(entry) };
-  return { to: '/c/$conn/activity', params: { conn: here }, search } as const;
+  return { to: '/c/$conn/activity', params: { conn: currentEnsemble }, search } as const;
 }
 
 function selecting({ job, record }: ChangeRow): AuditParams {
@@ -130,8 +130,12 @@ function useAddress() {
   const linkTo = (change: AuditParams) => {
     const next = { ...search, ...change };
     return isJobs && next.kind === 'job'
-      ? ({ to: '/c/$conn/jobs', params: { conn: here }, search: { ...next, kind: undefined } } as const)
-      : ({ to: '/c/$conn/audit', params: { conn: here }, search: next } as const);
+      ? ({
+          to: '/c/$conn/jobs',
+          params: { conn: currentEnsemble },
+          search: { ...next, kind: undefined },
+        } as const)
+      : ({ to: '/c/$conn/audit', params: { conn: currentEnsemble }, search: next } as const);
   };
   return {
     search,

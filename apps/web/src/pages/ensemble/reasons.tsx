@@ -7,7 +7,7 @@ import { useProblems } from '../../shared/health/findings.ts';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
 import { areVotersDisputed, nameOfMember } from '../../shared/member/appearance.ts';
 import { useShorten } from '../../shared/stores/member-names.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { memberProblems, quorumSentence, reasonSentences } from './reason-sentences.ts';
@@ -60,7 +60,7 @@ export function Reasons({ ensemble }: { readonly ensemble: EnsembleView }) {
       {problems.map(({ id, text }) => (
         <li key={id}>
           <TriangleAlert size={14} />
-          <Link to="/c/$conn/health" params={{ conn: here }}>
+          <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
             {shorten(local(text))}
           </Link>
         </li>

@@ -7,7 +7,7 @@ import { useLanguage } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 
@@ -38,7 +38,7 @@ export function ElectionCost({ view: { summary, marks } }: { readonly view: Fail
               <span>
                 <Link
                   to="/c/$conn/activity"
-                  params={{ conn: here }}
+                  params={{ conn: currentEnsemble }}
                   search={{ application, ...searchOfTime(summary.startedAtMs, atMs) }}
                 >
                   {escapeInvisible(name[language])}

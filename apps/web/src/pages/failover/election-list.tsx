@@ -8,7 +8,7 @@ import { formatTime, formatTook } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { EarlierDay } from './earlier-day.tsx';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
@@ -27,7 +27,7 @@ type Row = FailoverSummary | Span;
 const startOf = (row: Row): number => ('id' in row ? row.startedAtMs : row.sinceMs);
 
 export const linkTo = (id: number) =>
-  ({ to: '/c/$conn/failover/$id', params: { conn: here, id: String(id) } }) as const;
+  ({ to: '/c/$conn/failover/$id', params: { conn: currentEnsemble, id: String(id) } }) as const;
 
 /** Lists the recorded elections, and the times in which the ensemble was not observed. */
 export function ElectionList({ ensemble, current, onFile }: ElectionListProps) {

@@ -5,13 +5,13 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { PageHeading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import type { FailoverSearch } from '../../shared/url/page-search.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { ElectionList, linkTo } from './election-list.tsx';
 import { FailoverView } from './failover-view.tsx';
 import type { OpenedRecording } from './open-file.tsx';
 import { useEnsembleStates } from './use-ensemble-states.ts';
 
-const LIVE = { to: '/c/$conn/failover', params: { conn: here } } as const;
+const LIVE = { to: '/c/$conn/failover', params: { conn: currentEnsemble } } as const;
 
 const isEmpty = (search: FailoverSearch): boolean =>
   Object.values(search).every((each) => each === undefined);

@@ -1,6 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 
 interface CopyLinkProps {
   readonly copy: string;
@@ -17,7 +17,7 @@ export function CopyLink({ copy, page, search, className, children }: CopyLinkPr
       to={`/c/$conn/${page}`}
       params={{ conn: copy }}
       search={search ?? {}}
-      reloadDocument={copy !== here}
+      reloadDocument={copy !== currentEnsemble}
       className={className}
     >
       {children}

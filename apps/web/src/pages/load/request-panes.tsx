@@ -7,7 +7,7 @@ import { escapeInvisible, readable } from '../../shared/path.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type ClientSelection, useClientColumn, useClientName } from './client-label.tsx';
 import { rateColumns } from './columns.tsx';
 import { useLoadTexts } from './en.ts';
@@ -77,7 +77,7 @@ export function ClientsPane({ view, period, chosen, onChoose }: RequestPaneProps
         chosen && (
           <Link
             to="/c/$conn/sessions"
-            params={{ conn: here }}
+            params={{ conn: currentEnsemble }}
             search={{ id: chosen.alias }}
             className={css.action}
           >

@@ -5,7 +5,7 @@ import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import type { Column } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useClientColumn } from './client-label.tsx';
 import { Curve } from './curve.tsx';
 import { useLoadTexts } from './en.ts';
@@ -73,7 +73,7 @@ export function WritersPane({ view: { writers, hasTap }, period, chosen, onChoos
       action={
         <Link
           to="/c/$conn/activity"
-          params={{ conn: here }}
+          params={{ conn: currentEnsemble }}
           search={chosen === undefined ? { kind: 'writes' } : { session: chosen.alias }}
           className={css.action}
         >

@@ -3,7 +3,7 @@ import { scaleLinear } from 'd3-scale';
 import { type ReactNode, useMemo } from 'react';
 import { usePen } from '../../shared/ui/use-pen.ts';
 import { useSize } from '../../shared/ui/use-size.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { SCALE_PX } from './curve.ts';
 import { useMetricsTexts } from './en.ts';
 import type { TimeAxisMark } from './marks.ts';
@@ -86,7 +86,7 @@ const linkTo =
     ) : (
       <Link
         to="/c/$conn/failover/$id"
-        params={{ conn: here, id: String(failover) }}
+        params={{ conn: currentEnsemble, id: String(failover) }}
         className={css.electionText}
       >
         {text}

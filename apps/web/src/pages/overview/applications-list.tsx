@@ -6,7 +6,7 @@ import { compareNames, isWithin } from '../../shared/path.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type Description, pageOf, troubleOf } from './describe.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './list.module.css';
@@ -94,7 +94,7 @@ export function ApplicationsList({ outline, describe, troubles, hasParts }: Appl
 /** An unreadable znode opens on its own pane, which shows the ACL. Phones show only one pane at a time. */
 function inTree({ path, isClosed }: OutlineApplication) {
   const search = isClosed ? ({ path, pane: 'node' } as const) : { path };
-  return { to: '/c/$conn/tree', params: { conn: here }, search } as const;
+  return { to: '/c/$conn/tree', params: { conn: currentEnsemble }, search } as const;
 }
 
 function Parts({

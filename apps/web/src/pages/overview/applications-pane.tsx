@@ -19,7 +19,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import type { OverviewSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { ApplicationsList } from './applications-list.tsx';
 import { describe, type Subtree } from './describe.ts';
 import { cardsOf } from './drawing/cards.ts';
@@ -147,7 +147,9 @@ function BareActs() {
   return (
     <>
       <Button
-        onClick={() => void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path: '/' } })}
+        onClick={() =>
+          void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path: '/' } })
+        }
       >
         {t('bare.create')}
       </Button>

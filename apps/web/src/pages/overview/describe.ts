@@ -2,7 +2,7 @@ import type { LocalText, OutlineApplication, RecipeState, RecognisedApplication 
 import type { LucideIcon } from 'lucide-react';
 import type { Translate } from '../../shared/i18n/language.ts';
 import { isWithin } from '../../shared/path.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { iconOfApplication, RECIPE_ICONS } from './application-kind.ts';
 import type { OverviewTranslate } from './en.ts';
 import type { TreeProblem } from './tree-problem.ts';
@@ -39,7 +39,7 @@ export function pageOf({ ids = [] }: Description, trouble: TreeProblem | null) {
   const app = ids.find((id) => id === trouble?.application) ?? ids[0];
   return app === undefined
     ? null
-    : ({ to: '/c/$conn/applications', params: { conn: here }, search: { app } } as const);
+    : ({ to: '/c/$conn/applications', params: { conn: currentEnsemble }, search: { app } } as const);
 }
 
 /**

@@ -13,7 +13,7 @@ import { Glyph } from '../../shared/ui/glyph.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { type OverviewTranslate, useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';
@@ -34,7 +34,7 @@ export function EnsemblePane({ ensemble }: { readonly ensemble: EnsembleView }) 
       caption={captionOf(ensemble, tOverview)}
       className={css.pane}
       end={
-        <Link to="/c/$conn/ensemble" params={{ conn: here }} className={css.more}>
+        <Link to="/c/$conn/ensemble" params={{ conn: currentEnsemble }} className={css.more}>
           {t('failover.open')}
         </Link>
       }
@@ -63,7 +63,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
   const link = (member: MemberView) => (
     <Link
       to="/c/$conn/ensemble"
-      params={{ conn: here }}
+      params={{ conn: currentEnsemble }}
       search={{ member: String(member.id) }}
       className={css.member}
     >
@@ -104,7 +104,7 @@ function LatestElection({ ensemble }: { readonly ensemble: EnsembleView }) {
   const hasLater = isSuperseded(last, ensemble.standing.epoch);
   return (
     <div className={css.election} data-testid="latest-election">
-      <Link to="/c/$conn/failover/$id" params={{ conn: here, id: String(last.id) }}>
+      <Link to="/c/$conn/failover/$id" params={{ conn: currentEnsemble, id: String(last.id) }}>
         {t(hasLater ? 'failover.lastRecorded' : 'failover.last')}
       </Link>
       <time className="label">{startText(last, t, formatStamp)}</time>

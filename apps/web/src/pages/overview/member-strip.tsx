@@ -4,7 +4,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, lagText, roleOf, roleWord } from '../../shared/member/appearance.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/glyph.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import css from './member-strip.module.css';
 
 /** Shows the members side by side on phones. Each member links to the actions available for it. */
@@ -27,7 +27,11 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
         const kind = glyphOf(member, standing);
         return (
           <li key={member.id} data-kind={kind}>
-            <Link to="/c/$conn/ensemble" params={{ conn: here }} search={{ member: String(member.id) }}>
+            <Link
+              to="/c/$conn/ensemble"
+              params={{ conn: currentEnsemble }}
+              search={{ member: String(member.id) }}
+            >
               <Glyph kind={kind} size={14} />
               <span className="mono">{names[at]}</span>
               <span className={css.word}>{wordOf(member)}</span>

@@ -11,7 +11,7 @@ import { useStore } from '../../shared/store.ts';
 import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { base64OfBytes, bytesOfText } from '../../shared/wire/bytes.ts';
 import { useOverviewTexts } from './en.ts';
 
@@ -39,7 +39,7 @@ export function TryDemo({ onSelect }: { readonly onSelect: (path: string) => voi
           onClick={() =>
             void navigate({
               to: '/c/$conn/tree',
-              params: { conn: here },
+              params: { conn: currentEnsemble },
               search: { path: CONFIG, pane: 'node' },
             })
           }
@@ -71,7 +71,7 @@ function StopNode() {
   const toggle = async () => {
     if (!(await switchDemo({ actor: actor.id, client: node.id, isOn: !node.isOn }))) return;
     const app = `solr:${actor.roots[0]}`;
-    await navigate({ to: '/c/$conn/applications', params: { conn: here }, search: { app } });
+    await navigate({ to: '/c/$conn/applications', params: { conn: currentEnsemble }, search: { app } });
   };
   const effect = node.isOn ? t('try.will', { client: node.id }) : t('try.returns', { n: actor.minutes });
   return (

@@ -11,7 +11,7 @@ import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { SessionName, WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table, Unknown } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import { Confidence } from './found-pane.tsx';
 import css from './recipes.module.css';
@@ -34,7 +34,7 @@ export function AllPane({ page, kind, recipes, atMs, shown, tRecipe, children }:
   const link = ({ path }: FoundRecipe) => (
     <Link
       to="/c/$conn/recipes/$kind"
-      params={{ conn: here, kind: page }}
+      params={{ conn: currentEnsemble, kind: page }}
       search={{ path }}
       title={escapeInvisible(path)}
     >
@@ -116,7 +116,7 @@ function Owner({ path }: { readonly path: string }) {
     .sort((a, b) => b.root.length - a.root.length);
   if (owner === undefined) return <Unknown />;
   return (
-    <Link to="/c/$conn/applications" params={{ conn: here }} search={{ app: owner.id }}>
+    <Link to="/c/$conn/applications" params={{ conn: currentEnsemble }} search={{ app: owner.id }}>
       {local(owner.name)}
     </Link>
   );

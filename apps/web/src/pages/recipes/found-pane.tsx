@@ -8,7 +8,7 @@ import type { DetectedRecipes } from '../../shared/recipes/use-found.ts';
 import { WrappingPath } from '../../shared/ui/links.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 
@@ -27,7 +27,11 @@ export function FoundPane({ page, found, recipes, shown, tRecipe, children }: Fo
   const navigate = useNavigate();
   const { list, fault } = found;
   const linkTo = ({ path }: FoundRecipe) =>
-    ({ to: '/c/$conn/recipes/$kind', params: { conn: here, kind: page }, search: { path } }) as const;
+    ({
+      to: '/c/$conn/recipes/$kind',
+      params: { conn: currentEnsemble, kind: page },
+      search: { path },
+    }) as const;
   return (
     <Pane title={tRecipe('found.title')} caption={tRecipe('found.caption')} className={css.found}>
       {list === null && fault !== null ? null : (

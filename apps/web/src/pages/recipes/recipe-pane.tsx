@@ -11,7 +11,7 @@ import { useServerNowMs } from '../../shared/stores/clock.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { ConfigurationPart } from './configuration-part.tsx';
 import { declarationOf } from './declaration.ts';
 import { ElectionPart } from './election-part.tsx';
@@ -113,7 +113,7 @@ function Drawing({ view, kind, isGone, tRecipe }: DrawingProps) {
           {tRecipe('other', { kind: tRecipe(`kind.${facts.kind}`) })}{' '}
           <Link
             to="/c/$conn/recipes/$kind"
-            params={{ conn: here, kind: PAGE_OF[facts.kind] }}
+            params={{ conn: currentEnsemble, kind: PAGE_OF[facts.kind] }}
             search={{ path: view.path }}
           >
             {tRecipe('other.open')}

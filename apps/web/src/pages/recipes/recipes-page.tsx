@@ -10,7 +10,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { RecipeSearch } from '../../shared/url/page-search.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { AllPane } from './all-pane.tsx';
 import { type RecipeTranslate, useRecipeTexts } from './en.ts';
 import { Finder } from './finder.tsx';
@@ -53,7 +53,7 @@ export function RecipesPage() {
   const go = (next: RecipeSearch, replace = false) =>
     void navigate({
       to: '/c/$conn/recipes/$kind',
-      params: { conn: here, kind: page },
+      params: { conn: currentEnsemble, kind: page },
       search: next,
       replace,
     });

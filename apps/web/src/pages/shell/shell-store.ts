@@ -3,7 +3,7 @@ import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
 import type { MeaningCheck } from '../../shared/meaning/use-meaning.ts';
 import { createStore } from '../../shared/store.ts';
-import { keyHere } from '../../shared/wire/address.ts';
+import { ensembleKey } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { meaningOfCommand } from './command-meaning.ts';
 import { cutValueOf } from './cut-value.ts';
@@ -43,7 +43,7 @@ export interface ShellState {
 }
 
 const ENTRIES_KEPT = 200;
-const STORED = keyHere('vivarium.shell');
+const STORED = ensembleKey('vivarium.shell');
 
 /** State of the shell. It is kept while the user visits other pages; its session and history also survive a reload. */
 export const shell = createStore<ShellState>({ ...stored(), entries: [] });

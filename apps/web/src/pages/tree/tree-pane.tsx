@@ -19,7 +19,7 @@ import { Part } from '../../shared/ui/part.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH, SORTS } from '../../shared/url/tree-search.ts';
 import { usePlace } from '../../shared/url/use-place.ts';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useNodeTexts } from './en.ts';
 import { TreeSearchField } from './search/tree-search-field.tsx';
 import css from './tree-pane.module.css';
@@ -116,7 +116,7 @@ function TreeMenu() {
     id,
     group: 'pages',
     text: t(id),
-    run: () => void navigate({ to, params: { conn: here }, search }),
+    run: () => void navigate({ to, params: { conn: currentEnsemble }, search }),
   });
   const expand = useExpandItems(path);
   const items = [

@@ -5,7 +5,7 @@ import { formatCount } from '../../shared/i18n/format.ts';
 import type { NamedCount } from '../../shared/most.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
 import { AnswerList, answersCss } from '../../shared/ui/answer-list.tsx';
-import { here } from '../../shared/wire/address.ts';
+import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useWatchTexts } from './en.ts';
 import { mostWatched, mostWatching } from './most.ts';
 
@@ -30,7 +30,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
         caption={t('most.sessions.caption')}
         none={t('none')}
         rows={rows(mostWatching(list), (id) => {
-          void navigate({ to: '/c/$conn/sessions', params: { conn: here }, search: { id } });
+          void navigate({ to: '/c/$conn/sessions', params: { conn: currentEnsemble }, search: { id } });
         })}
       />
       <AnswerList
@@ -38,7 +38,7 @@ export function WatchAnswers({ list }: { readonly list: WatchList }) {
         caption={t('most.paths.caption')}
         none={t('none')}
         rows={rows(mostWatched(list), (path) => {
-          void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
+          void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
         })}
       />
     </div>

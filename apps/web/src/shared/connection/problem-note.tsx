@@ -13,7 +13,7 @@ import css from '../ui/banner.module.css';
 import { Button } from '../ui/button.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
 import { ManualLink } from '../ui/manual-link.tsx';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { LoginPrompt } from './login-prompt.tsx';
 import { useProblemTexts } from './problem-texts.ts';
 import { TEST_HASH } from './test-hash.ts';
@@ -35,7 +35,7 @@ export function ProblemNote() {
         {problem.kind === 'tunnel' && !isLoginPending(problem.reason) && (
           <RetryTunnel server={problem.server} />
         )}
-        <Link to="/c/$conn/connections" params={{ conn: here }} hash={TEST_HASH}>
+        <Link to="/c/$conn/connections" params={{ conn: currentEnsemble }} hash={TEST_HASH}>
           {t('details')}
         </Link>
         <ManualLink topic="connecting" />

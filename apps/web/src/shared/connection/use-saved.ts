@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { SavedConnection } from '@vivarium/contract';
 import { ensemblesQuery, savedConnectionsQuery } from '../api/ensembles.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 
 interface SavedConnections {
   /** Undefined until they are read. */
@@ -22,6 +22,6 @@ export function useSavedHere(): SavedConnection | null | undefined {
   const { connections } = useSavedConnections();
   return (
     connections &&
-    (connections.find(({ name, status }) => name === here && status.kind !== 'replaced') ?? null)
+    (connections.find(({ name, status }) => name === currentEnsemble && status.kind !== 'replaced') ?? null)
   );
 }

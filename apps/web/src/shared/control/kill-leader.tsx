@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { can } from '../stores/capabilities.ts';
 import { Button } from '../ui/button.tsx';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useControl } from './use-control.ts';
@@ -23,7 +23,7 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
       title={effectOf(ensemble, [control], t).text}
       onClick={() => {
         act(control);
-        void navigate({ to: '/c/$conn/failover', params: { conn: here } });
+        void navigate({ to: '/c/$conn/failover', params: { conn: currentEnsemble } });
       }}
     >
       {t('killLeader')}

@@ -7,7 +7,7 @@ import { useShorten } from '../stores/member-names.ts';
 import { IconButton } from '../ui/button.tsx';
 import { copyText } from '../ui/copy.ts';
 import { SessionName, WrappingPath } from '../ui/links.tsx';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 
@@ -54,7 +54,7 @@ export function Subject({ finding: { subject, link } }: { readonly finding: Find
   // The server names the page, so the router's types cannot check it; the page's route validates the query.
   const to = `/c/$conn/${link.page}` as '/c/$conn/jobs';
   return (
-    <Link to={to} params={{ conn: here }} search={link.search} title={title}>
+    <Link to={to} params={{ conn: currentEnsemble }} search={link.search} title={title}>
       {name}
     </Link>
   );

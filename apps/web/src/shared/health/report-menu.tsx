@@ -5,7 +5,7 @@ import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts'
 import { Menu } from '../ui/menu.tsx';
 import { saveText } from '../ui/save-file.ts';
 import { showToast } from '../ui/toast.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { useFindingTexts } from './en.ts';
 
 const FORMATS = [
@@ -32,7 +32,7 @@ export function ReportMenu({ name, mutation }: ReportMenuProps) {
       void submit(
         { format, language },
         {
-          onSuccess: (text) => saveText(`${name}-${here}.${ending}`, text, type),
+          onSuccess: (text) => saveText(`${name}-${currentEnsemble}.${ending}`, text, type),
           onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`),
         },
       ),

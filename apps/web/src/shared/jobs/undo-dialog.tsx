@@ -14,7 +14,7 @@ import { ChangeDiff } from '../undo/change-diff.tsx';
 import { useUndoTexts } from '../undo/en.ts';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import css from '../undo/undo.module.css';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useJobTexts } from './en.ts';
 import type { UndoDialogProps } from './job-acts.tsx';
@@ -118,7 +118,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           {t('overtaken', { code: fault.code })}{' '}
           <Link
             to="/c/$conn/tree"
-            params={{ conn: here }}
+            params={{ conn: currentEnsemble }}
             search={{ path: only.path, tab: 'history' }}
             onClick={onClose}
           >

@@ -7,7 +7,7 @@ import { escapeInvisible } from '../path.ts';
 import { Callout } from '../ui/facts.tsx';
 import { Field } from '../ui/field.tsx';
 import { usePastMoment } from '../url/past-moment.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { useMeaningTexts } from './en.ts';
 import css from './meaning.module.css';
 import type { ApplicationImpact, MeaningCheck, MeaningGuard } from './use-meaning.ts';
@@ -32,7 +32,7 @@ export function MeaningLine({ path }: { readonly path: string }) {
     <p className={css.line} data-testid="meaning" data-stale={isPlaceholderData || askedPath !== path}>
       {local(own.text)}{' '}
       {own.id === null ? null : (
-        <Link to="/c/$conn/applications" params={{ conn: here }} search={{ app: own.id }}>
+        <Link to="/c/$conn/applications" params={{ conn: currentEnsemble }} search={{ app: own.id }}>
           {t('open', { name: local(own.name) })}
         </Link>
       )}

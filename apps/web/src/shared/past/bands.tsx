@@ -12,7 +12,7 @@ import { SightLink } from '../ui/sight-link.tsx';
 import { BROWSING_MS, useSettled } from '../ui/use-settled.ts';
 import { useTravel } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import { usePastTexts } from './en.ts';
 import css from './past.module.css';
 import { formatDate, formatDay } from './past-day.ts';
@@ -162,7 +162,7 @@ export function NoTapBand({ onLive }: { readonly onLive: () => void }) {
   return (
     <Band title={t('noTap.title')} caption={t('noTap.why')} onLive={onLive}>
       <SightLink />
-      <Link to="/c/$conn/audit" params={{ conn: here }} className={css.link}>
+      <Link to="/c/$conn/audit" params={{ conn: currentEnsemble }} className={css.link}>
         {t('noTap.audit')}
       </Link>
     </Band>

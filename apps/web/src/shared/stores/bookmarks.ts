@@ -1,8 +1,8 @@
 import { useStore } from '../store.ts';
-import { keyHere } from '../wire/address.ts';
+import { ensembleKey } from '../wire/address.ts';
 import { keptValue } from './kept-choice.ts';
 
-const KEY = keyHere('vivarium.bookmarks');
+const KEY = ensembleKey('vivarium.bookmarks');
 /** The bookmarked paths of this ensemble, one on each line. ZooKeeper allows no line break in a path. */
 const kept = keptValue(KEY, (text) => text ?? '');
 

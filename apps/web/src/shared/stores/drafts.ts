@@ -4,7 +4,7 @@ import { compareNames, isWithin } from '../path.ts';
 import { createStore, useStore } from '../store.ts';
 import { usePastMoment } from '../url/past-moment.ts';
 import type { ViewParam } from '../url/tree-search.ts';
-import { keyHere } from '../wire/address.ts';
+import { ensembleKey } from '../wire/address.ts';
 
 /** Text that is being edited, and the state of the node when editing began. */
 export interface Draft {
@@ -26,7 +26,7 @@ export type DraftMap = ReadonlyMap<string, Draft>;
 
 /** A draft with more characters than this is kept only in memory and does not survive a reload. */
 const KEPT_CHARS_MAX = 1_048_576;
-const PREFIX = `${keyHere('vivarium.draft')} `;
+const PREFIX = `${ensembleKey('vivarium.draft')} `;
 
 /** The paths that have a draft, with the most recently edited one last. It is a new set after each edit. */
 export const edited = createStore<ReadonlySet<string>>(new Set(keptPaths()));

@@ -1,6 +1,6 @@
 import { tabStorage } from '../browser-storage.ts';
 import type { TreeSearch } from '../url/tree-search.ts';
-import { keyHere } from '../wire/address.ts';
+import { ensembleKey } from '../wire/address.ts';
 
 /** The parts of the user's place in Tree that are not in the URL. */
 interface TreePlace {
@@ -17,9 +17,9 @@ interface TreePlace {
 export const treePlace = {
   get<K extends keyof TreePlace>(part: K): TreePlace[K] | null {
     // Trust the type: only `set` writes these entries.
-    return tabStorage.getJson(keyHere(`vivarium.tree.${part}`)) as TreePlace[K] | null;
+    return tabStorage.getJson(ensembleKey(`vivarium.tree.${part}`)) as TreePlace[K] | null;
   },
   set<K extends keyof TreePlace>(part: K, value: TreePlace[K]): void {
-    tabStorage.set(keyHere(`vivarium.tree.${part}`), JSON.stringify(value));
+    tabStorage.set(ensembleKey(`vivarium.tree.${part}`), JSON.stringify(value));
   },
 };

@@ -4,7 +4,7 @@ import { useSessionRoles } from '../applications/session-roles.ts';
 import { escapeInvisible, readable, shortPath } from '../path.ts';
 import { sourceHas } from '../source.ts';
 import { useSessionId } from '../stores/session-ids.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import css from './links.module.css';
 import { ZnodeLink } from './znode-link.tsx';
 
@@ -49,7 +49,7 @@ export function SessionName({
   return (
     <Link
       to={sourceHas('sessions') ? '/c/$conn/sessions' : '/c/$conn/activity'}
-      params={{ conn: here }}
+      params={{ conn: currentEnsemble }}
       search={sourceHas('sessions') ? (owns === undefined ? { id: session } : { of: owns }) : { session }}
       className={known !== undefined && (children ?? role) === known.text ? undefined : 'mono'}
       title={role === undefined ? undefined : id}

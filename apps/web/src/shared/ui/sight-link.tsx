@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { useTranslate } from '../i18n/language.ts';
 import { sourceHas } from '../source.ts';
-import { here } from '../wire/address.ts';
+import { currentEnsemble } from '../wire/address.ts';
 import css from './links.module.css';
 
 /** The fragment of the address of Settings that opens its list of what cannot be seen. */
@@ -12,7 +12,12 @@ export function SightLink() {
   const t = useTranslate();
   if (!sourceHas('status')) return null;
   return (
-    <Link to="/c/$conn/connections" params={{ conn: here }} hash={SIGHT_HASH} className={css.quiet}>
+    <Link
+      to="/c/$conn/connections"
+      params={{ conn: currentEnsemble }}
+      hash={SIGHT_HASH}
+      className={css.quiet}
+    >
       {t('sight.link')}
     </Link>
   );

@@ -19,17 +19,17 @@ const shown = ensembleIn(`/${(globalThis.location?.pathname ?? '/').slice(base.l
 export const isHome: boolean = shown === null;
 
 /** Name of the ensemble that this page shows. Constant, because switching ensembles reloads the page. */
-export const here: string = shown ?? FIRST;
+export const currentEnsemble: string = shown ?? FIRST;
 
 /** Identifies the ensemble in browser storage. Its name does not, because another run may give it to another ensemble. */
-export const scope: string = globalThis.document?.documentElement.dataset.scope ?? here;
+export const scope: string = globalThis.document?.documentElement.dataset.scope ?? currentEnsemble;
 adoptFormerKeys(scope);
 
 /**
  * Returns a browser storage key scoped to this ensemble. For the default ensemble, `local`, the key is unchanged, so
  * that values stored by earlier releases are still found.
  */
-export function keyHere(key: string): string {
+export function ensembleKey(key: string): string {
   return scope === FIRST ? key : `${key}@${scope}`;
 }
 

@@ -6,7 +6,7 @@ import { Level, Subject, useShortText } from '../../../shared/health/finding-par
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 
@@ -21,7 +21,7 @@ export function AttentionPane({ problems }: { readonly problems: readonly Findin
   const t = useAttentionTexts();
   if (problems.length === 0) return null;
   const all = (
-    <Link to="/c/$conn/health" params={{ conn: here }}>
+    <Link to="/c/$conn/health" params={{ conn: currentEnsemble }}>
       {t('all', { n: problems.length })}
     </Link>
   );

@@ -6,12 +6,12 @@ import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useShorten } from '../../../shared/stores/member-names.ts';
 import { ManualLink } from '../../../shared/ui/manual-link.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 import { startAdvice, weightedAdvice } from './start-advice.ts';
 
-const conn = { conn: here } as const;
+const conn = { conn: currentEnsemble } as const;
 
 interface OutagePaneProps {
   readonly ensemble: EnsembleView;

@@ -4,7 +4,7 @@ import type { OutlineView } from '@vivarium/contract';
 import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useOverviewTexts } from '../en.ts';
 import type { TreeProblem } from '../tree-problem.ts';
 import { BranchItem, Stem } from './branch-item.tsx';
@@ -95,7 +95,7 @@ function Branches({ tree, drawing, cards, troubles, lit, selected, width, height
   const marginTop = Math.max(0, Math.floor((height - fittedRows * rowPx) / 2));
   const tabStop = placed.find(({ branch }) => branch.id === focused) ?? placed[0];
   const inTree = ({ path }: Branch) =>
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
+    void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   const press = (branch: Branch): void => {
     if (branch.kind === 'failed') void tree.retry(branch.path);
     else if (canOpen(branch) && !cards.get(branch.id)?.isClosed) {

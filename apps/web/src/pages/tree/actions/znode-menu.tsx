@@ -12,7 +12,7 @@ import { ContextMenu, type MenuItem, type Submenu } from '../../../shared/ui/men
 import { usePopup } from '../../../shared/ui/popup.tsx';
 import { NO_SEARCH, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
@@ -173,7 +173,7 @@ function useRareItems(
   const navigate = useNavigate();
   const { go } = usePlace();
   const expand = useExpandItems(path);
-  const params = { conn: here };
+  const params = { conn: currentEnsemble };
   const isLive = exists && sourceHas('writes');
   const decoded = decodedName(nameOf(path));
   const under = path === '/' ? undefined : path;

@@ -9,7 +9,7 @@ import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 
@@ -36,7 +36,7 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
   const sides =
     compared.ensemble === undefined
       ? { from, to }
-      : { from: `${source?.title ?? compared.ensemble} ${from}`, to: `${label ?? here} ${to}` };
+      : { from: `${source?.title ?? compared.ensemble} ${from}`, to: `${label ?? currentEnsemble} ${to}` };
   const form = (
     <>
       <p>{t('apply.note', sides)}</p>

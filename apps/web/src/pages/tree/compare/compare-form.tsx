@@ -6,7 +6,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Field, Select } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { resolvedPath } from '../node/typed-paths.ts';
 import { pastedPath } from '../workbench/pasted-path.ts';
 import css from './compare.module.css';
@@ -34,7 +34,7 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
   const [typedPath, setPath] = useState(search.path ?? '/');
   const [typedOther, setOther] = useState(search.other ?? '');
   const [ensemble, setEnsemble] = useState(search.ensemble ?? '');
-  const others = useEnsembles().data?.ensembles.filter(({ name }) => name !== here) ?? [];
+  const others = useEnsembles().data?.ensembles.filter(({ name }) => name !== currentEnsemble) ?? [];
   // A path from the address is exact; it may end with a blank.
   const path = typedPath === search.path ? typedPath : (meantPath(search.path ?? '/', typedPath) ?? '/');
   // In another ensemble, the same path is the usual choice.
@@ -69,11 +69,11 @@ export function CompareForm({ search, onStart }: CompareFormProps) {
         <Link
           className={css.swap}
           to="/c/$conn/compare"
-          params={{ conn: search.ensemble ?? here }}
+          params={{ conn: search.ensemble ?? currentEnsemble }}
           search={{
             path: search.other,
             other: search.path ?? '/',
-            ...(search.ensemble && { ensemble: here }),
+            ...(search.ensemble && { ensemble: currentEnsemble }),
           }}
         >
           {t('swap')}

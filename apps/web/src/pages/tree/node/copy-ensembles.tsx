@@ -5,7 +5,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
 import { Select } from '../../../shared/ui/field.tsx';
-import { here, pageAddress } from '../../../shared/wire/address.ts';
+import { currentEnsemble, pageAddress } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 
 /**
@@ -19,10 +19,10 @@ export function useCrossing(from: string, path: string, to: string, target: stri
     const card = name === '' ? own : cards.find((each) => each.name === name);
     return from === to
       ? titlePath(at)
-      : `${escapeInvisible(card?.title ?? (name || here))}: ${titlePath(at)}`;
+      : `${escapeInvisible(card?.title ?? (name || currentEnsemble))}: ${titlePath(at)}`;
   };
   const open = (): void => {
-    const query = Object.entries({ copy: path, source: own?.name ?? here, target });
+    const query = Object.entries({ copy: path, source: own?.name ?? currentEnsemble, target });
     const text = query.map(([key, value]) => `${key}=${encodeURIComponent(value)}`).join('&');
     location.assign(pageAddress(`/c/${encodeURIComponent(to)}/tree?${text}`));
   };
@@ -30,7 +30,8 @@ export function useCrossing(from: string, path: string, to: string, target: stri
 }
 
 /** The address `/c/local` stands for the first ensemble, whatever its name is. */
-const ownCard = (cards: readonly EnsembleCard[]) => cards.find(({ name }) => name === here) ?? cards[0];
+const ownCard = (cards: readonly EnsembleCard[]) =>
+  cards.find(({ name }) => name === currentEnsemble) ?? cards[0];
 
 interface EnsembleChoiceProps {
   readonly value: string;
@@ -63,7 +64,7 @@ export function EnsembleChoice({ value, onChoose }: EnsembleChoiceProps) {
 /** Links to Compare, which can update a target that exists. A copy overwrites nothing. */
 export function CompareInstead(search: { path: string; other: string; ensemble?: string }) {
   return (
-    <Link to="/c/$conn/compare" params={{ conn: here }} search={search}>
+    <Link to="/c/$conn/compare" params={{ conn: currentEnsemble }} search={search}>
       {useNodeTexts()('copy.compare')}
     </Link>
   );

@@ -6,7 +6,7 @@ import { nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { Button, buttonClass } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import { Identities } from './acl-part.tsx';
 import { AclTable } from './acl-table.tsx';
@@ -42,7 +42,12 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
             </Button>
           ) : null}
           {isMissing && sourceHas('writes') ? (
-            <Link to="/c/$conn/audit" params={{ conn: here }} search={{ path }} className={buttonClass()}>
+            <Link
+              to="/c/$conn/audit"
+              params={{ conn: currentEnsemble }}
+              search={{ path }}
+              className={buttonClass()}
+            >
               {t('history.changes')}
             </Link>
           ) : null}

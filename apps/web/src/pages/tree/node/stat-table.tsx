@@ -9,7 +9,7 @@ import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { Fact, Facts } from '../../../shared/ui/facts.tsx';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node-head.module.css';
@@ -65,7 +65,7 @@ function Owner({ owner }: { readonly owner: string }) {
   const { path } = usePlace();
   if (!sourceHas('sessions') || ownerKind(owner) !== 'session') return ownerText(owner, t);
   return (
-    <Link to="/c/$conn/sessions" params={{ conn: here }} search={{ of: path }}>
+    <Link to="/c/$conn/sessions" params={{ conn: currentEnsemble }} search={{ of: path }}>
       {t('tree.ephemeral')}
     </Link>
   );

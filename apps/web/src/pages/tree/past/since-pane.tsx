@@ -10,7 +10,7 @@ import { Table } from '../../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { type MomentPair, momentText } from './compare-menu.tsx';
 import { type PastTreeTranslate, usePastTreeTexts } from './en.ts';
 import css from './past.module.css';
@@ -63,7 +63,7 @@ export function SincePane({ moment, later }: MomentPair) {
           <>
             {more > 0 ? <p>{t('since.more', { n: more })}</p> : null}
             {data?.isCut ? <p>{t('since.cut')}</p> : null}
-            <Link to="/c/$conn/activity" params={{ conn: here }} search={activity}>
+            <Link to="/c/$conn/activity" params={{ conn: currentEnsemble }} search={activity}>
               {t('since.activity')}
             </Link>
           </>

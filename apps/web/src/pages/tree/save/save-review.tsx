@@ -12,7 +12,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { ignoreStrayTyping } from '../../../shared/ui/stray-typing.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import { Told } from '../node/told.tsx';
 import { conflictOf } from './conflicts.ts';
@@ -30,7 +30,7 @@ const close = (): void => saveRequest.set(null);
 export function SaveReview() {
   const t = useSaveTexts();
   const tNode = useNodeTexts();
-  const ensemble = useLabel() ?? here;
+  const ensemble = useLabel() ?? currentEnsemble;
   const flow = useSave();
   const { changes, included, check, meaning, isSending } = flow;
   const list = useRef<HTMLUListElement>(null);

@@ -23,7 +23,7 @@ import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSettled } from '../../../shared/ui/use-settled.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
 import { usePlace } from '../../../shared/url/use-place.ts';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
 import { selected, useSelect } from '../selection/selected.ts';
@@ -186,7 +186,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
     {
       id: 'advanced',
       text: t('advanced'),
-      run: () => navigate({ to: '/c/$conn/search', params: { conn: here }, search: advanced }),
+      run: () => navigate({ to: '/c/$conn/search', params: { conn: currentEnsemble }, search: advanced }),
     },
   ];
   const count = (

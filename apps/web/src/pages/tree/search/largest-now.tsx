@@ -4,7 +4,7 @@ import { largestNodesQuery } from '../../../shared/api/tree.ts';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { AnswerList } from '../../../shared/ui/answer-list.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 
@@ -17,7 +17,7 @@ export function LargestNow() {
   if (data === undefined || data.nodes === null || data.subtrees === null) return null;
   const { nodes, subtrees } = data;
   const open = (path: string) =>
-    void navigate({ to: '/c/$conn/tree', params: { conn: here }, search: { path } });
+    void navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   return (
     <div className={css.largest} data-testid="largest-now">
       <AnswerList

@@ -7,7 +7,7 @@ import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { keptChoice } from '../../../shared/stores/kept-choice.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
-import { here } from '../../../shared/wire/address.ts';
+import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 
@@ -38,7 +38,11 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
         {tNode('events.under', { path: shortPath(escapeInvisible(folder), 60) })}
       </span>
       {isOpen ? (
-        <Link to="/c/$conn/audit" params={{ conn: here }} search={folder === '/' ? {} : { path: folder }}>
+        <Link
+          to="/c/$conn/audit"
+          params={{ conn: currentEnsemble }}
+          search={folder === '/' ? {} : { path: folder }}
+        >
           {tNode('events.more')}
         </Link>
       ) : null}

@@ -1,11 +1,11 @@
 import { keptValue } from '../../../../shared/stores/kept-choice.ts';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
-import { keyHere } from '../../../../shared/wire/address.ts';
+import { ensembleKey } from '../../../../shared/wire/address.ts';
 
 const PATHS_MAX = 200;
 
 /** One line for each path, the latest first: the view, a blank and the path. A path has no line break. */
-const kept = keptValue<string>(keyHere('vivarium.views'), (text) => text ?? '');
+const kept = keptValue<string>(ensembleKey('vivarium.views'), (text) => text ?? '');
 
 const isOf = (line: string, path: string): boolean => line.slice(line.indexOf(' ') + 1) === path;
 
