@@ -39,7 +39,7 @@ export function count(n: number): string {
 }
 
 /** Formats a number with its English noun: "1 client", "2 clients". */
-export function many(n: number, one: string, other = `${one}s`): string {
+export function plural(n: number, one: string, other = `${one}s`): string {
   return `${count(n)} ${Math.round(n) === 1 ? one : other}`;
 }
 

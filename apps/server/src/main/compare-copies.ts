@@ -1,4 +1,4 @@
-import { count, many } from '@vivarium/base';
+import { count, plural } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import { ConfigError } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
@@ -105,11 +105,11 @@ function verdictOf(
   { changed, missing, different, undeleted, unreadable }: ZnodesByOutcome,
 ): string {
   const lost = missing.length + different.length;
-  if (lost > 0) return `${target} lacks writes to ${many(lost, 'znode')}`;
-  if (undeleted.length > 0) return `${target} may lack ${many(undeleted.length, 'delete')}`;
+  if (lost > 0) return `${target} lacks writes to ${plural(lost, 'znode')}`;
+  if (undeleted.length > 0) return `${target} may lack ${plural(undeleted.length, 'delete')}`;
   if (unreadable.length > 0) return 'not all znodes could be compared';
   return changed.length > 0
-    ? `cannot tell whether writes to ${many(changed.length, 'znode')} are missing`
+    ? `cannot tell whether writes to ${plural(changed.length, 'znode')} are missing`
     : 'nothing is missing';
 }
 

@@ -1,5 +1,5 @@
 import { pointLines, warningLines } from '@vivarium/backups';
-import { many } from '@vivarium/base';
+import { plural } from '@vivarium/base';
 import { shellWord } from '@vivarium/jute';
 import type { RestoredFolder, RestoreOptions } from '../backups/restore/restore-folder.ts';
 import { localizeCommon } from '../health/engine/localize.ts';
@@ -36,17 +36,17 @@ export function folderReport(restored: RestoredFolder, options: Pick<RestoreOpti
   ];
   if (!isPlain && ttls > 0)
     warnings.push(
-      `The tree has ${many(ttls, 'TTL node')}. Apache ZooKeeper deletes them at its start unless extendedTypesEnabled=true is set.`,
+      `The tree has ${plural(ttls, 'TTL node')}. Apache ZooKeeper deletes them at its start unless extendedTypesEnabled=true is set.`,
     );
-  const special = many(containers + ttls, 'container and TTL node');
+  const special = plural(containers + ttls, 'container and TTL node');
   if (!isPlain && containers + ttls > 0)
     warnings.push(
       `ZooKeeper 3.4 would delete the ${special} of this tree. For 3.4, restore with --persistent.`,
     );
   return [
-    `Restored ${many(znodes, 'znode')} to ${folder}${losses.length > 0 ? ', with a loss' : ''}`,
+    `Restored ${plural(znodes, 'znode')} to ${folder}${losses.length > 0 ? ', with a loss' : ''}`,
     ...pointLines(restored, zxid),
-    `  Removed:   all sessions and ${many(ephemerals, 'ephemeral znode')}`,
+    `  Removed:   all sessions and ${plural(ephemerals, 'ephemeral znode')}`,
     ...(isPlain && containers + ttls > 0 ? [`  Changed:   ${special} into persistent znodes`] : []),
     `  Epoch:     ${epoch}; the last known one is ${lastEpoch}`,
     ...warningLines({ losses, warnings }),

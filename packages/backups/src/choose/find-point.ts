@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, resolve } from 'node:path';
-import { FaultError, many } from '@vivarium/base';
+import { FaultError, plural } from '@vivarium/base';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { isWithin } from '@vivarium/jute';
@@ -48,7 +48,7 @@ export async function findPoint(source: RestoreSource): Promise<RestorePoint> {
   });
   const closed = point.state.unknownAcls.filter((path) => isWithin(path, source.subtree ?? '/'));
   if (closed.length === 0) return point;
-  const loss = `The snapshot lacks the ACL of ${many(closed.length, 'znode')}, which nobody but the super user could then use: ${closed.slice(0, PATHS_SHOWN).join(', ')}${closed.length > PATHS_SHOWN ? ' and others' : ''}.`;
+  const loss = `The snapshot lacks the ACL of ${plural(closed.length, 'znode')}, which nobody but the super user could then use: ${closed.slice(0, PATHS_SHOWN).join(', ')}${closed.length > PATHS_SHOWN ? ' and others' : ''}.`;
   return { ...point, losses: [...point.losses, accepted(source, loss, 'Use another backup or moment.')] };
 }
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
-import { count, many } from '@vivarium/base';
+import { count, plural } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, joinPath, type Zxid } from '@vivarium/jute';
 import { historyFilesAmong } from '@vivarium/observe';
@@ -53,7 +53,7 @@ export async function fromBackup(
   ].filter((each) => each !== false);
   const unread = unreadWithin(manifest, choice.subtree, state.tree);
   const examples = unread.paths.length === 0 ? '' : `, such as ${unread.paths.slice(0, 3).join(', ')}`;
-  const lack = `The backup ${manifest.id} lacks the data, children or ACL of ${many(unread.count, 'znode')}${examples}.`;
+  const lack = `The backup ${manifest.id} lacks the data, children or ACL of ${plural(unread.count, 'znode')}${examples}.`;
   // Znodes that lack only their ACL are named when the tree is checked.
   const isLacking = unread.count > 0 && unread.lacks !== 'acl';
   const losses = isLacking

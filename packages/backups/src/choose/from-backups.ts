@@ -1,4 +1,4 @@
-import { FaultError, many } from '@vivarium/base';
+import { FaultError, plural } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { ensembleLabel } from '../files/manifest.ts';
@@ -213,6 +213,6 @@ function whyOf({ span, spans }: LoadedSpan, { id, wanted }: BackupChoice, hasSki
   if (spans.length === 1) return `it is the only ${hasSkipped ? 'usable ' : ''}backup`;
   if (span.pieces.length > 0)
     return `its transactions reach ${wanted !== null && covers(span, wanted) ? 'that moment' : 'furthest'}`;
-  const which = `${hasSkipped ? 'usable one of' : 'of'} ${many(spans.length, 'backup')}`;
+  const which = `${hasSkipped ? 'usable one of' : 'of'} ${plural(spans.length, 'backup')}`;
   return wanted === null ? `it is the newest ${which}` : `it is the last ${which} before that moment`;
 }

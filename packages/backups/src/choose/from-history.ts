@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { many } from '@vivarium/base';
+import { plural } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
 import { epochOf, hex64, type Zxid } from '@vivarium/jute';
 import { type FileHistory, type FileState, type HistoryFiles, highestZxid } from '@vivarium/observe';
@@ -116,7 +116,7 @@ export class Recording {
   }
 
   #accept({ lastGood, cause, count, isSkippable }: Omit<Loss, 'isTorn'>, choice: RestoreTarget): string {
-    const lost = count === null ? 'Transactions' : `${many(count, 'transaction')} or more`;
+    const lost = count === null ? 'Transactions' : `${plural(count, 'transaction')} or more`;
     if (isSkippable)
       return accepted(
         choice,

@@ -1,4 +1,4 @@
-import { grouped, many } from '@vivarium/base';
+import { grouped, plural } from '@vivarium/base';
 import { hex64 } from '@vivarium/jute';
 import { idTime } from '../files/manifest.ts';
 import type { Piece } from '../store/pieces.ts';
@@ -56,7 +56,7 @@ export function shortfallOf(
 export function skipTexts(skipped: Alternatives['skipped']): string[] {
   const newestFirst = [...skipped].sort(([a], [b]) => b.localeCompare(a));
   return [...grouped(newestFirst, ([, why]) => why)].map(([why, [[id], ...more]]) => {
-    const others = more.length === 0 ? '' : ` The same holds for ${many(more.length, 'older backup')}.`;
+    const others = more.length === 0 ? '' : ` The same holds for ${plural(more.length, 'older backup')}.`;
     return `The backup ${id} is skipped: ${why}.${others}`;
   });
 }

@@ -1,4 +1,4 @@
-import { bytes, count, many } from '@vivarium/base';
+import { bytes, count, plural } from '@vivarium/base';
 import type { Effect, HeavySession, Problem, ProblemKind, TxnMark } from '@vivarium/host';
 import { clock, countOf, hex, type MissingRange, opOf } from './finding-texts.ts';
 
@@ -124,7 +124,7 @@ export const en = {
     lead: (copy: string) => `${copy} may lack transactions that a start has set aside:`,
     leadPassed: (copy: string) => `${copy} has caught up since a start set transactions aside:`,
     rest: (file: string, records: number) =>
-      `${file} holds ${many(records, 'complete transaction', 'complete transactions')}`,
+      `${file} holds ${plural(records, 'complete transaction', 'complete transactions')}`,
     consequence:
       'They followed damage in a log. After a power cut they were never acknowledged, but after a fault of the disk they may have been. Delete the file when you no longer need them.',
     consequencePassed: 'A leader has sent them again, so you can delete the file.',
@@ -270,7 +270,7 @@ export const en = {
     summary: (zxid: number, lost: number, isMore: boolean) =>
       `The copy has the tree at ${hex(zxid)}. ${
         lost > 0
-          ? `${many(lost, 'readable transaction is', 'readable transactions are')} lost${isMore ? ', and further ones that cannot be read' : ''}.`
+          ? `${plural(lost, 'readable transaction is', 'readable transactions are')} lost${isMore ? ', and further ones that cannot be read' : ''}.`
           : isMore
             ? 'Only transactions that cannot be read are lost.'
             : 'No transaction is lost.'
@@ -289,15 +289,15 @@ export const en = {
       'The tree may not be exact: it contains parts of lost transactions, or does not match its digest.',
     damaged: (file: string, byte: number) => `The record at byte ${count(byte)} of ${file} cannot be read.`,
     missing: (range: MissingRange) => `No file has ${missing(range)}.`,
-    more: (number: number) => `${many(number, 'further part')} cannot be read.`,
+    more: (number: number) => `${plural(number, 'further part')} cannot be read.`,
     afterBreak: 'follows a damaged or missing transaction',
     leftOut: 'oversized, left out',
     setAside: 'set aside by a start',
     failedTxn: 'needs a missing transaction',
     salvaged: (number: number) =>
-      `It includes ${many(number, 'transaction', 'transactions')} from behind the damage, so it may be a tree that never existed.`,
+      `It includes ${plural(number, 'transaction', 'transactions')} from behind the damage, so it may be a tree that never existed.`,
     skipped: (log: string, records: number) =>
-      `Like Apache's server, it skips the damaged end of ${log}, and goes on with the later logs.${records === 0 ? '' : ` A file set-aside-… in the copy keeps the ${many(records, 'complete transaction', 'complete transactions')} of that end.`}`,
+      `Like Apache's server, it skips the damaged end of ${log}, and goes on with the later logs.${records === 0 ? '' : ` A file set-aside-… in the copy keeps the ${plural(records, 'complete transaction', 'complete transactions')} of that end.`}`,
     unconfirmed: 'The tree may not be exact: no digest shows that the skipped transactions had no effect.',
     orphan: (path: string) =>
       `The ephemeral znode ${path} is left out, because the start of its session is missing.`,

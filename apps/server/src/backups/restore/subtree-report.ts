@@ -1,4 +1,4 @@
-import { count, many } from '@vivarium/base';
+import { count, plural } from '@vivarium/base';
 import {
   type CountName,
   isTooLargeToUndo,
@@ -57,7 +57,7 @@ export function leftOutOf(job: JobView): number {
 function leftOutLines(job: JobView): string[] {
   return entriesOf(LEFT_OUT)
     .filter(([name]) => leftOutFor(job, name) > 0)
-    .map(([name, why]) => `Not restored: ${many(leftOutFor(job, name), 'znode')}, ${why}.`);
+    .map(([name, why]) => `Not restored: ${plural(leftOutFor(job, name), 'znode')}, ${why}.`);
 }
 
 function reasonOf(detail: string | null | undefined): string | undefined {
@@ -85,7 +85,7 @@ export function previewLines(
     ...(isTooLargeToUndo(preview.counts) ? ['Warning: this restore is too large to be undone.'] : []),
     ...entriesOf(WARNINGS)
       .filter(([name]) => countOf(preview, name) > 0)
-      .map(([name, text]) => `Warning for ${many(countOf(preview, name), 'znode')}: ${text}.`),
+      .map(([name, text]) => `Warning for ${plural(countOf(preview, name), 'znode')}: ${text}.`),
     ...sizeWarnings(preview.uncheckedMembers ?? [], 0).map(({ meaning }) => `Warning: ${meaning}`),
   ];
 }
@@ -93,7 +93,7 @@ export function previewLines(
 /** Returns the result of a restore as lines. */
 export function resultLines(job: JobView, items: readonly JobItem[]): string[] {
   return [
-    `Created ${many(countOf(job, 'created'), 'znode')} and changed ${count(countOf(job, 'changed'))}.`,
+    `Created ${plural(countOf(job, 'created'), 'znode')} and changed ${count(countOf(job, 'changed'))}.`,
     ...leftOutLines(job),
     ...items
       .slice(0, ROWS_SHOWN)

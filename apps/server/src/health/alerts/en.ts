@@ -1,4 +1,4 @@
-import { count, many } from '@vivarium/base';
+import { count, plural } from '@vivarium/base';
 import type { AlertView, FindingLevel } from '@vivarium/contract';
 
 export const en = {
@@ -29,8 +29,8 @@ export const en = {
   where: (ensemble: string, when: string) => `${ensemble}, ${when}`,
   moreSymptoms: (n: number) => `and ${count(n)} more`,
   newUnits: 'Newly affected',
-  others: (n: number, rule: string) => `${many(n, 'further finding')} of the check ${rule}`,
-  dropped: (n: number) => `Too many messages were waiting, so those of ${many(n, 'alert')} were dropped`,
+  others: (n: number, rule: string) => `${plural(n, 'further finding')} of the check ${rule}`,
+  dropped: (n: number) => `Too many messages were waiting, so those of ${plural(n, 'alert')} were dropped`,
   longFix: 'The fix is too long for this message. Read it on the Health page.',
   open: 'Open Vivarium',
   test: (ensemble: string) => `Test message from Vivarium for ${ensemble}`,

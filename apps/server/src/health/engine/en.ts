@@ -1,4 +1,4 @@
-import { count, many, span } from '@vivarium/base';
+import { count, plural, span } from '@vivarium/base';
 import type { FindingLevel, Procedure } from '@vivarium/contract';
 
 const PROCEDURES: Readonly<Record<Procedure, string>> = {
@@ -19,7 +19,7 @@ export const en = {
   unconfirmed: (evidence: string) =>
     `${evidence} This is the last known state; it cannot be checked at present.`,
   fixCause: (cause: string) => `Fix the cause first: ${cause}.`,
-  tooMany: (n: number) => `${many(n, 'further finding')} of this rule not listed.`,
+  tooMany: (n: number) => `${plural(n, 'further finding')} of this rule not listed.`,
   blocked: (words: readonly string[], members: string) =>
     `The ${words.length === 1 ? `command ${words[0]} is` : `commands ${words.join(', ')} are`} blocked on ${members}.`,
   onlySrvr: (members: string) => `Of the commands that the checks use, only srvr is allowed on ${members}.`,
@@ -34,7 +34,7 @@ export const en = {
     `Judged as of the last entry, which is old, undated or in another time zone: ${paths}.`,
   logOfStranger: (path: string, address: string) => `${path} is given for ${address}, which is no member.`,
   logCoverage: ({ path, entries, ageMs }: { path: string; entries: number; ageMs: number | null }) =>
-    `${many(entries, 'entry', 'entries')} of ${path}${ageMs === null ? '' : `, the last ${span(ageMs, 'en')} ago`}`,
+    `${plural(entries, 'entry', 'entries')} of ${path}${ageMs === null ? '' : `, the last ${span(ageMs, 'en')} ago`}`,
   noStatus: 'No member has been polled yet.',
   noLeader: 'No leader is seen to serve.',
   walked: (n: number, isWhole: boolean, budget: number) =>
@@ -42,9 +42,9 @@ export const en = {
       ? `All ${count(n)} readable znodes`
       : `${count(n)} znodes, small families first and a sample of large ones (at most ${count(budget)})`,
   followed: (n: number, most: number) =>
-    `${many(n, 'znode')} with the highest counters or the most children (at most ${count(most)})`,
+    `${plural(n, 'znode')} with the highest counters or the most children (at most ${count(most)})`,
   dumped: (sessions: number, members: number) =>
-    `${many(sessions, 'session')} in the dump of ${many(members, 'member')} (at most 16 MiB each)`,
+    `${plural(sessions, 'session')} in the dump of ${plural(members, 'member')} (at most 16 MiB each)`,
   rootRefused: 'The ACL of / does not let Vivarium list the tree. Give it a login.',
   measuring: 'A rate needs more answers of the members.',
   compared: (n: number, isWhole: boolean) =>
@@ -57,16 +57,16 @@ export const en = {
   report: {
     title: (ensemble: string) => `Health of ${ensemble}`,
     levels: { now: 'Now', soon: 'Soon', advice: 'Advice' } as Record<FindingLevel, string>,
-    now: (n: number) => `${many(n, 'problem needs', 'problems need')} action now.`,
-    soon: (n: number) => `${many(n, 'problem needs', 'problems need')} action soon.`,
+    now: (n: number) => `${plural(n, 'problem needs', 'problems need')} action now.`,
+    soon: (n: number) => `${plural(n, 'problem needs', 'problems need')} action soon.`,
     healthy: 'Healthy.',
-    partial: (passed: number, all: number) => `Nothing found in ${count(passed)} of ${many(all, 'check')}.`,
+    partial: (passed: number, all: number) => `Nothing found in ${count(passed)} of ${plural(all, 'check')}.`,
     checking: 'Nothing found so far; the checks are not complete.',
     unknown: 'Could not check: no member answers.',
     counts: (passed: number, unchecked: number) =>
-      `${many(passed, 'check')} passed, ${count(unchecked)} could not be checked.`,
+      `${plural(passed, 'check')} passed, ${count(unchecked)} could not be checked.`,
     rest: (unchecked: number) => `${count(unchecked)} could not be checked.`,
-    endedCount: (n: number) => `${many(n, 'finding')} ended during the run.`,
+    endedCount: (n: number) => `${plural(n, 'finding')} ended during the run.`,
     over: 'Ended during the run',
     times: 'Came back',
     timesSeen: (n: number) => `seen ${count(n)} times during the run`,

@@ -1,13 +1,13 @@
 import { FILE_PROBLEM_TEXTS, STORE_TEXTS } from '@vivarium/contract';
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 import { storeTexts } from './store-texts.ts';
 
 const { damaged, cut, missing, newer, unreadable } = FILE_PROBLEM_TEXTS;
 
 export const en = {
-  title: ({ n }) => `Vivarium could not fully read ${many(n, 'file', 'files')} in its data folder`,
+  title: ({ n }) => `Vivarium could not fully read ${plural(n, 'file', 'files')} in its data folder`,
   dismiss: 'Dismiss',
   found: ({ is, time }) => `${is} (found ${time}).`,
   advice: ({ lost, fix }) => `${lost} ${fix}`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -21,7 +21,7 @@ export const en = {
   'reading.tree': ({ name }) => `Reading the tree of ${name}…`,
   'reading.activity': ({ name }) => `Reading the logs of ${name}…`,
   bytes: ({ done, total }) => `${done} of about ${total}`,
-  txns: ({ n }) => many(n, 'transaction', 'transactions'),
+  txns: ({ n }) => plural(n, 'transaction', 'transactions'),
   failed: ({ name, why }) =>
     `The files of ${name} cannot be read: ${why}. Check the disk, and open them again.`,
   noTree: ({ name }) => `${name} has no tree`,

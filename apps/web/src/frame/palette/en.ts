@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -9,9 +9,9 @@ export const en = {
   member: ({ name }) => `Show member ${name}`,
   search: ({ text }) => `Search all names and values for “${text}”`,
   inTree: 'Show all matches in the tree',
-  nodes: ({ n }) => many(n, 'znode', 'znodes'),
-  'nodes.of': ({ n, total }) => `${n} of ${many(total, 'znode', 'znodes')}`,
-  'nodes.atLeast': ({ n }) => `At least ${many(n, 'znode', 'znodes')}`,
+  nodes: ({ n }) => plural(n, 'znode', 'znodes'),
+  'nodes.of': ({ n, total }) => `${n} of ${plural(total, 'znode', 'znodes')}`,
+  'nodes.atLeast': ({ n }) => `At least ${plural(n, 'znode', 'znodes')}`,
   go: ({ page }) => `Go to ${page}`,
   theme: ({ theme }) => `Theme: ${theme}`,
   manual: 'Help: open the manual',
@@ -19,7 +19,7 @@ export const en = {
   linkCopied: 'Link copied',
   keys: 'Keyboard shortcuts',
   none: 'No results. Paths begin with /.',
-  rows: ({ n }) => many(n, 'result', 'results'),
+  rows: ({ n }) => plural(n, 'result', 'results'),
   does: 'Enter chooses the result, Tab completes a path, Esc closes',
   'keys.title': 'Keyboard shortcuts',
   'keys.everywhere': 'Everywhere',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -15,13 +15,13 @@ export const en = {
   'kafka.why':
     'Kafka 4 and later do not use ZooKeeper. Older versions keep a znode “brokers” at / or in a chroot.',
   chooser: ({ n, marked }) =>
-    `${many(n, 'application', 'applications')}${marked ? `, ${count(marked)} with findings` : ''}`,
+    `${plural(n, 'application', 'applications')}${marked ? `, ${count(marked)} with findings` : ''}`,
   'chooser.filter': 'Filter by name or path',
   'chooser.none': 'No application matches.',
 
   sentence: ({ text }) => `${text}.`,
   'claim.well': 'All is well.',
-  'claim.muted': ({ n }) => `${many(n, 'finding is', 'findings are')} muted.`,
+  'claim.muted': ({ n }) => `${plural(n, 'finding is', 'findings are')} muted.`,
   'claim.stale': 'The present state is unknown. As last read:',
   'claim.unread': 'Only a part was read.',
   'claim.forgotten': ({ name }) => `${name} is marked as retired.`,
@@ -41,7 +41,7 @@ export const en = {
   'forget.failed': ({ name, code }) => `Could not forget ${name}: ${code}`,
 
   findings: 'Findings',
-  'findings.more': ({ n }) => `Show ${many(n, 'more finding', 'more findings')}`,
+  'findings.more': ({ n }) => `Show ${plural(n, 'more finding', 'more findings')}`,
   'findings.fewer': 'Show fewer',
   'seen.since': ({ time }) => `since ${time}`,
   'seen.now': 'seen just now',
@@ -66,7 +66,7 @@ export const en = {
   'filter.processes': 'Filter',
   'filter.units': 'Name or process',
   noMatch: 'Nothing matches the filter.',
-  matches: ({ n }) => many(n, 'match', 'matches'),
+  matches: ({ n }) => plural(n, 'match', 'matches'),
   behind: 'Rows have changed: show',
   order: 'worst first',
   show: 'Rows to show',

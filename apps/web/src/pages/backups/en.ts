@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -26,8 +26,8 @@ export const en = {
   'step.verifying': 'Step 3 of 3: loading it again to verify it',
   failedAt: ({ time }) => `The backup of ${time} failed.`,
   sentence: ({ text }) => `${text}.`,
-  days: ({ n }) => many(n, 'day', 'days'),
-  weeks: ({ n }) => many(n, 'week', 'weeks'),
+  days: ({ n }) => plural(n, 'day', 'days'),
+  weeks: ({ n }) => plural(n, 'week', 'weeks'),
   close: 'Close',
 
   totals: ({ n, verified, size }) => `${count(n)} kept, ${count(verified)} verified, ${size}`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -41,9 +41,9 @@ export const en = {
   checking: 'Verifying…',
   checked: ({ lines }) => `The log is intact: ${lines} lines verified.`,
   torn: ({ n }) =>
-    `${many(n, 'log line was', 'log lines were')} cut short by a crash. Nothing else is damaged.`,
+    `${plural(n, 'log line was', 'log lines were')} cut short by a crash. Nothing else is damaged.`,
   endMissing: ({ lines }) =>
-    `The newest records are missing: the log was cut, emptied or deleted. It has ${many(lines, 'line', 'lines')} left. Restore it from a backup.`,
+    `The newest records are missing: the log was cut, emptied or deleted. It has ${plural(lines, 'line', 'lines')} left. Restore it from a backup.`,
   broken: ({ line, file }) => `Line ${line} of ${file} was changed, or lines before it are missing.`,
   export: 'Export the audit log',
   exporting: 'Exporting…',

@@ -1,9 +1,9 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
-const voters = (n: string | number | undefined): string => `${many(n, 'voter', 'voters')}`;
+const voters = (n: string | number | undefined): string => `${plural(n, 'voter', 'voters')}`;
 
 export const en = {
   ...SPAN_EN,
@@ -33,14 +33,14 @@ export const en = {
     `How many voters may fail is not known, because ${name} has never answered and may be no voter.`,
   'margin.weighted': 'The loss of a single voter can end the quorum; see the members marked “Do not stop”.',
   'margin.none': 'Cannot lose another voter.',
-  'margin.some': ({ n }) => `Can lose ${many(n, 'more voter', 'more voters')}.`,
+  'margin.some': ({ n }) => `Can lose ${plural(n, 'more voter', 'more voters')}.`,
   'reason.isolated': ({ name }) => `${name} is isolated: all its links to other members are cut.`,
   'reason.cuts': ({ n, names }) =>
-    `${many(n, 'link is', 'links are')} cut: ${names}. These members cannot reach each other.`,
+    `${plural(n, 'link is', 'links are')} cut: ${names}. These members cannot reach each other.`,
   'reason.noLeader': ({ n, needed }) =>
     `No leader yet: ${n} voters are reachable, and ${needed} must vote for the same candidate.`,
   'reason.minority': ({ n, needed }) =>
-    `Only ${many(n, 'voter is', 'voters are')} reachable; ${needed} are needed to elect a leader or commit a write.`,
+    `Only ${plural(n, 'voter is', 'voters are')} reachable; ${needed} are needed to elect a leader or commit a write.`,
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count towards the quorum yet.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>

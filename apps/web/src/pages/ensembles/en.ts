@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -9,15 +9,15 @@ export const en = {
   'head.soon': ({ name }) => `${name} needs attention soon`,
   'head.for': ({ time }) => ` (for ${time}).`,
   'head.end': '.',
-  'head.more': ({ n }) => ` ${many(n, 'more ensemble needs', 'more ensembles need')} attention.`,
+  'head.more': ({ n }) => ` ${plural(n, 'more ensemble needs', 'more ensembles need')} attention.`,
   'head.well': ({ n }) =>
     Number(n) === 1 ? 'The ensemble is healthy.' : `All ${count(n)} ensembles are healthy.`,
   'head.unconfirmed': 'No problems found so far.',
-  unchecked: ({ n }) => `; ${many(n, 'check', 'checks')} could not run`,
+  unchecked: ({ n }) => `; ${plural(n, 'check', 'checks')} could not run`,
   'head.none': 'No ensemble to show',
   'head.reading': 'Reading the ensembles…',
   well: ({ n, all, members }) =>
-    `${count(n)} of ${many(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${many(members, 'member', 'members')} in total`,
+    `${count(n)} of ${plural(all, 'ensemble', 'ensembles')} ${Number(n) === 1 ? 'is' : 'are'} healthy, ${plural(members, 'member', 'members')} in total`,
 
   tag: 'Tag',
   allTags: 'All',
@@ -27,7 +27,7 @@ export const en = {
   find: 'Filter by name, host or app',
   none: 'No ensemble matches.',
   clear: 'Clear the filter',
-  newAbove: ({ n }) => many(n, 'new problem above', 'new problems above'),
+  newAbove: ({ n }) => plural(n, 'new problem above', 'new problems above'),
 
   open: 'Open',
   list: 'Ensembles, worst first',
@@ -46,7 +46,7 @@ export const en = {
   standalone: 'standalone',
   unseen: 'not seen',
   'is.unobserved': ({ name }) => `${name}: not observed`,
-  alertCount: ({ n }) => many(n, 'alert', 'alerts'),
+  alertCount: ({ n }) => plural(n, 'alert', 'alerts'),
   openBy: ({ name }) => `${name} is viewing this ensemble`,
   'is.silent': ({ name }) => `${name}: no answer`,
   'is.unknown': ({ name }) => `${name}: state unknown`,

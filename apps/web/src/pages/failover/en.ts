@@ -1,10 +1,10 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
-const connections = (n: Parameters<typeof many>[0]): string =>
-  many(n, 'client connection', 'client connections');
-const are = (n: Parameters<typeof many>[0]): string => many(n, 'is', 'are');
+const connections = (n: Parameters<typeof plural>[0]): string =>
+  plural(n, 'client connection', 'client connections');
+const are = (n: Parameters<typeof plural>[0]): string => plural(n, 'is', 'are');
 
 export const en = {
   play: 'Play',
@@ -24,7 +24,7 @@ export const en = {
   otherVersion: 'This file was exported by another version of Vivarium. This version cannot read it.',
   cost: 'Cost to applications',
   'cost.none': ({ n }) =>
-    `None: ${many(n, 'application', 'applications')} lost no process and no leader to it.`,
+    `None: ${plural(n, 'application', 'applications')} lost no process and no leader to it.`,
   'cost.complete': 'The election can have caused these changes.',
   'cost.watching': 'These changes came so far. More sessions can still expire.',
   'cost.unknown':
@@ -86,14 +86,14 @@ export const en = {
   'step.unmeasured': 'No write outage was measured.',
   'step.writes': ({ took }) => `Writes worked again after ${took}.`,
   'step.syncLimit': 'For most of that time, the followers waited for their leader until syncLimit ran out.',
-  'step.expired': ({ n }) => `${many(n, 'session', 'sessions')} expired.`,
+  'step.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired.`,
   'step.clients.none': 'No clients were connected.',
   'step.clients.back': ({ before, after, took }) =>
-    `The clients were back within ${took}: ${many(before, 'connection', 'connections')} before, ${count(after)} after.`,
+    `The clients were back within ${took}: ${plural(before, 'connection', 'connections')} before, ${count(after)} after.`,
   'step.clients.missing': ({ before, after, missing }) =>
     `Of ${connections(before)}, ${are(after)} back and ${are(missing)} still missing.`,
   'step.clients.lost': ({ before, after, missing, took }) =>
-    `Of ${connections(before)}, ${count(after)} came back and ${many(missing, 'was', 'were')} still missing after ${took}.`,
+    `Of ${connections(before)}, ${count(after)} came back and ${plural(missing, 'was', 'were')} still missing after ${took}.`,
   'step.clients.counted': ({ before, after }) =>
     `The members had ${connections(before)} before, and ${count(after)} after.`,
   'step.clients.partial': ({ before, after }) =>

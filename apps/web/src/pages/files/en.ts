@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -30,8 +30,8 @@ export const en = {
   lane: ({ name }) => `Snapshots and logs of ${name}`,
   last: 'last zxid',
   unreadable: 'no tree can be loaded',
-  files: ({ n }) => many(n, 'file', 'files'),
-  behind: ({ n }) => `${many(n, 'transaction', 'transactions')} behind`,
+  files: ({ n }) => plural(n, 'file', 'files'),
+  behind: ({ n }) => `${plural(n, 'transaction', 'transactions')} behind`,
   merged: ({ name, n }) => `${name} and ${count(n)} more`,
   list: ({ name }) => `Files of ${name}`,
   'column.file': 'File',
@@ -60,8 +60,8 @@ export const en = {
   'repair.writing': 'Writing the copy…',
   'repair.refused': 'Nothing was written.',
   'repair.done': 'The repaired copy is ready:',
-  lost: ({ n }) => many(n, 'lost transaction', 'lost transactions'),
-  'lost.paths': ({ n }) => `and ${many(n, 'more path', 'more paths')}`,
+  lost: ({ n }) => plural(n, 'lost transaction', 'lost transactions'),
+  'lost.paths': ({ n }) => `and ${plural(n, 'more path', 'more paths')}`,
   'lost.more': ({ n }) => `These are the first ${count(n)}. A file in the copy lists all of them.`,
 } satisfies Catalogue;
 

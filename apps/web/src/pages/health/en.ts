@@ -1,10 +1,10 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
   moreSoon: ({ n }) => `${count(n)} more ${Number(n) === 1 ? 'needs' : 'need'} it soon.`,
-  muted: ({ n }) => `${many(n, 'finding is', 'findings are')} muted.`,
+  muted: ({ n }) => `${plural(n, 'finding is', 'findings are')} muted.`,
   checkedAt: ({ time }) => `as of ${time}`,
   check: 'Check now',
   checking: 'Checking…',
@@ -35,7 +35,7 @@ export const en = {
   'explain.tooLong': ({ n }) =>
     `The text has more than ${count(n)} characters. Keep only the lines around the error.`,
   'explain.none': ({ n }) =>
-    `No known cause in ${many(n, 'log entry', 'log entries')}. That does not prove that the server is well: paste its WARN and ERROR lines with their stack traces.`,
+    `No known cause in ${plural(n, 'log entry', 'log entries')}. That does not prove that the server is well: paste its WARN and ERROR lines with their stack traces.`,
   'explain.over': 'Later lines show that the server got past this.',
 
   unchecked: 'Could not be checked',

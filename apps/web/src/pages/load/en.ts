@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -35,18 +35,18 @@ export const en = {
   rows: ({ title }) => `${title}: table`,
   fewer: 'Show fewer',
   'clients.title': 'Requests by client',
-  'clients.caption': ({ n }) => many(n, 'client', 'clients'),
+  'clients.caption': ({ n }) => plural(n, 'client', 'clients'),
   'clients.unmeasured': ({ n }) => `; ${count(n)} more not measured yet`,
-  'clients.rest': ({ n }) => many(n, 'other client', 'other clients'),
+  'clients.rest': ({ n }) => plural(n, 'other client', 'other clients'),
   'clients.source': 'From cons, pings included.',
   'clients.own': ({ rate, n }) =>
-    `Not included: ${rate} requests/s of Vivarium, in ${many(n, 'session', 'sessions')}.`,
+    `Not included: ${rate} requests/s of Vivarium, in ${plural(n, 'session', 'sessions')}.`,
   'clients.none': 'No connection has lasted from one measurement to the next.',
   'clients.needs': 'Needs the command cons, which no member answers.',
   'clients.open': ({ name }) => `Open session of ${name}`,
   'hosts.title': 'Requests by host',
-  'hosts.caption': ({ n }) => many(n, 'host', 'hosts'),
-  'hosts.rest': ({ n }) => many(n, 'other host', 'other hosts'),
+  'hosts.caption': ({ n }) => plural(n, 'host', 'hosts'),
+  'hosts.rest': ({ n }) => plural(n, 'other host', 'other hosts'),
   'hosts.source': 'From cons, pings included. Clients behind one proxy count as one host.',
   'writers.title': 'Writes by client and path',
   'writers.caption': ({ rate }) => `${rate}/s succeed.`,
@@ -54,14 +54,14 @@ export const en = {
   'writers.target': 'Parent path, or error',
   'writers.unknown': 'path unknown',
   'writers.hidden': 'Vivarium may not read this path',
-  'writers.rest': ({ n }) => many(n, 'other row', 'other rows'),
+  'writers.rest': ({ n }) => plural(n, 'other row', 'other rows'),
   'writers.source': 'From the tap. ZooKeeper logs no path for a failed write.',
   'writers.none': 'No client wrote during the last measurement.',
   'writers.waiting': 'Rates appear 10 s after the tap is in sync with the leader.',
   'writers.open': 'Show in Activity',
   'paths.title': 'Reads and writes by top-level path',
   'paths.caption': ({ share, path }) => `${share} of reads go to ${path}.`,
-  'paths.rest': ({ n }) => many(n, 'other path', 'other paths'),
+  'paths.rest': ({ n }) => plural(n, 'other path', 'other paths'),
   'paths.source': 'From mntr of each member. ZooKeeper does not report which client reads which path.',
   'paths.own': ({ rate }) => `Not included: an estimated ${rate} reads/s of this dashboard.`,
   'paths.none': 'The members have not counted a read or a write yet.',

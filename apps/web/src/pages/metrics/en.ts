@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
@@ -49,7 +49,7 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
 
-  'growth.subtree': ({ n }) => `grows by ${many(n, 'znode', 'znodes')} a day`,
+  'growth.subtree': ({ n }) => `grows by ${plural(n, 'znode', 'znodes')} a day`,
   'growth.grew': ({ n, span }) => `${count(n)} more in ${span}`,
   'growth.shrank': ({ n, span }) => `${count(n)} fewer in ${span}`,
 } satisfies Catalogue;

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
@@ -31,11 +31,11 @@ export const en = {
   ttl: 'TTL',
   holds: 'first in line for the lock or election',
   'closed.open': 'No permission to read this znode. Open its ACL.',
-  ephemerals: ({ n }) => `${many(n, 'ephemeral znode', 'ephemeral znodes')}.`,
+  ephemerals: ({ n }) => `${plural(n, 'ephemeral znode', 'ephemeral znodes')}.`,
   others: ({ n }) => `${n} more`,
-  size: ({ n }) => many(n, 'znode', 'znodes'),
+  size: ({ n }) => plural(n, 'znode', 'znodes'),
   'pace.rate': ({ n }) => `${n} writes/s`,
-  'pace.rare': ({ n }) => `${many(n, 'write', 'writes')}/min`,
+  'pace.rare': ({ n }) => `${plural(n, 'write', 'writes')}/min`,
   'pace.idle': ({ span }) => `no writes for ${span}`,
   'pace.none': 'no writes seen',
   'pace.unknown': 'write rate unknown',
@@ -51,12 +51,13 @@ export const en = {
   'does.election': ({ leader, next }) => `${leader} leads, and ${next} is next in line.`,
   'does.election.alone': ({ leader }) => `${leader} leads, with no standby.`,
   'does.election.none': 'The application has no leader.',
-  'does.queue': ({ n }) => (Number(n) === 0 ? 'The queue is empty.' : `${many(n, 'item', 'items')} waiting.`),
+  'does.queue': ({ n }) =>
+    Number(n) === 0 ? 'The queue is empty.' : `${plural(n, 'item', 'items')} waiting.`,
   'does.queue.claimed': ({ n, claimed }) =>
-    `${many(n, 'item', 'items')} in the queue, ${count(claimed)} in progress.`,
-  'does.group': ({ n }) => `${many(n, 'group member is', 'group members are')} registered.`,
+    `${plural(n, 'item', 'items')} in the queue, ${count(claimed)} in progress.`,
+  'does.group': ({ n }) => `${plural(n, 'group member is', 'group members are')} registered.`,
   'does.group.shared': ({ n, sessions }) =>
-    `${count(n)} ephemeral znodes of ${many(sessions, 'session', 'sessions')}.`,
+    `${count(n)} ephemeral znodes of ${plural(sessions, 'session', 'sessions')}.`,
   try: 'Try it',
   take: 'Take a lock',
   'take.will': ({ path }) =>
@@ -72,7 +73,7 @@ export const en = {
   'app.probably': ({ name }) => `Probably ${name}`,
   'app.simulated': ({ name }) => `${name}, simulated`,
   'ensemble.losable': ({ n }) =>
-    Number(n) === 0 ? 'no voter to spare' : `can lose ${many(n, 'more voter', 'more voters')}`,
+    Number(n) === 0 ? 'no voter to spare' : `can lose ${plural(n, 'more voter', 'more voters')}`,
   'ensemble.partly': 'partly observed',
   'ensemble.split': 'not one ensemble',
   'ensemble.differ': 'the member lists differ',

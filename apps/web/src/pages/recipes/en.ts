@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
@@ -41,23 +41,23 @@ export const en = {
   'found.caption': 'based on znode names and types',
   'found.looking': 'Scanning the tree…',
   'found.unread': 'Not scanned yet: no member is serving requests.',
-  'found.looked': ({ n }) => `Scanned ${many(n, 'znode', 'znodes')}`,
+  'found.looked': ({ n }) => `Scanned ${plural(n, 'znode', 'znodes')}`,
   'found.partial': ({ n, total }) => `Scanned ${count(n)} of ${count(total)} znodes`,
   'found.all': 'Scan all znodes',
 
-  'heading.lock': ({ n }) => (n === 0 ? 'No lock is held.' : `${many(n, 'lock is', 'locks are')} held.`),
+  'heading.lock': ({ n }) => (n === 0 ? 'No lock is held.' : `${plural(n, 'lock is', 'locks are')} held.`),
   'heading.waiting': ({ n }) =>
-    n === 0 ? ' Nobody is waiting.' : ` ${many(n, 'client is', 'clients are')} waiting.`,
+    n === 0 ? ' Nobody is waiting.' : ` ${plural(n, 'client is', 'clients are')} waiting.`,
   'heading.election': ({ n, total }) =>
     n === total
-      ? `${many(n, 'election has', 'elections have')} a leader.`
-      : `${count(n)} of ${many(total, 'election has', 'elections have')} a leader.`,
+      ? `${plural(n, 'election has', 'elections have')} a leader.`
+      : `${count(n)} of ${plural(total, 'election has', 'elections have')} a leader.`,
   'heading.queue': ({ n, total }) =>
-    `${many(n, 'item is', 'items are')} in ${many(total, 'queue', 'queues')}.`,
+    `${plural(n, 'item is', 'items are')} in ${plural(total, 'queue', 'queues')}.`,
   'heading.configuration': ({ total }) =>
-    `${many(total, 'configuration node', 'configuration nodes')} detected.`,
+    `${plural(total, 'configuration node', 'configuration nodes')} detected.`,
   'heading.group': ({ n, total }) =>
-    `${many(n, 'member is', 'members are')} registered in ${many(total, 'group', 'groups')}.`,
+    `${plural(n, 'member is', 'members are')} registered in ${plural(total, 'group', 'groups')}.`,
 
   'all.lock': 'All locks',
   'all.election': 'All elections',
@@ -174,13 +174,13 @@ export const en = {
   'queue.unclaimed': 'nobody',
   'queue.claimed': ({ session, age }) => `${session} for ${age}`,
   'queue.noData': 'no data',
-  'queue.bytes': ({ n }) => many(n, 'byte', 'bytes'),
-  'queue.strip': ({ n, claimed }) => `${many(n, 'item', 'items')}, ${count(claimed)} being processed`,
+  'queue.bytes': ({ n }) => plural(n, 'byte', 'bytes'),
+  'queue.strip': ({ n, claimed }) => `${plural(n, 'item', 'items')}, ${count(claimed)} being processed`,
   'queue.claims': 'Consumers’ locks on the items are stored under',
   'queue.grows': ({ n }) => `Backlog is growing by ${n} items/s.`,
 
   'group.presence': 'Group members over time',
-  'group.members': ({ n }) => many(n, 'member', 'members'),
+  'group.members': ({ n }) => plural(n, 'member', 'members'),
   'group.nobody': 'The group is empty.',
   'group.joined': 'joined',
   'group.left': 'left',
@@ -198,9 +198,9 @@ export const en = {
   'config.versions': 'Recorded data versions',
   'config.read': ({ age }) => `written ${age} ago`,
   'config.never': 'Not changed since Vivarium began observing this node.',
-  'config.missing': ({ n }) => `${many(n, 'earlier version', 'earlier versions')} not recorded`,
+  'config.missing': ({ n }) => `${plural(n, 'earlier version', 'earlier versions')} not recorded`,
   'config.masked': 'Vivarium’s configuration masks this value.',
-  'config.binary': ({ n }) => `${many(n, 'byte', 'bytes')} of binary data.`,
+  'config.binary': ({ n }) => `${plural(n, 'byte', 'bytes')} of binary data.`,
   'config.cut': 'Only the first 200 characters of each version are kept.',
   'config.watchers': 'Watched by',
   'config.ask': 'Show watchers',

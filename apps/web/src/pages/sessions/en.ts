@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -11,22 +11,24 @@ export const en = {
   'owners.partial':
     'Only a part of the tree was searched, because of its size or its ACLs. There may be more ephemeral znodes.',
   'owners.unread': 'The tree has not been searched for ephemeral znodes yet.',
-  caption: ({ n }) => many(n, 'session', 'sessions'),
-  'heading.late': ({ n }) => `${many(n, 'session is', 'sessions are')} about to expire.`,
-  'heading.others': ({ n }) => ` ${many(n, 'other session is', 'other sessions are')} not close to expiry.`,
+  caption: ({ n }) => plural(n, 'session', 'sessions'),
+  'heading.late': ({ n }) => `${plural(n, 'session is', 'sessions are')} about to expire.`,
+  'heading.others': ({ n }) => ` ${plural(n, 'other session is', 'other sessions are')} not close to expiry.`,
   'heading.clients': ({ n }) =>
-    Number(n) === 0 ? 'No client has a session.' : `${many(n, 'client has', 'clients have')} a session.`,
+    Number(n) === 0 ? 'No client has a session.' : `${plural(n, 'client has', 'clients have')} a session.`,
   'heading.atLeast': ({ n }) =>
     Number(n) === 0
       ? 'No client session is listed, but the list may be incomplete.'
-      : `At least ${many(n, 'client has', 'clients have')} a session.`,
+      : `At least ${plural(n, 'client has', 'clients have')} a session.`,
   'heading.owners': ({ n }) =>
     Number(n) === 0
       ? 'No session owns an ephemeral znode.'
-      : `${many(n, 'session owns', 'sessions own')} ephemeral znodes.`,
-  'heading.ownersAtLeast': ({ n }) => `At least ${many(n, 'session owns', 'sessions own')} ephemeral znodes.`,
+      : `${plural(n, 'session owns', 'sessions own')} ephemeral znodes.`,
+  'heading.ownersAtLeast': ({ n }) =>
+    `At least ${plural(n, 'session owns', 'sessions own')} ephemeral znodes.`,
   'heading.fine': ' None is close to expiry.',
-  'heading.hosts': ({ n, hosts }) => `${many(n, 'session', 'sessions')} from ${many(hosts, 'host', 'hosts')}`,
+  'heading.hosts': ({ n, hosts }) =>
+    `${plural(n, 'session', 'sessions')} from ${plural(hosts, 'host', 'hosts')}`,
   'heading.own': ({ n }) => `, including ${n} of Vivarium’s own`,
   filter: 'Search sessions',
   filterHint: 'Session id, host, path or a pasted log line',
@@ -72,7 +74,7 @@ export const en = {
   'members.title': 'Connections by member',
   'members.note': 'The counts leave out the connections of Vivarium.',
   'members.count': 'Connections',
-  'hosts.caption': ({ n }) => `${many(n, 'connection', 'connections')} in total`,
+  'hosts.caption': ({ n }) => `${plural(n, 'connection', 'connections')} in total`,
   'hosts.limit': ({ n }) => `limit per host: ${n} on each member`,
   'hosts.near': 'near the limit',
   'ended.title': 'Sessions ended today',
@@ -81,7 +83,7 @@ export const en = {
   'ended.none': 'No session that held ephemeral nodes has ended.',
   'ended.closed': 'closed',
   'ended.expired': 'expired',
-  'ended.held': ({ n }) => `held ${many(n, 'ephemeral node', 'ephemeral nodes')}`,
+  'ended.held': ({ n }) => `held ${plural(n, 'ephemeral node', 'ephemeral nodes')}`,
   'ended.back': 'client is back with a new session',
   gone: ({ alias }) => `${alias} no longer exists: it was closed or has expired.`,
   notListed: ({ alias }) => `${alias} is not listed. The list is incomplete, so the session may still exist.`,
@@ -97,21 +99,21 @@ export const en = {
   aliasOf: 'Alias (replaces the id in links and the audit log)',
   copyId: 'Copy id',
   copied: 'Session id copied',
-  vanish: ({ n }) => `${many(n, 'ephemeral node is deleted', 'ephemeral nodes are deleted')}`,
-  vanishAtLeast: ({ n }) => `At least ${many(n, 'ephemeral node is', 'ephemeral nodes are')} deleted`,
+  vanish: ({ n }) => `${plural(n, 'ephemeral node is deleted', 'ephemeral nodes are deleted')}`,
+  vanishAtLeast: ({ n }) => `At least ${plural(n, 'ephemeral node is', 'ephemeral nodes are')} deleted`,
   vanishNone: 'No ephemeral node is deleted.',
   vanishUnknown: 'Cannot tell which ephemeral nodes would be deleted: no member reports them.',
   more: ({ n }) => `and ${n} more`,
-  told: ({ n }) => `${many(n, 'session gets', 'sessions get')} a watch notification`,
+  told: ({ n }) => `${plural(n, 'session gets', 'sessions get')} a watch notification`,
   toldNone: 'No other session gets a watch notification.',
   toldUnknown: 'Cannot tell which sessions would get a watch notification.',
   possiblyTold: ({ n }) =>
-    `${many(n, 'session watches', 'sessions watch')} a parent of these nodes, and may be notified.`,
+    `${plural(n, 'session watches', 'sessions watch')} a parent of these nodes, and may be notified.`,
   watchedBy: ({ names }) => `watched by ${names}`,
   ownWatches: ({ n }) =>
     Number(n) === 1
       ? 'This session’s watch is removed'
-      : `This session’s ${many(n, 'watch is', 'watches are')} removed`,
+      : `This session’s ${plural(n, 'watch is', 'watches are')} removed`,
   ownWatchesNone: 'No watch of this session is listed.',
   recipes: 'Locks, elections and groups',
   'holds.lock': ({ path }) => `holds the lock ${path}`,
@@ -124,15 +126,15 @@ export const en = {
   closeTitle: ({ alias }) => `Close ${alias}?`,
   closeOp: ({ alias, member }) => `closeSession ${alias} on member ${member}`,
   closeFollows: ({ ephemerals, told }) =>
-    `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted and ${many(told, 'other session is', 'other sessions are')} notified. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
+    `${plural(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted and ${plural(told, 'other session is', 'other sessions are')} notified. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
   closeFollowsUnsure: ({ ephemerals }) =>
-    `${many(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted; how many other sessions are notified is unknown. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
+    `${plural(ephemerals, 'ephemeral node is', 'ephemeral nodes are')} deleted; how many other sessions are notified is unknown. The closed session’s client gets SESSIONEXPIRED and must open a new session. This cannot be undone.`,
   closeUnknown:
     'This session’s ephemeral nodes are deleted; how many is unknown. Its client gets SESSIONEXPIRED and must open a new session. This cannot be undone.',
   closeOwn: 'This is Vivarium’s own session: the dashboard opens a new one at once.',
   closed: ({ alias }) => `${alias} is closed`,
   closedVanished: ({ alias, n }) =>
-    `${alias} is closed, ${many(n, 'ephemeral node', 'ephemeral nodes')} deleted`,
+    `${alias} is closed, ${plural(n, 'ephemeral node', 'ephemeral nodes')} deleted`,
   notOurs:
     'This session cannot be closed from here. Stop its client; the session then expires after its timeout.',
   of: ({ path }) => `Sessions that own or watch ${path}`,

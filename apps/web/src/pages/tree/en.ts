@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { count, many } from '../../shared/i18n/plural.ts';
+import { count, plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -12,7 +12,7 @@ export const en = {
   'bookmarks.add': 'Bookmark this znode',
   'bookmarks.remove': 'Remove this znode’s bookmark',
   'bookmarks.missing': ({ path }) => `${path} (does not exist)`,
-  'bookmarks.prune': ({ n }) => `Remove ${many(n, 'bookmark', 'bookmarks')} without a znode`,
+  'bookmarks.prune': ({ n }) => `Remove ${plural(n, 'bookmark', 'bookmarks')} without a znode`,
   'divider.label': 'Divider between tree and node',
   'divider.value': ({ percent }) => `The node takes ${percent} % of the window`,
   'divider.hint': 'Drag, or press ← →. A double click resets the width.',
@@ -29,7 +29,7 @@ export const en = {
   'tree.label': 'znodes',
   'tree.refresh': 'Refresh',
   'tree.loading': 'Reading…',
-  'tree.more': ({ n }) => `Show ${many(n, 'more child', 'more children')}`,
+  'tree.more': ({ n }) => `Show ${plural(n, 'more child', 'more children')}`,
   'tree.empty': ({ path }) => `The tree holds nothing but ${path}.`,
   'tree.emptyHint': 'Create the first node',
   'tree.menu': 'View of the tree',
@@ -41,7 +41,7 @@ export const en = {
   'tree.expandAll': 'Expand all below',
   'tree.expandedPartly': 'This subtree is large, so some folders stay closed.',
   'tree.unsorted': 'Large folders stay sorted by name. Their tab Children can sort them by time.',
-  'tree.above': ({ n }) => `${many(n, 'new node', 'new nodes')} further up`,
+  'tree.above': ({ n }) => `${plural(n, 'new node', 'new nodes')} further up`,
   'tree.keys':
     'Arrow keys: move. Space: select. Enter: edit. Insert: create. F2: rename. Del: delete. Ctrl Z: undo. Shift F10: menu. Slash (/): search.',
   'tree.noUndo': 'Nothing to undo here. Earlier writes can be undone under Activity.',
@@ -51,7 +51,7 @@ export const en = {
     'Type a part of a name, use * and ? as wildcards, or paste a path. Enter opens the path, or searches values too.',
   'selection.count': ({ n }) => `${count(n)} selected`,
   'selection.atLeast': ({ n }) => `At least ${count(n)} selected`,
-  'selection.inherited': ({ n }) => `including ${many(n, 'descendant', 'descendants')}`,
+  'selection.inherited': ({ n }) => `including ${plural(n, 'descendant', 'descendants')}`,
   'selection.inTable':
     'All matches of a large table are selected. Change the selection in that table, or clear it first.',
   'selection.except': ({ n }) => `(without ${count(n)} unticked)`,
@@ -153,11 +153,11 @@ export const en = {
   'delete.done': ({ path }) => `Deleted ${path}`,
 
   'review.watches': ({ n }) =>
-    `${many(n, 'session watches', 'sessions watch')} this node and will be notified.`,
+    `${plural(n, 'session watches', 'sessions watch')} this node and will be notified.`,
   'review.watchesKeeper': ({ n }) =>
-    `${many(n, 'session watches', 'sessions watch')} this node or its children, and may be notified.`,
+    `${plural(n, 'session watches', 'sessions watch')} this node or its children, and may be notified.`,
   'review.watchesAbove': ({ n }) =>
-    `${many(n, 'session watches', 'sessions watch')} a parent, and will be notified if that watch is recursive.`,
+    `${plural(n, 'session watches', 'sessions watch')} a parent, and will be notified if that watch is recursive.`,
   'review.label': 'What will change',
   'review.keys': 'Ctrl+Enter: save, Esc: back',
   'editor.tooLarge': 'Over the limit: Vivarium writes at most 32 MiB.',
@@ -165,7 +165,7 @@ export const en = {
   'conflict.theirs': 'Their change',
   'conflict.mine': 'Your change',
   'conflict.merge': 'Merge both changes',
-  'conflict.overlaps': ({ n }) => `Merge both and mark ${many(n, 'conflict', 'conflicts')}`,
+  'conflict.overlaps': ({ n }) => `Merge both and mark ${plural(n, 'conflict', 'conflicts')}`,
   'tab.data': 'Data',
   'tab.children': 'Children',
   'tab.stat': 'Stat',
@@ -202,7 +202,7 @@ export const en = {
   'watches.owner': 'This node belongs to session',
   'watches.none': 'No client watches this node.',
   'watches.noneListed': 'No watch is listed for this node itself.',
-  'watches.some': ({ n }) => `${many(n, 'session watches', 'sessions watch')} this node:`,
+  'watches.some': ({ n }) => `${plural(n, 'session watches', 'sessions watch')} this node:`,
   'watches.unknown': 'Cannot tell who watches this node: no member provides its list of watches.',
   'watches.cost':
     'This list does not update itself, because listing watches (wchc) puts load on the members.',
@@ -269,7 +269,7 @@ export const en = {
   'create.acl': 'Restrict access…',
   'create.aclHint': 'Without an ACL, anyone can do anything with the znode.',
   'create.parents': 'Missing parents are created, too.',
-  'delete.all': ({ n, path }) => `Deleted ${many(n, 'znode', 'znodes')} at and below ${path}`,
+  'delete.all': ({ n, path }) => `Deleted ${plural(n, 'znode', 'znodes')} at and below ${path}`,
   'copy.target': 'Path of the copy',
   'rename.target': 'New name',
   'move.target': 'New path',
@@ -301,7 +301,7 @@ export const en = {
   'more.label': 'All actions',
   'more.copyPath': 'Copy path',
   'more.copyPaths': 'Copy paths',
-  'more.pathsCopied': ({ n }) => `Copied ${many(n, 'path', 'paths')}`,
+  'more.pathsCopied': ({ n }) => `Copied ${plural(n, 'path', 'paths')}`,
   'more.more': 'More',
   'more.cleanup': 'Clean up leftovers…',
   'more.copyName': 'Copy name',

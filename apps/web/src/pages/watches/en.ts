@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../shared/i18n/message.ts';
-import { many } from '../../shared/i18n/plural.ts';
+import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts } from '../../shared/i18n/texts.ts';
 
 export const en = {
@@ -7,7 +7,7 @@ export const en = {
   heading: ({ n, watches }) =>
     n === 0
       ? 'The members report no watches on data.'
-      : `${many(n, 'session has', 'sessions have')} ${many(watches, 'watch', 'watches')}.`,
+      : `${plural(n, 'session has', 'sessions have')} ${plural(watches, 'watch', 'watches')}.`,
   reading: 'Asking the members…',
   readAt: ({ age }) => `read ${age}`,
   again: 'Refresh',
@@ -39,7 +39,7 @@ export const en = {
   filter: 'Filter listed watches',
   and: ({ n }) => `and ${n} more`,
   thunderingHerd: ({ n, path }) =>
-    `Thundering herd: one change of ${path} wakes ${many(n, 'session', 'sessions')} at once.`,
+    `Thundering herd: one change of ${path} wakes ${plural(n, 'session', 'sessions')} at once.`,
   thunderingHerdAdvice: 'In a lock or election, have each client watch only the node just before its own.',
 } satisfies Catalogue;
 

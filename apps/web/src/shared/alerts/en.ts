@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, many } from '../i18n/plural.ts';
+import { count, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -44,7 +44,7 @@ export const en = {
   'alert.certificate': ({ about, value }) =>
     Number(value) < 0
       ? `The certificate of ${about} has expired`
-      : `The certificate of ${about} expires in ${many(value, 'day', 'days')}`,
+      : `The certificate of ${about} expires in ${plural(value, 'day', 'days')}`,
   'alert.audit': 'The audit log cannot be written, so Vivarium refuses all writes',
   'alert.no-approval': ({ about }) => `Written without a second person’s approval: ${about}`,
 

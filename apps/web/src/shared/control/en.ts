@@ -1,9 +1,9 @@
 import type { Catalogue, Fill } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
 /** Returns a text such as "2 of 3 voters remain". */
-const left = ({ after, voters }: Fill): string => `${after} of ${many(voters, 'voter', 'voters')} remain`;
+const left = ({ after, voters }: Fill): string => `${after} of ${plural(voters, 'voter', 'voters')} remain`;
 const spare = ({ after, needed }: Fill): string => {
   const n = Number(after) - Number(needed);
   return n === 0 ? 'one more failure would stop all writes' : `${n} more can fail without stopping writes`;
@@ -19,8 +19,8 @@ export const en = {
   'act.isolate': ({ name }) => `Isolate ${name}`,
   'act.rejoin': ({ name }) => `Rejoin ${name}`,
   'act.handOver': ({ name }) => `Hand over leadership from ${name}`,
-  'act.cut': ({ n }) => `Cut ${many(n, 'link', 'links')}`,
-  'act.heal': ({ n }) => `Heal ${many(n, 'link', 'links')}`,
+  'act.cut': ({ n }) => `Cut ${plural(n, 'link', 'links')}`,
+  'act.heal': ({ n }) => `Heal ${plural(n, 'link', 'links')}`,
   killLeader: 'Kill the leader',
   'short.kill': 'Kill',
   'short.pause': ({ s }) => `Pause ${s} s`,
@@ -46,15 +46,15 @@ export const en = {
   'outcome.newElection': (fill) =>
     `${left(fill)} and elect a new leader; writes wait until then. After that, ${spare(fill)}.`,
   'outcome.quorumLost': ({ after, voters, needed }) =>
-    `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left, ${needed} needed: all writes stop.`,
+    `Only ${after} of ${plural(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left, ${needed} needed: all writes stop.`,
   'outcome.notInSync': ({ after, voters, needed }) =>
-    `Only ${after} of ${many(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another voter has caught up.`,
+    `Only ${after} of ${plural(voters, 'voter', 'voters')} ${Number(after) === 1 ? 'is' : 'are'} left in sync, ${needed} needed: all writes stop until another voter has caught up.`,
   'outcome.stillNoQuorum': ({ after, voters, needed }) =>
-    `Writes are still not possible: a quorum needs ${needed} of ${many(voters, 'voter', 'voters')}, and only ${after} ${Number(after) === 1 ? 'is' : 'are'} available.`,
+    `Writes are still not possible: a quorum needs ${needed} of ${plural(voters, 'voter', 'voters')}, and only ${after} ${Number(after) === 1 ? 'is' : 'are'} available.`,
   'outcome.quorumRegained': ({ after, voters }) =>
-    `${after} of ${many(voters, 'voter', 'voters')} are connected again: writes resume.`,
+    `${after} of ${plural(voters, 'voter', 'voters')} are connected again: writes resume.`,
   cutOff: ({ names }) => `Cut off from the leader: ${names}.`,
-  clientsMove: ({ n }) => `${many(n, 'connection', 'connections')} will be closed.`,
+  clientsMove: ({ n }) => `${plural(n, 'connection', 'connections')} will be closed.`,
   'did.kill': ({ name }) => `${name} is stopped`,
   'did.pause': ({ name, s }) => `${name} is paused for ${s} s`,
   'did.resume': ({ name }) => `${name} was resumed`,
@@ -66,8 +66,8 @@ export const en = {
     Number(ms) === 0
       ? `${name} has handed over leadership`
       : `${name} has handed over leadership. Longest time without an acknowledged write: ${ms} ms`,
-  'did.cut': ({ n }) => `${many(n, 'link', 'links')} cut`,
-  'did.heal': ({ n }) => `${many(n, 'link', 'links')} healed`,
+  'did.cut': ({ n }) => `${plural(n, 'link', 'links')} cut`,
+  'did.heal': ({ n }) => `${plural(n, 'link', 'links')} healed`,
   /** Separates two sentences. */
   gap: ' ',
   question: ({ act }) => `${act}?`,

@@ -1,8 +1,8 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../i18n/texts.ts';
 
-const voters = (n: unknown, all: unknown) => `${n} of ${many(all, 'voter', 'voters')}`;
+const voters = (n: unknown, all: unknown) => `${n} of ${plural(all, 'voter', 'voters')}`;
 const answer = (n: unknown) => (Number(n) === 1 ? 'is reachable' : 'are reachable');
 
 export const en = {
@@ -16,7 +16,7 @@ export const en = {
   opened: 'Last opened',
   find: 'Find an ensemble by name, host or tag',
   needAttention: 'Need attention',
-  attentionCount: ({ n }) => `${many(n, 'needs', 'need')} attention`,
+  attentionCount: ({ n }) => `${plural(n, 'needs', 'need')} attention`,
   well: 'No problems found',
   here: 'you are here',
   noneFound: 'No ensemble matches.',
@@ -42,16 +42,16 @@ export const en = {
   'state.leaderUnseen': 'Quorum held, leader not seen',
   'state.unlisted': 'Quorum held, the other members are not known',
   'state.led': ({ n, all }) => `${voters(n, all)} in sync`,
-  'state.observers': ({ text, n }) => `${text}, ${many(n, 'observer', 'observers')}`,
+  'state.observers': ({ text, n }) => `${text}, ${plural(n, 'observer', 'observers')}`,
   'state.partial': ({ text, n, all }) =>
-    `No problem found in ${n} of ${many(all, 'check', 'checks')}. ${text}`,
+    `No problem found in ${n} of ${plural(all, 'check', 'checks')}. ${text}`,
   'state.standalone': 'Runs standalone, no failover',
   'state.split': 'These servers are not one ensemble',
   'state.silent': ({ names }) => `No answer from ${names}`,
 
   'why.silent': ({ names }) => `No answer from ${names}.`,
   'why.electing': ({ names }) => `Members trying to elect a leader: ${names}.`,
-  'why.clients': ({ n }) => `${many(n, 'client', 'clients')} cannot read or write.`,
+  'why.clients': ({ n }) => `${plural(n, 'client', 'clients')} cannot read or write.`,
   'why.unknown': 'Cannot tell whether clients can read and write.',
   'why.split': 'Each server has its own data.',
   'why.quorum': ({ n, all }) => `Quorum is held by ${voters(n, all)}.`,
@@ -60,10 +60,10 @@ export const en = {
 
   'short.noQuorum': ({ time }) => `no quorum for ${time}`,
   'short.unknown': ({ time }) => `no answer for ${time}`,
-  'short.findings': ({ n }) => many(n, 'problem', 'problems'),
+  'short.findings': ({ n }) => plural(n, 'problem', 'problems'),
   'short.checking': 'checking',
   'short.split': 'not one ensemble',
-  'short.silent': ({ n }) => `${many(n, 'member', 'members')} not answering`,
+  'short.silent': ({ n }) => `${plural(n, 'member', 'members')} not answering`,
   'short.standalone': 'standalone',
 } satisfies Catalogue;
 

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -26,7 +26,7 @@ export const en = {
   silent: ({ member, word, cause }) => `${member} did not answer ${word}: ${cause}`,
   unasked: ({ member, word, cause }) => `${member} was not asked for ${word}: ${cause}`,
   possibleWatchers: ({ n }) =>
-    `${many(n, 'session watches a parent, and is', 'sessions watch a parent, and are')} notified too if that watch is recursive:`,
+    `${plural(n, 'session watches a parent, and is', 'sessions watch a parent, and are')} notified too if that watch is recursive:`,
   blind: 'Blocked or unanswered four-letter commands',
   noEvents: 'This member has had no events since you opened the page.',
   time: 'Time',

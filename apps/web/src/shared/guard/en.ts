@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -29,7 +29,7 @@ export const en = {
   'unlock.title': 'Unlock writes for 15 minutes',
   'unlock.until': ({ time }) => `Writes are unlocked only for you, until ${time}.`,
   'unlock.clients': ({ n }) =>
-    `This ensemble has ${many(n, 'connection', 'connections')}, including those of Vivarium.`,
+    `This ensemble has ${plural(n, 'connection', 'connections')}, including those of Vivarium.`,
   'unlock.reason': ({ n }) => `Reason, kept in the audit log; at least ${n} characters`,
   'unlock.ticket': 'Ticket number, optional',
   'unlock.name': ({ name }) => `Type ${name} to confirm`,
@@ -45,7 +45,7 @@ export const en = {
   'prefixes.path': 'Path',
   'prefixes.drop': ({ path }) => `Stop protecting ${path}`,
   'warnings.title': ({ n }) =>
-    `${many(n, 'warning', 'warnings')} about settings that may not work as intended`,
+    `${plural(n, 'warning', 'warnings')} about settings that may not work as intended`,
   'warnings.logged': 'From the log: ',
   'warnings.dismiss': 'Dismiss',
   'unmatched.mask': ({ path }) =>
@@ -59,9 +59,9 @@ export const en = {
   'protected.is': ({ prefix }) => `Everything at or below ${prefix} is protected.`,
   'protected.type': ({ prefix }) => `Type ${prefix} to confirm`,
   undo: 'Undo',
-  'undo.wider': ({ n }) => `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again.`,
+  'undo.wider': ({ n }) => `Not undone yet: it would give ${plural(n, 'znode', 'znodes')} a wider ACL again.`,
   'undo.widerFinal': ({ n }) =>
-    `Not undone yet: it would give ${many(n, 'znode', 'znodes')} a wider ACL again, and is too large to be undone in turn.`,
+    `Not undone yet: it would give ${plural(n, 'znode', 'znodes')} a wider ACL again, and is too large to be undone in turn.`,
   'undo.final': 'Not undone yet: this undo is too large to be undone in turn.',
   'undo.anyway': 'Undo anyway',
   'undo.conflict': ({ path }) =>

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, many } from '../i18n/plural.ts';
+import { count, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -11,8 +11,8 @@ export const en = {
   'mute.period': 'Period',
   'mute.units': 'Applies to',
   'mute.allUnits': 'All that are affected now',
-  'mute.hours': ({ n }) => many(n, 'hour', 'hours'),
-  'mute.days': ({ n }) => many(n, 'day', 'days'),
+  'mute.hours': ({ n }) => plural(n, 'hour', 'hours'),
+  'mute.days': ({ n }) => plural(n, 'day', 'days'),
   'mute.submit': 'Mute',
   'mute.done': 'Finding muted',
   'mute.unitDone': ({ unit }) => `Muted for ${unit}`,

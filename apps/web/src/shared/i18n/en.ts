@@ -1,6 +1,6 @@
 import { enStates, stateClause } from '@vivarium/timeline';
 import type { Catalogue } from './message.ts';
-import { many } from './plural.ts';
+import { plural } from './plural.ts';
 import { stateMessages } from './state-messages.ts';
 
 /**
@@ -48,12 +48,12 @@ export const en = {
   'rail.tools': 'Tools',
   'rail.narrow': 'Collapse the sidebar',
   'rail.wide': 'Expand the sidebar',
-  'title.problems': ({ n }) => many(n, 'problem', 'problems'),
+  'title.problems': ({ n }) => plural(n, 'problem', 'problems'),
   'title.noQuorum': 'No quorum',
   'title.newLeader': ({ name }) => `New leader ${name}`,
   'nav.more': 'More',
   'label.embedded': ({ voters, observers }) =>
-    `local · ${many(Number(voters) + Number(observers ?? 0), 'embedded server', 'embedded servers')}`,
+    `local · ${plural(Number(voters) + Number(observers ?? 0), 'embedded server', 'embedded servers')}`,
   'poll.and': ' and ',
   'preferences.label': 'Preferences and help',
   'theme.label': 'Theme',
@@ -92,7 +92,7 @@ export const en = {
   'verdict.connecting': 'Connecting to the members…',
   'verdict.standalone': 'Standalone server, running.',
   'verdict.held': 'Quorum held',
-  'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${many(voters, 'voter', 'voters')}. `,
+  'verdict.heldBy': ({ n, voters }) => ` by ${n} of ${plural(voters, 'voter', 'voters')}. `,
   'verdict.stale': ({ sentence }) => `Last known: ${sentence}`,
   'verdict.leads': ({ name }) => `${name} leads.`,
   'verdict.leaderSilent': ({ name }) => `The leader ${name} does not answer.`,
@@ -114,7 +114,7 @@ export const en = {
       ? 'The only server is not serving.'
       : `No leader: ${n} of ${voters} voters are electing one.`,
   'verdict.noQuorum': ({ n, voters, needed }) =>
-    `No quorum: ${n} of ${many(voters, 'voter', 'voters')} can be reached, ${needed} are needed.`,
+    `No quorum: ${n} of ${plural(voters, 'voter', 'voters')} can be reached, ${needed} are needed.`,
   'verdict.down': ({ n }) =>
     Number(n) === 1 ? 'The only member is unreachable.' : `All ${n} members are unreachable.`,
   'verdict.split': ({ n }) =>
@@ -134,7 +134,7 @@ export const en = {
   ...stateMessages(enStates),
   'members.are.isolated': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} isolated`,
 
-  'tree.children': ({ n }) => many(n, 'child', 'children'),
+  'tree.children': ({ n }) => plural(n, 'child', 'children'),
 
   'kind.persistent': 'Persistent',
   'kind.ephemeral': 'Ephemeral',
@@ -168,12 +168,12 @@ export const en = {
   'event.changesMissed': 'changes may have been missed; reloading the znodes',
 
   'event.eventsThinned': ({ n }) =>
-    `${many(n, 'more znode change', 'more znode changes')} in the same second, not listed`,
+    `${plural(n, 'more znode change', 'more znode changes')} in the same second, not listed`,
 
   'timeline.label': 'Recent transactions',
   'timeline.look': 'Transaction history. Arrow keys move, Shift selects a range, Esc returns to live.',
   'timeline.openActivity': 'Open in Activity',
-  'timeline.txns': ({ n }) => many(n, 'txn', 'txns'),
+  'timeline.txns': ({ n }) => plural(n, 'txn', 'txns'),
   'timeline.noTxn': 'no transactions',
   'timeline.noAnswer': 'no data (write outage, or not observed)',
   'timeline.fault': ({ id }) => `Failover ${id}: open its record`,
@@ -183,7 +183,7 @@ export const en = {
   'timeline.each': ({ ms }) => `${ms} per bar`,
   'timeline.resolution': ({ command, ms }) => `members are polled with ${command} every ${ms}`,
   'timeline.reads': ({ ms }) => `Vivarium reads each member’s latest zxid every ${ms}`,
-  'timeline.peak': ({ n, ms }) => `peak ${many(n, 'txn', 'txns')} in ${ms}`,
+  'timeline.peak': ({ n, ms }) => `peak ${plural(n, 'txn', 'txns')} in ${ms}`,
   'timeline.epoch': ({ epoch }) => `epoch ${epoch}`,
   'timeline.quiet': 'No transaction yet in this window.',
 
@@ -224,8 +224,8 @@ export const en = {
   'motion.reduced':
     'Your system is set to reduce motion, so messages between members are counted instead of animated',
   'members.title': 'Members',
-  'member.znodes': ({ n }) => many(n, 'znode', 'znodes'),
-  'member.connections': ({ n }) => `${many(n, 'connection', 'connections')}, including Vivarium’s own`,
+  'member.znodes': ({ n }) => plural(n, 'znode', 'znodes'),
+  'member.connections': ({ n }) => `${plural(n, 'connection', 'connections')}, including Vivarium’s own`,
   'members.copy': 'Copy status',
   'members.copied': 'Status of all members copied',
   'member.and': ({ others, last }) => `${others} and ${last}`,
@@ -270,7 +270,7 @@ export const en = {
   'failover.lanes': 'One lane per member, time from left to right',
   'failover.back': 'One event back',
   'failover.forward': 'One event forward',
-  'failover.allVotes': ({ n }) => `All ${many(n, 'event', 'events')}`,
+  'failover.allVotes': ({ n }) => `All ${plural(n, 'event', 'events')}`,
   'cause.started': () => 'Start of the ensemble',
   'cause.killed': ({ name }) => `${name} was killed`,
   'cause.paused': ({ name }) => `${name} was paused`,
@@ -318,7 +318,7 @@ export const en = {
   'mark.epochProposed': ({ member, epoch }) => `${member} proposes epoch ${epoch}`,
   'mark.epochAccepted': ({ member, epoch }) => `${member} accepts epoch ${epoch}`,
   'mark.syncing': ({ member, learner, how, n }) =>
-    `${member} brings ${learner} up to date (${how}, ${many(n, 'txn', 'txns')})`,
+    `${member} brings ${learner} up to date (${how}, ${plural(n, 'txn', 'txns')})`,
   'mark.syncingSnap': ({ member, learner }) => `${member} sends ${learner} a snapshot (SNAP)`,
   'mark.synced': ({ member, learner }) => `${learner} is in sync with ${member}`,
   'mark.learnerLost': ({ member, learner, cause }) =>
@@ -373,7 +373,7 @@ export const en = {
   'between.sentences': ' ',
   'action.cancel': 'Cancel',
   'action.close': 'Close',
-  'unit.bytes': ({ n }) => many(n, 'byte', 'bytes'),
+  'unit.bytes': ({ n }) => plural(n, 'byte', 'bytes'),
   'age.days': ({ n }) => `${n} d ago`,
   'age.hours': ({ n }) => `${n} h ago`,
   'age.minutes': ({ n }) => `${n} min ago`,

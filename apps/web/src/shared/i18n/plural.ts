@@ -6,6 +6,6 @@ export function count(n: unknown): string {
 }
 
 /** Formats a number with its noun: `1 znode`, `1,234 znodes`. */
-export function many(n: unknown, one: string, other: string): string {
+export function plural(n: unknown, one: string, other: string): string {
   return `${count(n)} ${Number(n) === 1 ? one : other}`;
 }

@@ -1,15 +1,15 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, many } from '../i18n/plural.ts';
+import { count, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Jobs',
   showAll: 'Show all jobs',
-  heading: ({ n }) => (n === 0 ? 'No job is running.' : `${many(n, 'job is', 'jobs are')} running.`),
-  'heading.held': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for approval.`,
-  'heading.waiting': ({ n }) => `${many(n, 'job waits', 'jobs wait')} for the ensemble.`,
+  heading: ({ n }) => (n === 0 ? 'No job is running.' : `${plural(n, 'job is', 'jobs are')} running.`),
+  'heading.held': ({ n }) => `${plural(n, 'job waits', 'jobs wait')} for approval.`,
+  'heading.waiting': ({ n }) => `${plural(n, 'job waits', 'jobs wait')} for the ensemble.`,
   none: 'No jobs. Deletes of subtrees, copies, imports, exports and searches appear here.',
-  running: ({ n }) => many(n, 'job running', 'jobs running'),
+  running: ({ n }) => plural(n, 'job running', 'jobs running'),
   gone: 'This job no longer exists.',
   'kind.deletePlan': ({ path }) => `Preview deleting ${path} and all below it`,
   'kind.delete': ({ path }) => `Delete ${path} and all below it`,
@@ -75,24 +75,24 @@ export const en = {
   'says.atMost':
     'Its last writes may not have reached the ensemble. An undo reverts only the actual changes.',
   'says.partial': ({ n }) =>
-    `The job could not handle ${many(n, 'znode', 'znodes')}. The list gives the reasons.`,
+    `The job could not handle ${plural(n, 'znode', 'znodes')}. The list gives the reasons.`,
   'says.halfMoved':
     'The move is not complete: some znodes are still at the old path. Check both the old path and the new one.',
   'says.undoLost': ({ n }) =>
-    `This undo is partial: its record is damaged, and lacks at least ${many(n, 'step', 'steps')}. Restore the rest from the history, a backup or an export.`,
+    `This undo is partial: its record is damaged, and lacks at least ${plural(n, 'step', 'steps')}. Restore the rest from the history, a backup or an export.`,
   'says.undone': 'The writes of this job have been undone.',
   'says.undoing': 'Another job is undoing the writes of this one.',
   'says.partlyUndone': 'Only some writes of this job have been undone. The undo’s own job says why.',
-  'says.unlisted': ({ n }) => `The job could not handle ${many(n, 'znode', 'znodes')}.`,
+  'says.unlisted': ({ n }) => `The job could not handle ${plural(n, 'znode', 'znodes')}.`,
   'says.changed': ({ n }) =>
-    `${many(n, 'znode has', 'znodes have')} changed since the preview, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
+    `${plural(n, 'znode has', 'znodes have')} changed since the preview, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
   'says.changedLater': ({ n }) =>
-    `${many(n, 'znode has', 'znodes have')} changed again since that write, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
-  'counters.start': ({ n }) => `Restore ${many(n, 'sequence counter', 'sequence counters')}`,
+    `${plural(n, 'znode has', 'znodes have')} changed again since that write, and ${Number(n) === 1 ? 'was' : 'were'} left alone.`,
+  'counters.start': ({ n }) => `Restore ${plural(n, 'sequence counter', 'sequence counters')}`,
   of: ({ done, total }) => `${count(done)} of ${count(total)}`,
-  so: ({ done }) => `${many(done, 'znode', 'znodes')} so far`,
-  processed: ({ done }) => many(done, 'znode', 'znodes'),
-  'processed.of': ({ done, total }) => `stopped after ${count(done)} of ${many(total, 'znode', 'znodes')}`,
+  so: ({ done }) => `${plural(done, 'znode', 'znodes')} so far`,
+  processed: ({ done }) => plural(done, 'znode', 'znodes'),
+  'processed.of': ({ done, total }) => `stopped after ${count(done)} of ${plural(total, 'znode', 'znodes')}`,
   rate: ({ n }) => `${Number(n).toLocaleString('en', { maximumFractionDigits: 0 })} znodes/s`,
   left: ({ s }) => `about ${s} s left`,
   took: ({ s }) => `took ${s} s`,
@@ -108,7 +108,7 @@ export const en = {
   'plan.zxid': ({ zxid }) => `zxid ${zxid}; its time is unknown`,
   'plan.acl': 'New ACL',
   'plan.nodes': 'Affects',
-  'plan.count': ({ n }) => many(n, 'znode', 'znodes'),
+  'plan.count': ({ n }) => plural(n, 'znode', 'znodes'),
   'plan.preview': 'Previewed',
   'plan.who': 'Requested by',
   'plan.reason': 'Reason',
@@ -165,9 +165,9 @@ export const en = {
   'resume.rest': ({ done, total }) =>
     `${count(done)} of ${count(total)} znodes are done. The job continues with the rest.`,
   'resume.some': ({ done }) =>
-    `${many(done, 'znode is', 'znodes are')} done. The job continues with the rest.`,
+    `${plural(done, 'znode is', 'znodes are')} done. The job continues with the rest.`,
   keep: 'Not now',
-  undo: ({ n }) => `Undo ${many(n, 'write', 'writes')}`,
+  undo: ({ n }) => `Undo ${plural(n, 'write', 'writes')}`,
   'undo.rest': 'Undo the rest',
   download: ({ size }) => `Download, ${size}`,
   result: 'Result',
@@ -180,16 +180,16 @@ export const en = {
   'items.parent': 'parent of imported znodes, not in the import file',
   'preview.pending': 'Preparing the preview…',
   'preview.stopped': 'The preview was stopped before it was complete.',
-  'delete.will': ({ n }) => `${many(n, 'znode', 'znodes')} will be deleted.`,
+  'delete.will': ({ n }) => `${plural(n, 'znode', 'znodes')} will be deleted.`,
   'delete.hidden':
     'The dashboard has no permission to read some nodes. Those nodes and their ancestors will not be deleted.',
   'delete.undoable': 'You can undo this.',
   'delete.ephemerals': ({ n, owners }) =>
-    `Also delete the ${many(n, 'ephemeral node', 'ephemeral nodes')} of ${many(owners, 'live session', 'live sessions')}. These nodes cannot be restored.`,
-  'delete.type': ({ name, n }) => `Type ${name} to delete ${many(n, 'znode', 'znodes')}`,
-  'delete.start': ({ n }) => `Delete ${many(n, 'znode', 'znodes')}`,
+    `Also delete the ${plural(n, 'ephemeral node', 'ephemeral nodes')} of ${plural(owners, 'live session', 'live sessions')}. These nodes cannot be restored.`,
+  'delete.type': ({ name, n }) => `Type ${name} to delete ${plural(n, 'znode', 'znodes')}`,
+  'delete.start': ({ n }) => `Delete ${plural(n, 'znode', 'znodes')}`,
   'delete.chosenEphemerals': ({ n }) =>
-    `Delete ${many(n, 'ephemeral znode of a live session', 'ephemeral znodes of live sessions')}. Undo does not restore ephemeral znodes.`,
+    `Delete ${plural(n, 'ephemeral znode of a live session', 'ephemeral znodes of live sessions')}. Undo does not restore ephemeral znodes.`,
   'delete.version': ({ version }) => `It is deleted only if it is still at version ${version}.`,
   'delete.nothing': 'There is nothing to delete.',
   'title.delete': ({ path }) => `Delete ${path}`,
@@ -200,7 +200,7 @@ export const en = {
     `The znodes come from several folders, so each keeps the folders that it has below ${path}.`,
   'done.copy': ({ target }) => `Copied the selected znodes to ${target}`,
   'done.move': ({ target }) => `Moved the selected znodes to ${target}`,
-  'done.acl': ({ n }) => `Set the ACL of ${many(n, 'znode', 'znodes')}`,
+  'done.acl': ({ n }) => `Set the ACL of ${plural(n, 'znode', 'znodes')}`,
   'replace.with': 'Replace with',
   'replace.wholeWords': 'Whole words only',
   'replace.hint': 'Type the new text to see each difference. To remove the text, press Enter.',
@@ -208,10 +208,10 @@ export const en = {
   'replace.listed':
     'Only the listed results are changed. To change all, cancel, and replace in one narrower path after another.',
   'replace.start': 'Replace',
-  'replace.in': ({ n }) => `Replace in ${many(n, 'value', 'values')}`,
-  'replace.done': ({ n }) => `Replaced the text in ${many(n, 'value', 'values')}.`,
+  'replace.in': ({ n }) => `Replace in ${plural(n, 'value', 'values')}`,
+  'replace.done': ({ n }) => `Replaced the text in ${plural(n, 'value', 'values')}.`,
   'edit.rejected': 'Nothing was changed. The transaction was rejected because of the listed znodes.',
-  'edit.done': ({ n }) => `Saved ${many(n, 'value', 'values')}`,
+  'edit.done': ({ n }) => `Saved ${plural(n, 'value', 'values')}`,
   'preview.again': 'Preview again',
   'preview.nothing': 'There is nothing to write.',
   'rows.label': 'Steps of the plan',
@@ -223,43 +223,43 @@ export const en = {
   'rows.only': 'Show only these',
   'rows.all': 'Show all',
   'warn.wider': ({ n }) =>
-    `Access widens: ${many(n, 'znode gets', 'znodes get')} an ACL that permits more than the current one.`,
+    `Access widens: ${plural(n, 'znode gets', 'znodes get')} an ACL that permits more than the current one.`,
   'warn.widerThanParent': ({ n }) =>
-    `Access widens: ${many(n, 'new znode gets', 'new znodes get')} an ACL that permits more than the parent’s.`,
+    `Access widens: ${plural(n, 'new znode gets', 'new znodes get')} an ACL that permits more than the parent’s.`,
   'warn.undoTooLarge':
     'This cannot be undone: the znodes are too many or too large. Export them first, or work on a smaller subtree.',
   'warn.noUndo': ({ n }) =>
-    `${many(n, 'write', 'writes')} cannot be undone: the dashboard may not read all of the old data or ACL.`,
+    `${plural(n, 'write', 'writes')} cannot be undone: the dashboard may not read all of the old data or ACL.`,
   'warn.undoDenied': ({ n }) =>
-    `${many(n, 'write', 'writes')} cannot be undone: the ACLs do not give the dashboard the permission.`,
+    `${plural(n, 'write', 'writes')} cannot be undone: the ACLs do not give the dashboard the permission.`,
   'warn.undoOversized': ({ n }) =>
-    `${many(n, 'write', 'writes')} cannot be undone: writing the old value back would exceed jute.maxbuffer.`,
+    `${plural(n, 'write', 'writes')} cannot be undone: writing the old value back would exceed jute.maxbuffer.`,
   'warn.undoOverQuota': ({ n }) =>
-    `The undo of ${many(n, 'write', 'writes')} may exceed a hard quota. On servers with enforceQuota, raise the quota before you undo.`,
+    `The undo of ${plural(n, 'write', 'writes')} may exceed a hard quota. On servers with enforceQuota, raise the quota before you undo.`,
   'warn.undoNeedsParent': ({ n }) =>
-    `${many(n, 'znode', 'znodes')} may not return: no undo can create the parent once it is deleted, or removed as an empty container.`,
-  'warn.breaksJson': ({ n }) => `${many(n, 'value', 'values')} will no longer be valid JSON.`,
+    `${plural(n, 'znode', 'znodes')} may not return: no undo can create the parent once it is deleted, or removed as an empty container.`,
+  'warn.breaksJson': ({ n }) => `${plural(n, 'value', 'values')} will no longer be valid JSON.`,
   'warn.insideWord': ({ n }) =>
-    `In ${many(n, 'value', 'values')}, the text is part of a longer number or name. “Whole words only” leaves those places.`,
+    `In ${plural(n, 'value', 'values')}, the text is part of a longer number or name. “Whole words only” leaves those places.`,
   'warn.unticked': ({ flag }) => `No row with the warning “${flag}” is ticked.`,
   'warn.denied': ({ n }) =>
-    `Expect ${many(n, 'write', 'writes')} to fail: the ACLs do not give the dashboard the permission.`,
+    `Expect ${plural(n, 'write', 'writes')} to fail: the ACLs do not give the dashboard the permission.`,
   'warn.belowProtected': ({ n }) =>
-    `The job will skip ${many(n, 'znode', 'znodes')} below a protected path. To write there, start a job at that path.`,
+    `The job will skip ${plural(n, 'znode', 'znodes')} below a protected path. To write there, start a job at that path.`,
   'warn.overHardQuota': ({ n }) =>
-    `${many(n, 'write', 'writes')} may exceed a hard quota. Servers with enforceQuota reject such writes, even if they shrink a value. Raise the quota or delete znodes first.`,
+    `${plural(n, 'write', 'writes')} may exceed a hard quota. Servers with enforceQuota reject such writes, even if they shrink a value. Raise the quota or delete znodes first.`,
   'warn.overSoftQuota': ({ n }) =>
-    `${many(n, 'write exceeds', 'writes exceed')} a soft quota. Servers accept such writes. ZooKeeper 3.7 and later log a warning only with enforceQuota.`,
+    `${plural(n, 'write exceeds', 'writes exceed')} a soft quota. Servers accept such writes. ZooKeeper 3.7 and later log a warning only with enforceQuota.`,
   'warn.limitUnknown': ({ n, members }) =>
-    `${many(n, 'write exceeds', 'writes exceed')} ZooKeeper’s default size limit, and Vivarium could not check jute.maxbuffer on ${members}. A member with a lower limit can stop serving.`,
+    `${plural(n, 'write exceeds', 'writes exceed')} ZooKeeper’s default size limit, and Vivarium could not check jute.maxbuffer on ${members}. A member with a lower limit can stop serving.`,
   'warn.javaReadLimit': ({ n }) =>
-    `${many(n, 'value is', 'values are')} above 1,048,487 bytes. Java clients such as zkCli can read such values only with a raised jute.maxbuffer.`,
+    `${plural(n, 'value is', 'values are')} above 1,048,487 bytes. Java clients such as zkCli can read such values only with a raised jute.maxbuffer.`,
   'warn.schemeUnverified': ({ n }) =>
-    `${many(n, 'ACL uses', 'ACLs use')} a scheme such as sasl or x509. The write fails unless the servers are set up for that scheme.`,
+    `${plural(n, 'ACL uses', 'ACLs use')} a scheme such as sasl or x509. The write fails unless the servers are set up for that scheme.`,
   'warn.ttlUnverified': ({ n }) =>
-    `${many(n, 'znode has', 'znodes have')} a TTL, which servers refuse without extendedTypesEnabled.`,
-  'warn.failed': ({ n }) => `${many(n, 'znode', 'znodes')} cannot be written. The list gives the reasons.`,
-  'warn.left': ({ n }) => `${many(n, 'znode is', 'znodes are')} left out. The list gives the reasons.`,
+    `${plural(n, 'znode has', 'znodes have')} a TTL, which servers refuse without extendedTypesEnabled.`,
+  'warn.failed': ({ n }) => `${plural(n, 'znode', 'znodes')} cannot be written. The list gives the reasons.`,
+  'warn.left': ({ n }) => `${plural(n, 'znode is', 'znodes are')} left out. The list gives the reasons.`,
   'flag.wider': 'wider ACL',
   'flag.widerThanParent': 'wider ACL than its parent',
   'flag.breaksJson': 'no longer valid JSON',
@@ -290,7 +290,7 @@ export const en = {
   'row.ephemeral': 'ephemeral',
   'row.counter': ({ n }) => `next sequence number ${count(n)}`,
   'row.line': ({ n }) => `line ${n}`,
-  'row.whole': ({ n }) => `Show the whole difference (${many(n, 'line', 'lines')})`,
+  'row.whole': ({ n }) => `Show the whole difference (${plural(n, 'line', 'lines')})`,
   'row.data.old': 'old data',
   'row.data.new': 'new data',
   'row.data.first': 'data',

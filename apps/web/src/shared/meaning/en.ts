@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -9,7 +9,7 @@ export const en = {
   'failed.why': 'It counts as in use.',
   below: ({ name, root }) => `This includes ${name} at ${root}.`,
   more: ({ n, names }) =>
-    `It has ${many(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
+    `It has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
   safe: 'This change is safe.',
   command: ({ name }) => `Instead, use the command of ${name}:`,
   type: ({ name }) => `Type ${name} to confirm`,

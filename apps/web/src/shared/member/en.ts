@@ -1,5 +1,5 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -10,7 +10,7 @@ export const en = {
   'connections.hint': 'Of clients, without those of Vivarium',
   'serve.all': ({ n }) => `${n} members serve`,
   'serve.some': ({ n, all }) => `${n} of ${all} members ${Number(n) === 1 ? 'serves' : 'serve'}`,
-  'serve.observed': ({ n }) => many(n, 'observed member serves', 'observed members serve'),
+  'serve.observed': ({ n }) => plural(n, 'observed member serves', 'observed members serve'),
   'serve.led': ({ count, name }) => `${count}, ${name} leads.`,
   'serve.leaderUnseen': ({ count }) => `${count}, the leader is not seen.`,
 } satisfies Catalogue;

@@ -1,6 +1,6 @@
 import { UPLOAD_TEXTS } from '@vivarium/contract';
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
@@ -10,7 +10,7 @@ export const en = {
     'Each znode and each of its descendants becomes a line of JSON, with its data, ACL and stat.',
   'export.files':
     'Writes a folder, as Solr’s zk downconfig does. Files cannot hold ACLs, ephemeral znodes, or the types container and TTL. The result lists what is left out.',
-  'export.done': ({ n }) => `Exported ${many(n, 'znode', 'znodes')}`,
+  'export.done': ({ n }) => `Exported ${plural(n, 'znode', 'znodes')}`,
   'export.format': 'Format',
   'export.jsonl': 'JSON lines, with ACLs',
   'export.zip': 'ZIP archive, a file for each znode',
@@ -26,11 +26,11 @@ export const en = {
   'import.choose': 'Choose a file…',
   'import.chooseFolder': 'Choose a folder…',
   'import.noFile': 'or drop one here',
-  'import.folder': ({ name, n, size }) => `${name}/ · ${many(n, 'file', 'files')} · ${size}`,
+  'import.folder': ({ name, n, size }) => `${name}/ · ${plural(n, 'file', 'files')} · ${size}`,
   'import.noEmptyFolders': 'The browser leaves out empty subfolders. To include them, drop the folder here.',
   'import.unreadable':
     'The browser cannot read all of the files. Check their permissions, and choose them again.',
-  'import.holdsFiles': ({ n }) => `${many(n, 'file', 'files')} to import.`,
+  'import.holdsFiles': ({ n }) => `${plural(n, 'file', 'files')} to import.`,
   'target.askFiles': 'Where should the files go? Add a name to the target path, or choose:',
   'target.ask': 'The file comes from another place. Where should its znodes go?',
   'target.into': ({ path }) => `Into ${path}`,
@@ -40,9 +40,9 @@ export const en = {
   'import.sending': ({ percent }) => `Uploading, ${percent} %`,
   'import.cut': 'The file is truncated. The nodes it does contain can still be imported.',
   'import.holds': ({ n, root, format }) =>
-    `${format} file with ${many(n, 'znode', 'znodes')} at and below ${root}.`,
+    `${format} file with ${plural(n, 'znode', 'znodes')} at and below ${root}.`,
   'import.holdsNames': ({ n, root, format }) =>
-    `${format} file with ${many(n, 'znode', 'znodes')}, to be imported below ${root}.`,
+    `${format} file with ${plural(n, 'znode', 'znodes')}, to be imported below ${root}.`,
   'read.format': 'Read as',
   'read.choose': 'Choose a format…',
   'read.twoForms':
@@ -88,14 +88,14 @@ export const en = {
   'item.KEEPER_DROPS_ACL': 'ClickHouse Keeper would drop entries of its ACL. Use digest entries in the file.',
   'item.KEEPER_SYSTEM_TREE': 'system node of ClickHouse Keeper',
   'finding.SYSTEM_NODES': ({ times }) =>
-    `${many(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
+    `${plural(times, 'system node', 'system nodes')} below /zookeeper will not be imported.`,
   'finding.NOT_EXPORTED': ({ times }) =>
-    `The file lacks ${many(times, 'node', 'nodes')} that the export could not read.`,
+    `The file lacks ${plural(times, 'node', 'nodes')} that the export could not read.`,
   'import.overwrite': 'Overwrite existing nodes that differ from the file',
   'import.acls': 'Replace their ACLs too. Otherwise existing znodes keep their ACL.',
-  'import.start': ({ n }) => `Import (${many(n, 'write', 'writes')})`,
+  'import.start': ({ n }) => `Import (${plural(n, 'write', 'writes')})`,
   'import.nothing': 'Nothing to write: everything exists already.',
-  'import.done': ({ n }) => `Imported, ${many(n, 'znode', 'znodes')} written`,
+  'import.done': ({ n }) => `Imported, ${plural(n, 'znode', 'znodes')} written`,
 } satisfies Catalogue;
 
 export const useTransferTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -1,9 +1,9 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { many } from '../i18n/plural.ts';
+import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  folded: ({ n }) => `Show ${many(n, 'unchanged line', 'unchanged lines')}`,
+  folded: ({ n }) => `Show ${plural(n, 'unchanged line', 'unchanged lines')}`,
   lineEnds: ({ from, to }) => `All line ends change from ${from} to ${to}.`,
 } satisfies Catalogue;
 

@@ -1,34 +1,35 @@
 import type { Catalogue } from '../i18n/message.ts';
-import { count, many } from '../i18n/plural.ts';
+import { count, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
   title: 'Undo this change?',
-  writes: ({ n }) => `The undo makes ${many(n, 'write', 'writes')}. It skips znodes that have changed since.`,
+  writes: ({ n }) =>
+    `The undo makes ${plural(n, 'write', 'writes')}. It skips znodes that have changed since.`,
   more: ({ n }) => `Only the first ${count(n)} are listed.`,
   steps: 'Writes of the undo',
   op: 'Write',
   path: 'Path',
   expects: 'Expects version',
   wider: ({ n }) =>
-    `Access widens: ${many(n, 'znode gets', 'znodes get')} back an ACL that permits more than the current one.`,
+    `Access widens: ${plural(n, 'znode gets', 'znodes get')} back an ACL that permits more than the current one.`,
   'step.wider': '(wider ACL)',
   final: 'This undo is too large to be undone in turn.',
   missingParents: 'Some znodes cannot be brought back until you create their missing parents:',
   restoredParents: 'The undo will also restore these parents, which no longer exist:',
   lostParents: 'The undo also creates these missing parents, without data. Check their ACLs afterwards:',
   'loss.containers': ({ n }) =>
-    `${many(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
+    `${plural(n, 'parent', 'parents')} of ephemeral or sequential znodes may be ${Number(n) === 1 ? 'a container' : 'containers'}.`,
   'loss.kinds':
     'The copies are persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
   'loss.kinds.undo':
     'An undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), containers and TTL nodes keep their kind.',
   'loss.counters.plan': ({ n, max }) =>
-    `The sequence counter of ${many(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${count(max)}.`,
+    `The sequence counter of ${plural(n, 'parent', 'parents')} will not be restored, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.undo': ({ n, max }) =>
-    `An undo will not restore the sequence counter of ${many(n, 'parent', 'parents')}, because it would have to rise by more than ${count(max)}.`,
+    `An undo will not restore the sequence counter of ${plural(n, 'parent', 'parents')}, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.result': ({ n, max }) =>
-    `The sequence counter of ${many(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${count(max)}.`,
+    `The sequence counter of ${plural(n, 'parent', 'parents')} was not restored, because it would have to rise by more than ${count(max)}.`,
   'loss.counters.effect':
     'New sequential znodes there repeat old numbers: they sort first, or fail with NodeExists. Check that the application tolerates this before it writes there.',
   'values.reading': 'Reading the values…',

@@ -1,4 +1,4 @@
-import { type FindingText, many } from '@vivarium/base';
+import { type FindingText, plural } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import { LIST_UNDER_REPLICATED } from './commands.ts';
 import type { BookkeeperZnode } from './znodes.ts';
@@ -33,7 +33,7 @@ const texts: ApplicationMessages<BookkeeperZnode> = {
       copy: LIST_UNDER_REPLICATED,
     }),
     backlog: ({ backlog: { waiting, cells } }) => ({
-      text: `${many(waiting ?? 0, 'ledger is', 'ledgers are')} under-replicated`,
+      text: `${plural(waiting ?? 0, 'ledger is', 'ledgers are')} under-replicated`,
       consequence: 'If another bookie fails, entries can be lost.',
       fix: `${cells?.bookies ?? 'The bookies that are gone'} should run. Recovery can only replace a lost bookie by a writable one that does not hold the ledger yet, so you may have to add one. List the ledgers:`,
       copy: LIST_UNDER_REPLICATED,
@@ -106,7 +106,7 @@ export const en = {
     evidence:
       readOnly === 0
         ? 'No bookie is registered.'
-        : `${many(readOnly, 'bookie is', 'bookies are')} read-only.`,
+        : `${plural(readOnly, 'bookie is', 'bookies are')} read-only.`,
     source: 'children of the znode available',
     consequence: 'No ledger can be created or written.',
     fix: 'The bookies that are gone should run. A bookie becomes read-only when its disks are nearly full, so enlarge them or add a bookie.',

@@ -1,4 +1,4 @@
-import { type FindingText, many } from '@vivarium/base';
+import { type FindingText, plural } from '@vivarium/base';
 import type { ApplicationMessages, MeaningMessages, Names } from '../../application.ts';
 import { SHOW_DDL, SHOW_QUEUE, SHOW_READ_ONLY } from './commands.ts';
 import { atEachDepth, type ClickHouseZnode } from './znodes.ts';
@@ -51,7 +51,7 @@ const texts: ApplicationMessages<ClickHouseZnode> = {
       const isDown = state === 'down';
       return {
         text: `ClickHouse ${replica} is lagging on ${table}`,
-        evidence: `${many(waiting ?? 0, 'entry waits', 'entries wait')} in ${isDown ? 'the log, and the replica is not active' : 'its replication queue'}.`,
+        evidence: `${plural(waiting ?? 0, 'entry waits', 'entries wait')} in ${isDown ? 'the log, and the replica is not active' : 'its replication queue'}.`,
         consequence: 'Queries on this replica do not return the newest rows.',
         fix: isDown
           ? `${replica} should run. If it does, check that the table is attached, and ask why it is read-only:`
@@ -131,7 +131,7 @@ export const en = {
   texts,
   markedLost: (replicas: readonly string[]) => `marked as lost: ${few(replicas)}`,
   lostParts: (parts: number, tables: readonly string[]): FindingText => ({
-    text: `ClickHouse has lost ${many(parts, 'data part')}`,
+    text: `ClickHouse has lost ${plural(parts, 'data part')}`,
     evidence: `The count of lost parts is above 0 for ${few(tables)}. It covers the whole life of a table.`,
     source: 'lost_part_count of the tables',
     consequence: 'No replica had these parts, so their rows may be missing.',

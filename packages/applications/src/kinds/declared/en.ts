@@ -1,4 +1,4 @@
-import { count, type FindingText, many } from '@vivarium/base';
+import { count, type FindingText, plural } from '@vivarium/base';
 import type { ApplicationMessages, MeaningMessages } from '../../application.ts';
 import type { Advice } from '../../model/problem.ts';
 
@@ -44,7 +44,7 @@ export const en = {
   nouns,
   znodes,
   onlyQueues: (n: number) =>
-    `It has ${many(n, 'declared queue')}, and neither a declared leader nor members.`,
+    `It has ${plural(n, 'declared queue')}, and neither a declared leader nor members.`,
   gone: (name: string, paths: readonly string[], isOnlyLeader: boolean): Advice => ({
     ...(isOnlyLeader ? { text: 'there is no leader' } : {}),
     evidence: `No session holds a znode at ${paths.join(' or ')}.`,
@@ -60,11 +60,11 @@ export const en = {
     fix: `Check the processes of ${name} that consume ${path}, and whether there are enough. If this length is normal, raise its limit in vivarium.yaml.`,
   }),
   tooFew: (name: string, path: string, n: number, atLeast: number): FindingText => ({
-    text: `${many(n, 'member')} ${n === 1 ? 'is' : 'are'} running, but it needs at least ${count(atLeast)}`,
-    evidence: `${path} has ${many(n, 'ephemeral child', 'ephemeral children')}.`,
+    text: `${plural(n, 'member')} ${n === 1 ? 'is' : 'are'} running, but it needs at least ${count(atLeast)}`,
+    evidence: `${path} has ${plural(n, 'ephemeral child', 'ephemeral children')}.`,
     source: `children of ${path}`,
     consequence: `${name} has fewer members than vivarium.yaml says it needs.`,
-    fix: `${name} should have ${many(atLeast - n, 'more member')}. If it was scaled down, lower atLeast in vivarium.yaml.`,
+    fix: `${name} should have ${plural(atLeast - n, 'more member')}. If it was scaled down, lower atLeast in vivarium.yaml.`,
   }),
   notEphemeral: (path: string) => `${path} is not ephemeral, so it does not show whether the leader runs.`,
 };

@@ -1,4 +1,4 @@
-import { count, type FindingText, many } from '@vivarium/base';
+import { count, type FindingText, plural } from '@vivarium/base';
 import type { ApplicationMessages, Names } from '../../application.ts';
 import type { Adviser } from '../../model/problem.ts';
 import { decoded } from '../../model/reading.ts';
@@ -9,7 +9,7 @@ export const enTexts = {
   disabled: (n: number, of: number) => `${count(n)} of ${count(of)} disabled`,
   unproven: 'A persistent registration does not show whether its provider runs.',
   persistent: (n: number, first: string): FindingText => ({
-    text: `${many(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
+    text: `${plural(n, 'provider is', 'providers are')} registered persistently, and may be dead`,
     evidence: `The znode of ${first} is not ephemeral, as with dynamic=false, so it outlives the provider.`,
     source: 'Stat of the registration',
     consequence: 'Consumers keep calling such a provider after it has died, and those calls fail.',
@@ -25,9 +25,10 @@ const UNMAPPED =
 const noProvider: Adviser['noProvider'] = ({ units }) => {
   const [first] = units;
   const { service, wanted, askedBy, unmapped, disabled, offered, setting } = causeOf(first);
-  const more = units.length > 1 ? ` (and ${many(units.length - 1, 'more service')} without a provider)` : '';
+  const more =
+    units.length > 1 ? ` (and ${plural(units.length - 1, 'more service')} without a provider)` : '';
   const consumers = askedBy || 'the consumers';
-  const text = `${service} has ${many(first.consumers ?? 0, 'consumer')} and no provider${more}`;
+  const text = `${service} has ${plural(first.consumers ?? 0, 'consumer')} and no provider${more}`;
   if (unmapped !== '')
     return {
       text,
@@ -89,9 +90,12 @@ export const en: ApplicationMessages<DubboZnode> = {
   },
   summary: ({ facts: { providers, consumers, services, isPartial } }) => {
     if (providers == null || services == null) return undefined;
-    const who = [many(providers, 'provider'), ...(consumers == null ? [] : [many(consumers, 'consumer')])];
+    const who = [
+      plural(providers, 'provider'),
+      ...(consumers == null ? [] : [plural(consumers, 'consumer')]),
+    ];
     const verb = who.length === 1 && providers === 1 ? 'is' : 'are';
-    return `${isPartial ? 'At least ' : ''}${who.join(' and ')} ${verb} registered for ${many(services, 'service')}.`;
+    return `${isPartial ? 'At least ' : ''}${who.join(' and ')} ${verb} registered for ${plural(services, 'service')}.`;
   },
   legend:
     'Providers are those of the interface, and the instances of the applications in its mapping. Routing rules are not applied.',

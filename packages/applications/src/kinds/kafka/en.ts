@@ -1,4 +1,4 @@
-import { count, type FindingText, many } from '@vivarium/base';
+import { count, type FindingText, plural } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import { LIST_UNAVAILABLE, LIST_UNDER_MIN_ISR, LIST_UNDER_REPLICATED, neededBrokers } from './commands.ts';
 import type { KafkaZnode } from './znodes.ts';
@@ -38,13 +38,13 @@ const texts: ApplicationMessages<KafkaZnode> = {
     const { by } = leader.holder;
     const epoch = leader.term === undefined ? '' : `, in epoch ${leader.term}`;
     const all = Math.max(online, processes?.length ?? 0);
-    const live = all > online ? `${count(online)} of ${many(all, 'broker')}` : many(online, 'broker');
+    const live = all > online ? `${count(online)} of ${plural(all, 'broker')}` : plural(online, 'broker');
     const verb = online === 1 ? 'is' : 'are';
     if (!isKraft) return `${live} ${verb} online. Broker ${by} is the controller${epoch}.`;
     const stage =
       online === 0
         ? 'Kafka is migrating or has migrated to KRaft.'
-        : `Kafka is migrating to KRaft: ${many(online, 'broker')} ${verb} still in ZooKeeper mode.`;
+        : `Kafka is migrating to KRaft: ${plural(online, 'broker')} ${verb} still in ZooKeeper mode.`;
     return `${stage} Node ${by} is the KRaft controller${epoch}.`;
   },
   legend: 'A replica works if it is in the ISR and its broker is registered. Any other is out of sync.',
@@ -66,7 +66,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       fix: 'Look for expired ZooKeeper sessions and long garbage collections in the logs of the brokers.',
     }),
     unitsDown: ({ units, gone }) => {
-      const text = `${many(units.length, 'partition refuses', 'partitions refuse')} writes`;
+      const text = `${plural(units.length, 'partition refuses', 'partitions refuse')} writes`;
       if (units.every(({ refusesWrites }) => refusesWrites))
         return {
           text,
@@ -87,7 +87,7 @@ const texts: ApplicationMessages<KafkaZnode> = {
       };
     },
     copiesMissing: ({ units, gone }) => ({
-      text: `${many(units.length, 'partition has', 'partitions have')} replicas out of sync`,
+      text: `${plural(units.length, 'partition has', 'partitions have')} replicas out of sync`,
       consequence:
         'If another broker fails, these partitions may become unavailable. They refuse writes already if min.insync.replicas in server.properties exceeds their ISR.',
       fix:
@@ -226,7 +226,7 @@ export const en = {
   lowEpoch: (epoch: number, kraft: number) =>
     `Before a rollback, raise controller_epoch (${epoch}) above the KRaft epoch (${kraft}), or partitions may go offline (KAFKA-20488).`,
   offline: (n: number, path: string): FindingText => ({
-    text: `${many(n, 'partition is', 'partitions are')} recorded without a leader`,
+    text: `${plural(n, 'partition is', 'partitions are')} recorded without a leader`,
     evidence: `${path} names no leader.`,
     source: 'the znodes that the KRaft controller writes during a migration',
     consequence: 'Their producers and consumers fail. If the migration is finished, this record is outdated.',

@@ -1,4 +1,4 @@
-import { many } from '@vivarium/base';
+import { plural } from '@vivarium/base';
 import type { ApplicationMessages } from '../../application.ts';
 import type { StormZnode } from './znodes.ts';
 
@@ -50,7 +50,7 @@ const texts: ApplicationMessages<StormZnode> = {
       fix: `Read the log of each Nimbus. ${LACKS_CODE}`,
     }),
     unitsDown: ({ units, gone }) => ({
-      text: `${many(units.length, 'topology has', 'topologies have')} no live supervisor`,
+      text: `${plural(units.length, 'topology has', 'topologies have')} no live supervisor`,
       consequence:
         gone.length === 0
           ? 'They have no workers, and process nothing.'
@@ -61,7 +61,7 @@ const texts: ApplicationMessages<StormZnode> = {
           : lacking(gone),
     }),
     copiesMissing: ({ units, gone }) => ({
-      text: `${many(units.length, 'topology is', 'topologies are')} assigned to a supervisor that is gone`,
+      text: `${plural(units.length, 'topology is', 'topologies are')} assigned to a supervisor that is gone`,
       consequence: 'Its workers are down, or run with nobody to restart them.',
       fix: lacking(gone),
     }),

@@ -1,4 +1,4 @@
-import { count, type FindingText, many } from '@vivarium/base';
+import { count, type FindingText, plural } from '@vivarium/base';
 
 export const en = {
   titles: {
@@ -42,14 +42,14 @@ export const en = {
       text: `The lock ${v.path} is not being released`,
       evidence: `${v.name} has held it for more than 5 minutes. Before that, it changed hands regularly.`,
       source: 'children of the lock',
-      consequence: `${many(v.waiting, 'client is', 'clients are')} waiting.`,
+      consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting.`,
       fix: 'The holder should release the lock. Its log, or a dump of its threads, shows what it waits for.',
     }),
     unclear: (v: { path: string; name: string; waiting: number }): FindingText => ({
       text: `${v.path} is a lock that is held for long, or an election`,
       evidence: `${v.name} is first in line, and its znode is more than 5 minutes old. Znodes do not show whether that is intended.`,
       source: 'children of the lock',
-      consequence: `${many(v.waiting, 'client is', 'clients are')} waiting.`,
+      consequence: `${plural(v.waiting, 'client is', 'clients are')} waiting.`,
       fix: 'If it elects a leader, nothing is wrong. Otherwise find out from the holder’s log why it keeps the lock.',
     }),
   },
@@ -58,7 +58,7 @@ export const en = {
     tooEarly: 'A long queue must be watched for 5 minutes to know whether it grows.',
     found: (v: { path: string; depth: number; perMinute: number }): FindingText => ({
       text: `Queue ${v.path} keeps growing`,
-      evidence: `${many(v.depth, 'item waits', 'items wait')}; it grows by ${count(v.perMinute)} a minute.`,
+      evidence: `${plural(v.depth, 'item waits', 'items wait')}; it grows by ${count(v.perMinute)} a minute.`,
       source: 'Stat of the queue',
       consequence: 'Work is delayed, and the queue may get too long to list.',
       fix: 'Check that its consumers are running, or add more.',

@@ -1,4 +1,4 @@
-import { bytes, count, type FindingText, many, span } from '@vivarium/base';
+import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
 import type { SilentSessionState } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
@@ -61,7 +61,7 @@ export const en = {
       consequence:
         v.ephemerals === 0
           ? 'Its session expires unless it answers again.'
-          : `If its session expires, ${many(v.ephemerals, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
+          : `If its session expires, ${plural(v.ephemerals, 'ephemeral znode is', 'ephemeral znodes are')} deleted.`,
       fix: SILENCE[v.isClosed ? 'closed' : 'open'].fix,
     }),
     many: (hosts: readonly string[]): FindingText => ({
@@ -81,8 +81,8 @@ export const en = {
       limit: number;
       refused: number;
     }): FindingText => ({
-      text: `${v.host} has ${many(v.connections, 'connection')} to ${v.name}, ${v.connections >= v.limit ? 'and further ones are refused' : 'near the limit'}`,
-      evidence: `maxClientCnxns allows ${count(v.limit)} from one host.${v.refused > 0 ? ` The member has just refused ${many(v.refused, 'connection')}.` : ''}`,
+      text: `${v.host} has ${plural(v.connections, 'connection')} to ${v.name}, ${v.connections >= v.limit ? 'and further ones are refused' : 'near the limit'}`,
+      evidence: `maxClientCnxns allows ${count(v.limit)} from one host.${v.refused > 0 ? ` The member has just refused ${plural(v.refused, 'connection')}.` : ''}`,
       source: 'cons and conf',
       consequence:
         v.connections >= v.limit
@@ -110,7 +110,7 @@ export const en = {
         v.refused > 0
           ? `${v.name} refuses connections`
           : `A host may have reached its limit of connections to ${v.name}`,
-      evidence: `It has ${many(v.connections, 'connection')}${v.refused > 0 ? ` and has just refused ${count(v.refused)}` : ''}. ${v.isBlocked ? 'By default maxClientCnxns allows one host 60. Their hosts are unknown, because cons is blocked.' : 'No host is at maxClientCnxns at present, so one was for a moment, or maxCnxns or the connection throttle applies.'}`,
+      evidence: `It has ${plural(v.connections, 'connection')}${v.refused > 0 ? ` and has just refused ${count(v.refused)}` : ''}. ${v.isBlocked ? 'By default maxClientCnxns allows one host 60. Their hosts are unknown, because cons is blocked.' : 'No host is at maxClientCnxns at present, so one was for a moment, or maxCnxns or the connection throttle applies.'}`,
       source: v.refused > 0 ? 'srvr and mntr' : 'srvr',
       consequence: 'Refused clients cannot work unless another member accepts them.',
       fix: 'Look for "Too many connections from" in the member\'s log, or list the connections on its machine.',
@@ -129,10 +129,10 @@ export const en = {
       timeoutMs: number | null;
       ephemerals: number;
     }): FindingText => ({
-      text: `${many(v.n, 'session')} of ${who(v, 'the')} expired`,
+      text: `${plural(v.n, 'session')} of ${who(v, 'the')} expired`,
       evidence: `It was not heard within its timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}.${SILENCE[v.silence].evidence}`,
       source: 'dump of the leader, and the last cons',
-      consequence: `It lost its watches${v.ephemerals === 0 ? '' : ` and ${many(v.ephemerals, 'ephemeral znode')}, with any lock or role that they stood for`}.`,
+      consequence: `It lost its watches${v.ephemerals === 0 ? '' : ` and ${plural(v.ephemerals, 'ephemeral znode')}, with any lock or role that they stood for`}.`,
       fix: SILENCE[v.silence].fix,
     }),
     many: (v: {
@@ -154,7 +154,7 @@ export const en = {
       timeoutMs: number | null;
       paths: readonly string[];
     }): FindingText => ({
-      text: `${many(v.n, 'session')} of the client at ${v.host} expired while it was running`,
+      text: `${plural(v.n, 'session')} of the client at ${v.host} expired while it was running`,
       evidence: `It was not heard within its timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}, and then tried to resume the expired session.`,
       source: v.paths.join(', '),
       consequence: 'It lost its watches and ephemeral znodes, with any lock or role that they stood for.',
@@ -169,13 +169,13 @@ export const en = {
     }),
     unclosed: (n: number): FindingText => ({
       text: 'Sessions keep expiring although their clients did not close their connections',
-      evidence: `${many(n, 'session has', 'sessions have')} just expired. A process that exits closes its connection, but the members have counted hardly any such drops.`,
+      evidence: `${plural(n, 'session has', 'sessions have')} just expired. A process that exits closes its connection, but the members have counted hardly any such drops.`,
       source: 'mntr: stale_sessions_expired against connection_drop_count',
       consequence: 'These clients probably cannot work, and lose their watches and ephemeral znodes.',
       fix: "Look for failed logins in the members' logs, because a member then closes the connection itself. Otherwise check the clients for long pauses, and their network.",
     }),
     unnamed: (n: number): FindingText => ({
-      text: `${many(n, 'session')} of unknown clients expired`,
+      text: `${plural(n, 'session')} of unknown clients expired`,
       evidence: `The leader counted ${count(n)} whose address Vivarium had not seen.`,
       source: 'mntr: stale_sessions_expired',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
@@ -195,7 +195,7 @@ export const en = {
       isAssumed: boolean;
     }): FindingText => ({
       text: `The end of one session${v.process === null && v.host === null ? '' : ` of ${v.process?.en ?? v.host}`} could stop the ensemble`,
-      evidence: `Session ${v.alias} owns ${many(v.n, 'ephemeral znode')} below ${v.path}. Their paths total ${bytes(v.size)}, ${count((100 * v.size) / v.limit)} % of jute.maxbuffer (${bytes(v.limit)}${v.isAssumed ? ' unless it was changed' : ''}).`,
+      evidence: `Session ${v.alias} owns ${plural(v.n, 'ephemeral znode')} below ${v.path}. Their paths total ${bytes(v.size)}, ${count((100 * v.size) / v.limit)} % of jute.maxbuffer (${bytes(v.limit)}${v.isAssumed ? ' unless it was changed' : ''}).`,
       source: 'dump',
       consequence:
         'One transaction lists them all when the session ends. If it is too large, by default above twice jute.maxbuffer, the members can neither replicate it nor start again.',
@@ -212,7 +212,7 @@ export const en = {
       n: number;
     }): FindingText => ({
       text: `The owner of ${v.path}${v.process === null ? '' : `, ${v.process.en},`} is gone, but its session has not expired`,
-      evidence: `Session ${v.alias}${v.host === null ? '' : `, last seen at ${v.host},`} is connected to no member and sends no heartbeats. It owns ${many(v.n, 'ephemeral znode')}.`,
+      evidence: `Session ${v.alias}${v.host === null ? '' : `, last seen at ${v.host},`} is connected to no member and sends no heartbeats. It owns ${plural(v.n, 'ephemeral znode')}.`,
       source: 'dump of the leader, and cons of all members',
       consequence:
         'Until it expires, others take the owner for alive, and a restarted process gets NodeExists.',
@@ -274,7 +274,7 @@ export const en = {
   failingClient: {
     title: 'Requests of each client succeed',
     alike: (n: number) =>
-      `The writes of ${many(n, 'session')} keep failing. That is normal if they create a znode that exists, but members do not report the error.`,
+      `The writes of ${plural(n, 'session')} keep failing. That is normal if they create a znode that exists, but members do not report the error.`,
     found: (v: ClientHost & { perSecond: number; error: string | null }): FindingText => ({
       text: `${who(v)} keeps failing to write${v.error === null ? '' : `, with ${v.error}`}`,
       evidence: `It sends ${v.perSecond.toFixed(1)} requests/s, and nearly every time its last one was a failed write.${v.error === null ? ' Members do not report the error: NoAuth if an ACL denies it, InvalidACL if it sets one without a login, Unimplemented for a TTL that the members do not allow, or else QuotaExceeded, NodeExists, NoNode or BadVersion.' : ''}`,
@@ -346,7 +346,7 @@ export const en = {
     maybeOwn: "Requests for a session are refused, but they may be Vivarium's own.",
     found: (v: { count: number; spanMs: number; names: string; hasLogs: boolean }): FindingText => ({
       text: 'Clients keep asking for a session and are refused',
-      evidence: `${many(v.count, 'request')} to ${v.names} in ${span(v.spanMs, 'en')} neither opened nor resumed a session.`,
+      evidence: `${plural(v.count, 'request')} to ${v.names} in ${span(v.spanMs, 'en')} neither opened nor resumed a session.`,
       source: 'mntr: connection_request_count',
       consequence: 'These clients cannot work.',
       fix: `The usual cause is that they have seen a later zxid than the member has, because data was lost or restored. "Refusing session" in its log names them${logHint(v)}. Check first whether data is missing: restarted clients would connect, and work on the older tree.`,

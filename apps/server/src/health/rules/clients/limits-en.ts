@@ -1,4 +1,4 @@
-import { bytes, count, type FindingText, many, span } from '@vivarium/base';
+import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import { listing } from './listing.ts';
 import type { RefusalCounterName } from './refusal-counters.ts';
 
@@ -125,14 +125,14 @@ export const limitsEn = {
       usage: { unit: 'count' | 'bytes'; used: number; limit: number } | null;
     }): FindingText {
       const { usage } = v;
-      const amount = (n: number): string => (usage?.unit === 'bytes' ? bytes(n) : many(n, 'znode'));
+      const amount = (n: number): string => (usage?.unit === 'bytes' ? bytes(n) : plural(n, 'znode'));
       return {
         text:
           v.refused > 0
             ? `A quota refuses writes below ${v.path}`
             : `The quota below ${v.path} is ${usage !== null && usage.used >= usage.limit ? '' : 'nearly '}used up`,
         evidence: [
-          v.refused > 0 ? `The leader has just refused ${many(v.refused, 'write')}.` : [],
+          v.refused > 0 ? `The leader has just refused ${plural(v.refused, 'write')}.` : [],
           usage === null
             ? []
             : `The quotas there allow ${amount(usage.limit)} in all, and the usage is ${amount(usage.used)}.`,
@@ -173,8 +173,8 @@ export const limitsEn = {
         evidence: [
           v.hosts.length === 0
             ? []
-            : `${many(v.hosts.length, 'session has', 'sessions have')} exactly this timeout, at ${listing(v.hosts, 'en')}.`,
-          v.expired === 0 ? [] : `${many(v.expired, 'session')} with this timeout expired while connected.`,
+            : `${plural(v.hosts.length, 'session has', 'sessions have')} exactly this timeout, at ${listing(v.hosts, 'en')}.`,
+          v.expired === 0 ? [] : `${plural(v.expired, 'session')} with this timeout expired while connected.`,
           `Members grant no ${isMax ? 'more' : 'less'}, and do not report what a client asked for.`,
         ]
           .flat()

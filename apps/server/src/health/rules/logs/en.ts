@@ -1,4 +1,4 @@
-import { bytes, count, type FindingText, many, span } from '@vivarium/base';
+import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LogProblem } from '../../../source/server-logs/log-event.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { listing } from '../clients/listing.ts';
@@ -89,7 +89,7 @@ export const quoted = (
   { line, path }: LogLocation,
   rate?: RecurrenceRate,
 ): Pick<FindingText, 'evidence' | 'source'> => ({
-  evidence: rate ? `Logged ${many(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
+  evidence: rate ? `Logged ${plural(rate.count, 'time')} in ${span(rate.spanMs, 'en')}: ${line}` : line,
   source: path,
 });
 
@@ -99,7 +99,7 @@ export const en = {
     title: 'Members keep running',
     found: (name: string, path: string, { count, spanMs }: RecurrenceRate): FindingText => ({
       text: `${name} restarts again and again`,
-      evidence: `It started ${many(count, 'time')} in ${span(spanMs, 'en')}.`,
+      evidence: `It started ${plural(count, 'time')} in ${span(spanMs, 'en')}.`,
       source: path,
       consequence: 'Each restart disconnects its clients, and that of a leader stops all writes.',
       fix: 'Unless these restarts were planned, read the entries before each start. Without an error there, the process was killed, as by a memory limit or a liveness probe: see dmesg or kubectl describe pod.',
@@ -109,7 +109,7 @@ export const en = {
     title: 'Elections in the logs',
     found: (name: string, path: string, { count, spanMs }: RecurrenceRate): FindingText => ({
       text: 'Leader elections happen again and again',
-      evidence: `${name} went through ${many(count, 'election')} in ${span(spanMs, 'en')}, without a restart.`,
+      evidence: `${name} went through ${plural(count, 'election')} in ${span(spanMs, 'en')}, without a restart.`,
       source: path,
       consequence: 'Each change of the leader interrupts all writes, and clients reconnect.',
       fix: 'Unless they were planned, read the entries before each election. Look for pauses, a slow disk or lost packets on the former leaders.',
@@ -176,7 +176,7 @@ export const en = {
     title: 'Requests fit jute.maxbuffer',
     found: (v: LogLocation & { client: string | null; size: number; times: number }): FindingText => ({
       text: `${v.client ?? `A client of ${v.name}`} sent a request of ${bytes(v.size)}, which exceeds jute.maxbuffer`,
-      evidence: `Its connection was closed ${many(v.times, 'time')}. ${v.name} logged: ${v.line}`,
+      evidence: `Its connection was closed ${plural(v.times, 'time')}. ${v.name} logged: ${v.line}`,
       source: v.path,
       consequence: 'The request fails with a lost connection, and so does each retry.',
       fix: 'Find out what this client writes in one request, such as a large value, a long multi or many watches, and whether it can be split. jute.maxbuffer has to be equal on all members and clients.',
@@ -188,7 +188,7 @@ export const en = {
       text:
         v.clients === 1
           ? `${v.client} is refused, because it has seen a later zxid than ${v.name} has`
-          : `Clients at ${many(v.clients, 'address', 'addresses')} are refused, because they have seen a later zxid than the member has`,
+          : `Clients at ${plural(v.clients, 'address', 'addresses')} are refused, because they have seen a later zxid than the member has`,
       evidence: `${v.client} has seen ${v.seen}; ${v.name} was at ${v.last}.`,
       source: v.path,
       consequence: 'Such a client cannot connect to this member until the member reaches that zxid.',

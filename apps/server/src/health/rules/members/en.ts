@@ -1,4 +1,4 @@
-import { count, type FindingText, many, span } from '@vivarium/base';
+import { count, type FindingText, plural, span } from '@vivarium/base';
 import { enStates, neededOf, type SeenCause, type StateName, stateClause } from '@vivarium/timeline';
 import type { Stall } from '../../facts/stalls.ts';
 import { LATEST, LATEST_OF_3_9, LISTED_IN } from './known-faults.ts';
@@ -171,7 +171,7 @@ export const en = {
     }),
     unresolved: (host: string) => ({ evidence: `DNS returns no address for ${host}.`, fix: CHECK_DNS }),
     missing: (n: number, names: string): FindingText => ({
-      text: `${many(n, 'follower is', 'followers are')} not in sync with the leader`,
+      text: `${plural(n, 'follower is', 'followers are')} not in sync with the leader`,
       evidence: `The leader does not say which. Not observed from here: ${names}.`,
       source: 'zk_synced_followers in mntr',
       consequence: 'Fewer voters may fail before writes stop.',
@@ -208,7 +208,7 @@ export const en = {
     title: 'Leader changes',
     summary: (n: number, ms: number) => `${n} in ${span(ms, 'en')}`,
     found: (n: number, limit: number, causes: readonly CauseCount[]): FindingText => ({
-      text: `${many(n, 'election')} in 10 minutes`,
+      text: `${plural(n, 'election')} in 10 minutes`,
       evidence: `${causes.map(([cause, times]) => `${ELECTION_CAUSES[cause].seen} ${times === 1 ? 'once' : `${times} times`}.`).join(' ')} The limit is ${limit}.`,
       source: 'recorded elections',
       consequence: 'Each election interrupts all writes, and clients reconnect.',
@@ -218,7 +218,7 @@ export const en = {
   lag: {
     title: 'Followers keep up',
     found: (name: string, txns: number, tolerated: number): FindingText => ({
-      text: `${name} is ${many(txns, 'transaction')} behind the leader`,
+      text: `${name} is ${plural(txns, 'transaction')} behind the leader`,
       evidence: `At the current write rate, up to ${count(tolerated)} would be normal.`,
       source: 'zxid of each member',
       consequence: 'Its clients read stale data.',
@@ -246,7 +246,7 @@ export const en = {
       `${name} averages ${count(ms)} ms, but has too few recent writes to judge.`,
     found: (v: { name: string; ms: number; n: number; spanMs: number; limit: number }): FindingText => ({
       text: `The disk of ${v.name} is slow: an fsync takes ${count(v.ms)} ms`,
-      evidence: `That is the average of ${many(v.n, 'sync')} in ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
+      evidence: `That is the average of ${plural(v.n, 'sync')} in ${span(v.spanMs, 'en')}; the limit is ${count(v.limit)} ms.`,
       source: 'mntr (fsynctime)',
       consequence: 'Writes wait whenever the quorum needs this member, and sessions may expire.',
       fix: CHECK_DISK,
@@ -273,7 +273,7 @@ export const en = {
     }),
     late: (name: string, n: number, longestMs: number): FindingText => ({
       text: `${name} pauses, or the network to it stalls`,
-      evidence: `It answered late ${many(n, 'time')} within 2 min, after up to ${count(longestMs)} ms or more, and promptly otherwise.`,
+      evidence: `It answered late ${plural(n, 'time')} within 2 min, after up to ${count(longestMs)} ms or more, and promptly otherwise.`,
       source: 'time to answer srvr',
       ...PAUSED,
     }),
@@ -362,7 +362,7 @@ export const en = {
   outstanding: {
     title: 'Waiting requests',
     found: (name: string, n: number, limit: number): FindingText => ({
-      text: `${name} has ${many(n, 'outstanding request')}`,
+      text: `${name} has ${plural(n, 'outstanding request')}`,
       evidence: `The queue stays above the limit of ${count(limit)}.`,
       source: 'srvr',
       consequence: 'Its clients wait longer than usual.',
@@ -382,7 +382,7 @@ export const en = {
   certificate: {
     title: 'Certificates',
     found: (name: string, days: number, end: string): FindingText => ({
-      text: `The certificate of ${name} ${days < 0 ? 'has expired' : `expires in ${many(days, 'day')}`}`,
+      text: `The certificate of ${name} ${days < 0 ? 'has expired' : `expires in ${plural(days, 'day')}`}`,
       evidence: `Its validity ends at ${end}.`,
       source: 'TLS certificate',
       consequence: 'Clients and members refuse TLS connections with an expired certificate.',

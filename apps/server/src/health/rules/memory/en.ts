@@ -1,4 +1,4 @@
-import { bytes, count, type FindingText, many } from '@vivarium/base';
+import { bytes, count, type FindingText, plural } from '@vivarium/base';
 
 export interface HeapUse {
   readonly name: string;
@@ -21,7 +21,7 @@ export const en = {
       ? `Watches fill the heap of ${v.name}${v.perSecond === null ? '' : ', and their number keeps growing'}`
       : `The tree fills the heap of ${v.name}`,
     evidence: [
-      `By estimate, ${many(v.watches, 'watch', 'watches')} take ${bytes(v.watchBytes)} and ${many(v.znodes, 'znode')} take ${bytes(v.treeBytes)}: ${count(v.percent)} % of ${bytes(v.heap)}.`,
+      `By estimate, ${plural(v.watches, 'watch', 'watches')} take ${bytes(v.watchBytes)} and ${plural(v.znodes, 'znode')} take ${bytes(v.treeBytes)}: ${count(v.percent)} % of ${bytes(v.heap)}.`,
       v.perSecond !== null &&
         `About ${v.perSecond.toFixed(1)} watches are added each second${v.host === null ? '' : `, probably by the client at ${v.host}`}.`,
     ]

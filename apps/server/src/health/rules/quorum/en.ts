@@ -1,4 +1,4 @@
-import { count, type FindingText, many, span } from '@vivarium/base';
+import { count, type FindingText, plural, span } from '@vivarium/base';
 
 export type JoinFailure = 'connect' | 'handshake' | 'too-slow' | 'copy';
 
@@ -47,7 +47,7 @@ export const en = {
     logged: (failure: JoinFailure, v: LogEvidence): FindingText => ({
       text: `${v.name} keeps trying to join: ${FAILURES[failure][0]}`,
       evidence: [
-        `At least ${many(v.times, 'attempt')} in a row failed.`,
+        `At least ${plural(v.times, 'attempt')} in a row failed.`,
         v.address !== null && `The last one dialled ${v.address}.`,
         v.tookMs !== null && `The last copy ended after ${span(v.tookMs, 'en')}.`,
         failure === 'too-slow' && v.limitMs !== null && `initLimit allows ${span(v.limitMs, 'en')}.`,
@@ -69,7 +69,7 @@ export const en = {
       isAtLimit: boolean;
     }): FindingText => ({
       text: `${v.name} keeps trying to join${v.isAtLimit ? ': copying the data probably takes longer than initLimit allows' : ', and fails each time'}`,
-      evidence: `While only this member was out, the leader sent ${many(v.snapshots, 'snapshot')} and ${many(v.diffs, 'diff')} in ${span(v.spanMs, 'en')}.${
+      evidence: `While only this member was out, the leader sent ${plural(v.snapshots, 'snapshot')} and ${plural(v.diffs, 'diff')} in ${span(v.spanMs, 'en')}.${
         v.isAtLimit
           ? ` That is one about every ${span(v.everyMs, 'en')}; initLimit allows ${span(v.limitMs ?? 0, 'en')}.`
           : ''
@@ -82,7 +82,7 @@ export const en = {
     }),
     dropped: (v: { name: string; times: number; line: string | null; path: string }): FindingText => ({
       text: `${v.name} keeps losing the leader and joining again`,
-      evidence: `That happened ${many(v.times, 'time')} within 10 min, under the same leader.${v.line === null ? '' : ` ${v.line}`}`,
+      evidence: `That happened ${plural(v.times, 'time')} within 10 min, under the same leader.${v.line === null ? '' : ` ${v.line}`}`,
       source: v.line === null ? 'mntr (looking_count)' : v.path,
       consequence: 'Each time, its clients lose their connections, and the quorum has one member fewer.',
       fix: 'A member that does not answer within syncLimit × tickTime is dropped. Check it for pauses and a slow disk, and check its network to the leader.',
@@ -125,7 +125,7 @@ export const en = {
     }),
     refuses: (v: { name: string; at: string; open: number; isSure: boolean }): FindingText => ({
       text: `The election port of ${v.name} refuses ${v.isSure ? 'connections' : 'Vivarium, and perhaps its peers too'}`,
-      evidence: `Its peers dial ${v.at}. Vivarium can connect to that port of ${many(v.open, 'other voter')}.${v.isSure ? '' : ' A firewall on that host could also be the cause.'}`,
+      evidence: `Its peers dial ${v.at}. Vivarium can connect to that port of ${plural(v.open, 'other voter')}.${v.isSure ? '' : ' A firewall on that host could also be the cause.'}`,
       source: 'a connection to each election port',
       consequence: ELECTION,
       fix: LISTENER,

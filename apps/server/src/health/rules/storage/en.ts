@@ -1,4 +1,4 @@
-import { bytes, count, type FindingText, many, span } from '@vivarium/base';
+import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { MemberComparison, MemberDifference } from '../../facts/compare-members.ts';
 import type { DivergenceSign } from '../../facts/data-signs.ts';
 
@@ -17,7 +17,7 @@ const WHAT = { existence: 'exists only on some members', data: 'different data',
 function signText(sign: DivergenceSign): string {
   if (sign.kind === 'hash') return `The digests of the trees differ at zxid 0x${sign.zxid}.`;
   if (sign.kind === 'counts') return `The znode counts differ at zxid ${sign.zxid}: ${sign.counts}.`;
-  return `${many(sign.n, 'recent transaction')} did not match the leader’s digest.`;
+  return `${plural(sign.n, 'recent transaction')} did not match the leader’s digest.`;
 }
 
 export const en = {
@@ -95,7 +95,7 @@ export const en = {
       `No digest at a shared zxid is known for ${names}. ${
         znodes === undefined
           ? '"Check now" and vivarium doctor compare znodes instead.'
-          : `${many(znodes, 'znode')} were equal, but not all could be read at every member.`
+          : `${plural(znodes, 'znode')} were equal, but not all could be read at every member.`
       }`,
     found: ({ name, sign, named, n, comparison, isSure }: Differing): FindingText => ({
       text: `The data of ${name ?? 'the members'} ${isSure ? 'differs' : 'may differ'}${name === null ? '' : ' from the other members'}${
@@ -106,7 +106,7 @@ export const en = {
         n > 0 &&
           `Read three times, with syncs between: ${named.map(({ path, what }) => `${path} (${WHAT[what]})`).join(', ')}.`,
         comparison &&
-          `${comparison.isWhole ? 'All' : 'A part of the tree,'} ${many(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','} compared${n > 0 ? '' : ' without a difference'}.`,
+          `${comparison.isWhole ? 'All' : 'A part of the tree,'} ${plural(comparison.znodes, 'znode')}${comparison.isWhole ? '' : ','} compared${n > 0 ? '' : ' without a difference'}.`,
       ]
         .filter(Boolean)
         .join(' '),
@@ -134,7 +134,7 @@ export const en = {
       text: Number.isFinite(v.leftMs)
         ? `The zxid counter runs out in an estimated ${span(v.leftMs, 'en')}`
         : 'The zxid counter is nearly used up',
-      evidence: `At zxid ${v.zxid}, ${many(v.left, 'transaction')} of this epoch are left.${
+      evidence: `At zxid ${v.zxid}, ${plural(v.left, 'transaction')} of this epoch are left.${
         v.perSecond > 0
           ? ` The rate over ${span(v.spanMs, 'en')} was ${v.perSecond.toFixed(1)} a second.`
           : ''
@@ -155,7 +155,7 @@ export const en = {
       perDay: number;
     }): FindingText => ({
       text: `Snapshots and logs pile up on ${v.name}: ${bytes(v.total)} for a tree of ${bytes(v.treeBytes)}`,
-      evidence: `That amounts to an estimated ${many(v.kept, 'snapshot')}, and no purge was seen.${
+      evidence: `That amounts to an estimated ${plural(v.kept, 'snapshot')}, and no purge was seen.${
         v.written > 0 ? ` It has written ${count(v.written)} since its start.` : ''
       }${v.perDay > 0 ? ` At the current rate the files grow by ${bytes(v.perDay)} a day.` : ''}`,
       source: 'dirs, mntr',
@@ -184,7 +184,7 @@ export const en = {
       heap: number;
     }): FindingText => ({
       text: `The tree needs an estimated ${count(v.percent)} % of the heap of ${v.name}`,
-      evidence: `${many(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
+      evidence: `${plural(v.znodes, 'znode')} hold ${bytes(v.data)}; the heap is limited to ${bytes(v.heap)}.`,
       source: 'mntr, envi',
       consequence: 'Garbage collections get longer, and the member can run out of memory.',
       fix: 'The heap (-Xmx) should hold the tree three times. If a subtree keeps growing, a larger heap only buys time.',

@@ -1,5 +1,5 @@
 import type { OwningApplication } from '@vivarium/applications';
-import { bytes, count, type FindingText, many } from '@vivarium/base';
+import { bytes, count, type FindingText, plural } from '@vivarium/base';
 import type { StatCounterName } from '../../facts/tree-trends.ts';
 
 export interface SizeDetails {
@@ -36,11 +36,11 @@ const COUNTERS: Record<StatCounterName, { name: string; consequence: string; fix
 };
 
 export const en = {
-  checked: (n: number) => `${many(n, 'znode')} checked`,
+  checked: (n: number) => `${plural(n, 'znode')} checked`,
   unreadTree: {
     title: 'The tree may be read',
     denied: (paths: string, more: number) =>
-      `Vivarium may not read ${paths}${more > 0 ? ` and ${many(more, 'other path')}` : ''}. Give the connection a login, as with --connect-config FILE.`,
+      `Vivarium may not read ${paths}${more > 0 ? ` and ${plural(more, 'other path')}` : ''}. Give the connection a login, as with --connect-config FILE.`,
   },
   largeZnode: {
     title: 'Largest values and lists of children',
@@ -135,7 +135,7 @@ export const en = {
     title: 'Write access needs a login',
     found: (v: { path: string; n: number; open: number; walked: number }): FindingText => ({
       text: `Anybody may change ${v.path}${v.n > 1 ? ' and znodes below it' : ''}`,
-      evidence: `world:anyone has more than the right to read on ${many(v.n, 'znode')} there, and on ${count(v.open)} of all ${count(v.walked)} that were read.`,
+      evidence: `world:anyone has more than the right to read on ${plural(v.n, 'znode')} there, and on ${count(v.open)} of all ${count(v.walked)} that were read.`,
       source: 'getAcl',
       consequence: 'Whoever reaches the client port can change or delete data without logging in.',
       fix: 'Check who can reach the client port, and which applications log in. A stricter ACL would lock out those that do not, and ACLs are not inherited.',

@@ -1,4 +1,4 @@
-import { type FindingText, many } from '@vivarium/base';
+import { type FindingText, plural } from '@vivarium/base';
 import type { LogLineKind } from '../../../source/server-logs/meanings.ts';
 import type { RecurrenceRate } from '../../../source/server-logs/recurrence.ts';
 import { type LogLocation, quoted } from '../logs/en.ts';
@@ -206,7 +206,7 @@ export const en = {
   }),
   warning: (v: QuotedLine & { times: number; isSilent: boolean }): FindingText => ({
     text: `${v.name} ${v.isSeveral ? 'do' : 'does'} not ${v.isSilent ? 'answer' : 'serve'}${v.meaning === null ? ', and keeps logging the same warning' : causeOf(v.meaning, v.isSeveral)}`,
-    evidence: `Logged ${many(v.times, 'time')}: ${v.line}`,
+    evidence: `Logged ${plural(v.times, 'time')}: ${v.line}`,
     source: v.path,
     consequence:
       v.meaning === 'no-client-port'

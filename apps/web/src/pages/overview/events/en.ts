@@ -1,12 +1,12 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   busiest: 'Busiest',
   routine: 'Znode changes in the last minute',
   'routine.created': ({ created, deleted }) => `${count(created)} created, ${count(deleted)} deleted`,
-  'routine.changed': ({ n }) => many(n, 'change', 'changes'),
+  'routine.changed': ({ n }) => plural(n, 'change', 'changes'),
   'routine.atLeast': ({ n }) => `at least ${count(n)}`,
   list: 'Important events',
 } satisfies Catalogue;

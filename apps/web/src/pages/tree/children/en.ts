@@ -1,9 +1,9 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
-const znodes = (n: Parameters<typeof many>[0]): string => many(n, 'znode', 'znodes');
+const znodes = (n: Parameters<typeof plural>[0]): string => plural(n, 'znode', 'znodes');
 
 export const en = {
   ...SPAN_EN,
@@ -17,15 +17,15 @@ export const en = {
   'behind.names': ({ age }) => `Children listed ${age}`,
   'behind.values': ({ age }) => `Order and matches as of ${age}`,
   refresh: 'Refresh',
-  total: ({ n }) => many(n, 'child', 'children'),
+  total: ({ n }) => plural(n, 'child', 'children'),
   matches: ({ n, total }) => `${count(n)} of ${count(total)} match`,
   none: 'This znode has no children.',
-  noMatch: ({ n }) => `Nothing matches among ${many(n, 'child', 'children')}.`,
+  noMatch: ({ n }) => `Nothing matches among ${plural(n, 'child', 'children')}.`,
   clearFilters: 'Clear filters',
   undated: ({ n }) =>
-    `Left out: ${many(n, 'child', 'children')} whose own children changed at an unknown time.`,
+    `Left out: ${plural(n, 'child', 'children')} whose own children changed at an unknown time.`,
   unsearched: ({ n }) =>
-    `Not searched: ${many(n, 'value', 'values')} (masked, unreadable, or too large without the tap).`,
+    `Not searched: ${plural(n, 'value', 'values')} (masked, unreadable, or too large without the tap).`,
   'filter.label': 'Find children',
   'filter.text': 'Filter this table',
   'filter.hint':
@@ -34,7 +34,7 @@ export const en = {
   'column.show': ({ name }) => `Column: ${name}`,
   'filter.remove': ({ text }) => `Remove the filter “${text}”`,
   'filter.childless': 'No children',
-  'filter.days': ({ n }) => `Unchanged for ${many(n, 'day', 'days')}`,
+  'filter.days': ({ n }) => `Unchanged for ${plural(n, 'day', 'days')}`,
   'filter.ephemeral': 'Ephemeral',
   'filter.persistent': 'Not ephemeral',
   table: 'Table of children',
@@ -66,12 +66,12 @@ export const en = {
   'cell.long': 'This value is too long for a cell. Press Enter to open it in the editor.',
   'cell.encoded': 'This value is not shown as plain UTF-8 text. Press Enter to open it in the editor.',
   'cell.copied': 'Value copied',
-  'edit.count': ({ n }) => many(n, 'unsaved change', 'unsaved changes'),
-  'edit.conflicts': ({ n }) => many(n, 'conflict', 'conflicts'),
+  'edit.count': ({ n }) => plural(n, 'unsaved change', 'unsaved changes'),
+  'edit.conflicts': ({ n }) => plural(n, 'conflict', 'conflicts'),
   'edit.elsewhere': ({ n, folders, name }) =>
-    `${many(n, 'is', 'are')} in ${folders === 1 ? name : 'other folders'}`,
+    `${plural(n, 'is', 'are')} in ${folders === 1 ? name : 'other folders'}`,
   'edit.inEditor': ({ n }) =>
-    `${n === 0 ? '' : `and ${many(n, 'more line', 'more lines')}, `}changed in the editor`,
+    `${n === 0 ? '' : `and ${plural(n, 'more line', 'more lines')}, `}changed in the editor`,
   'edit.none': 'This value has no unsaved change.',
   'edit.blocksUndo': 'undo failed',
   'edit.unsaved': 'unsaved',
@@ -90,7 +90,7 @@ export const en = {
   select: ({ name }) => `Select ${name}`,
   selectAll: 'Select all matches except ephemerals',
   leftOut: ({ n }) =>
-    `${many(n, 'match is', 'matches are')} not selected, because ephemeral nodes belong to live sessions.`,
+    `${plural(n, 'match is', 'matches are')} not selected, because ephemeral nodes belong to live sessions.`,
   'rule.about': ({ path }) =>
     `Finds the leftovers of locks below ${path}. A leftover is empty, once had children, and is one of at least 100 znodes with similar names. Znodes of known applications are kept.`,
   'rule.aboutWide': ({ path }) =>
@@ -108,10 +108,10 @@ export const en = {
   'keeps.recent': ({ n }) => `${znodes(n)} that changed more recently.`,
   'keeps.undated': ({ n }) => `${znodes(n)} whose children changed at an unknown time.`,
   'keeps.inUse': ({ n }) => `${znodes(n)} in use by a live session.`,
-  'keeps.managed': ({ n }) => `${many(n, 'znode that belongs', 'znodes that belong')} to an application.`,
+  'keeps.managed': ({ n }) => `${plural(n, 'znode that belongs', 'znodes that belong')} to an application.`,
   'keeps.maybeManaged': ({ n }) => `${znodes(n)} that may belong to an application.`,
   'keeps.notLock': ({ n }) =>
-    `${many(n, 'znode that does not look like a leftover of a lock', 'znodes that do not look like leftovers of locks')}.`,
+    `${plural(n, 'znode that does not look like a leftover of a lock', 'znodes that do not look like leftovers of locks')}.`,
   'keeps.protected': ({ n }) => `${znodes(n)} in protected paths.`,
   'keeps.hidden': ({ n }) => `${znodes(n)} that Vivarium may not read.`,
   'keeps.changedSince': ({ n }) => `${znodes(n)} that changed after being selected.`,

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
@@ -16,7 +16,7 @@ export const en = {
   equal: 'No differences.',
   all: 'Select all that can be applied',
   choose: ({ path }) => `Select ${path}`,
-  nodes: ({ n }) => many(n, 'znode', 'znodes'),
+  nodes: ({ n }) => plural(n, 'znode', 'znodes'),
   'aspect.data': 'data',
   'aspect.acl': 'ACL',
   'aspect.counter': 'counter',
@@ -47,7 +47,7 @@ export const en = {
   'apply.again': 'Compare again',
   'apply.write': 'Apply',
   'apply.nothing': 'This choice would change nothing.',
-  'apply.done': ({ n }) => `Wrote ${many(n, 'znode', 'znodes')}`,
+  'apply.done': ({ n }) => `Wrote ${plural(n, 'znode', 'znodes')}`,
   'column.what': 'Difference',
   'column.aspects': 'Details',
 } satisfies Catalogue;

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../../shared/i18n/span-text.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
@@ -45,19 +45,19 @@ export const en = {
   'now.wasNull': 'The data has changed from no data (null) to empty data.',
   'now.wasEmpty': 'The data has changed from empty data to no data (null).',
   'restore.one': 'Restore this version…',
-  'restore.below': ({ n }) => `Restore with ${many(n, 'descendant', 'descendants')}…`,
-  'restore.tree': ({ name, n }) => `Restore ${name} and ${many(n, 'descendant', 'descendants')}…`,
+  'restore.below': ({ n }) => `Restore with ${plural(n, 'descendant', 'descendants')}…`,
+  'restore.tree': ({ name, n }) => `Restore ${name} and ${plural(n, 'descendant', 'descendants')}…`,
   'restore.only': 'Restore only this znode…',
   'restore.ephemeral': 'Ephemeral znodes belong to their sessions and cannot be restored.',
   'since.title': 'Changes since then',
   'since.in': ({ path }) => `in ${path}`,
   'since.nothing': 'Nothing has changed in this subtree.',
-  'since.removedWith': ({ n }) => `deleted with ${many(n, 'descendant', 'descendants')}`,
+  'since.removedWith': ({ n }) => `deleted with ${plural(n, 'descendant', 'descendants')}`,
   'since.removedOne': 'deleted',
-  'since.addedWith': ({ n }) => `created with ${many(n, 'descendant', 'descendants')}`,
+  'since.addedWith': ({ n }) => `created with ${plural(n, 'descendant', 'descendants')}`,
   'since.addedOne': 'created',
   'since.changedOne': 'changed',
-  'since.more': ({ n }) => `and ${many(n, 'more change', 'more changes')}`,
+  'since.more': ({ n }) => `and ${plural(n, 'more change', 'more changes')}`,
   'since.cut': 'There are too many changes to count.',
   'since.activity': 'Show in Activity',
   'dialog.title': ({ path, time }) => `Restore ${path} as it was at ${time}`,
@@ -69,8 +69,8 @@ export const en = {
   'dialog.anew': 'Deleted znodes come back with version 0.',
   'dialog.then': 'At that time',
   'dialog.type': ({ name, n }) => `Type ${name} to restore ${count(n)} znodes`,
-  'dialog.submit': ({ n }) => `Restore ${many(n, 'znode', 'znodes')}`,
-  'dialog.done': ({ n, path }) => `Restored ${many(n, 'znode', 'znodes')} at ${path}`,
+  'dialog.submit': ({ n }) => `Restore ${plural(n, 'znode', 'znodes')}`,
+  'dialog.done': ({ n, path }) => `Restored ${plural(n, 'znode', 'znodes')} at ${path}`,
   'tree.caption@files': 'earlier state, compared with the last',
   'tree.now@files': 'Last state',
   'node.openLive@files': 'Open in the last state',

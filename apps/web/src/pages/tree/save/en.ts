@@ -1,14 +1,14 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { many } from '../../../shared/i18n/plural.ts';
+import { plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
   title: ({ ensemble }) => `Save changes to ${ensemble}`,
   include: ({ path }) => `Include ${path}`,
-  save: ({ n }) => `Save ${many(n, 'change', 'changes')}`,
+  save: ({ n }) => `Save ${plural(n, 'change', 'changes')}`,
   retry: 'Retry',
   atomic: 'The checked changes will be saved in one transaction. Unchecked ones will stay unsaved.',
-  flagged: ({ n, names }) => `${many(n, 'change needs', 'changes need')} attention: ${names}`,
+  flagged: ({ n, names }) => `${plural(n, 'change needs', 'changes need')} attention: ${names}`,
   'split.size': 'These changes are too large for one transaction. Uncheck some and save the rest first.',
   'split.masked':
     'These changes cannot share one transaction. Uncheck the masked values and save the rest first.',

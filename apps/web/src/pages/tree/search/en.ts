@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { count, many } from '../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../shared/i18n/texts.ts';
 
 export const en = {
@@ -33,22 +33,22 @@ export const en = {
   atLeast: 'Choose where to search: node names, node data or both.',
   searching: 'Searching…',
   opensPath: 'Press Enter to open this path',
-  'names.all': ({ n }) => (n === 0 ? 'No name matches' : many(n, 'name matches', 'names match')),
+  'names.all': ({ n }) => (n === 0 ? 'No name matches' : plural(n, 'name matches', 'names match')),
   'names.first': ({ n, total }) => `${count(total)} names match, ${count(n)} shown`,
-  'names.atLeast': ({ n }) => `${many(n, 'name', 'names')} found so far`,
+  'names.atLeast': ({ n }) => `${plural(n, 'name', 'names')} found so far`,
   'names.partly': 'Only a part of this large tree was searched. Press Enter to search all of it.',
   valuesToo: 'Search values too',
-  'values.reading': ({ n }) => `Searching… ${many(n, 'znode', 'znodes')} read`,
+  'values.reading': ({ n }) => `Searching… ${plural(n, 'znode', 'znodes')} read`,
   'values.all': ({ n }) =>
-    n === 0 ? 'No name or value matches' : `${many(n, 'match', 'matches')} in names and values`,
-  'values.atLeast': ({ n }) => `At least ${many(n, 'match', 'matches')}`,
-  'values.hidden': ({ n }) => `Not searched: ${many(n, 'znode', 'znodes')} that Vivarium may not read.`,
+    n === 0 ? 'No name or value matches' : `${plural(n, 'match', 'matches')} in names and values`,
+  'values.atLeast': ({ n }) => `At least ${plural(n, 'match', 'matches')}`,
+  'values.hidden': ({ n }) => `Not searched: ${plural(n, 'znode', 'znodes')} that Vivarium may not read.`,
   onlyIn: ({ path }) => `Only in ${path}`,
   advanced: 'Advanced search',
-  listed: ({ n }) => many(n, 'znode', 'znodes'),
+  listed: ({ n }) => plural(n, 'znode', 'znodes'),
   path: 'Path',
   edited: ({ n }) =>
-    n === 0 ? '' : ` (${many(n, 'edited row no longer matches', 'edited rows no longer match')})`,
+    n === 0 ? '' : ` (${plural(n, 'edited row no longer matches', 'edited rows no longer match')})`,
   below: ({ path }) => (path === '/' ? '' : `, all below ${path}`),
   menu: 'Actions on the results',
   back: 'Back to the results',

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../i18n/message.ts';
-import { many } from '../../i18n/plural.ts';
+import { plural } from '../../i18n/plural.ts';
 import { createTexts } from '../../i18n/texts.ts';
 
 export const en = {
@@ -12,7 +12,7 @@ export const en = {
   event: 'Event',
   back: 'Close the details (Esc)',
   actions: 'Actions',
-  waiting: ({ n }) => `Show ${many(n, 'new row', 'new rows')}`,
+  waiting: ({ n }) => `Show ${plural(n, 'new row', 'new rows')}`,
 } satisfies Catalogue;
 
 export const useTableTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../../shared/i18n/message.ts';
-import { many } from '../../../../shared/i18n/plural.ts';
+import { plural } from '../../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../../shared/i18n/texts.ts';
 
 export const en = {
@@ -14,8 +14,8 @@ export const en = {
   'others.created': 'created the znode',
   'others.deleted': 'deleted the znode',
   'others.recreated': 'deleted and recreated the znode',
-  'others.data': ({ n }) => `wrote the data ${Number(n) === 1 ? 'once' : many(n, 'time', 'times')}`,
-  'others.acl': ({ n }) => `wrote the ACL ${Number(n) === 1 ? 'once' : many(n, 'time', 'times')}`,
+  'others.data': ({ n }) => `wrote the data ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
+  'others.acl': ({ n }) => `wrote the ACL ${Number(n) === 1 ? 'once' : plural(n, 'time', 'times')}`,
   and: ', and ',
   isUndo: 'by an undo',
   isUndone: 'undone',

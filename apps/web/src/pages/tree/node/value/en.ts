@@ -1,5 +1,5 @@
 import type { Catalogue } from '../../../../shared/i18n/message.ts';
-import { count, many } from '../../../../shared/i18n/plural.ts';
+import { count, plural } from '../../../../shared/i18n/plural.ts';
 import { createTexts } from '../../../../shared/i18n/texts.ts';
 import { en as dataTexts } from '../../../../shared/values/en.ts';
 
@@ -69,7 +69,7 @@ export const en = {
   'file.save': 'Download',
   'file.remove': 'Remove the file',
   'file.typed': 'Clear the typed data first.',
-  'file.chosen': ({ name, size }) => `Data: the file ${name}, ${many(size, 'byte', 'bytes')}`,
+  'file.chosen': ({ name, size }) => `Data: the file ${name}, ${plural(size, 'byte', 'bytes')}`,
   'file.large': ({ name, size, limit }) =>
     `${name} was not loaded: it has ${count(size)} bytes, and Vivarium writes at most ${count(limit)}.`,
   'file.unreadable': ({ name }) => `${name} was not loaded: the browser could not read it.`,
@@ -97,7 +97,7 @@ export const en = {
   'search.replace all': 'Replace all',
   'search.close': 'Close',
   foldAll: 'Fold or unfold all',
-  entries: ({ n }) => many(n, 'entry', 'entries'),
+  entries: ({ n }) => plural(n, 'entry', 'entries'),
   'draft.elsewhere': 'You have unsaved changes that this view cannot show.',
   'draft.go': 'Show my changes',
   message: 'Protobuf message',
