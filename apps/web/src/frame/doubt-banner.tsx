@@ -5,8 +5,8 @@ import css from '../shared/guard/guard.module.css';
 import { useGuardChange } from '../shared/guard/use-guard-change.ts';
 import { formatStamp } from '../shared/i18n/format.ts';
 import { escapeInvisible } from '../shared/path.ts';
+import { useRightDisabledReason } from '../shared/stores/disabled-reason.ts';
 import { useLive } from '../shared/stores/live.ts';
-import { useRightBlock } from '../shared/stores/write-block.ts';
 import { Button } from '../shared/ui/button.tsx';
 import { FaultNote } from '../shared/ui/fault-note.tsx';
 
@@ -22,7 +22,7 @@ export function DoubtBanner() {
 function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
   const t = useGuardTexts();
   const { submit, fault } = useGuardChange();
-  const block = useRightBlock('unlock');
+  const disabledReason = useRightDisabledReason('unlock');
   const accept = (ensemble: 'same' | 'new') => () => void submit({ action: 'accept', ensemble });
   const path = escapeInvisible(expected.node?.path ?? '/');
   const textOf = ({ zxid, node }: TreeDoubt['found']): string => {
@@ -43,11 +43,11 @@ function Doubt({ doubt: { expected, found } }: { readonly doubt: TreeDoubt }) {
         <dd>{textOf(found)}</dd>
       </dl>
       <div className={css.answers}>
-        <Button block={block} onClick={accept('new')}>
+        <Button disabledReason={disabledReason} onClick={accept('new')}>
           {t('doubt.new')}
         </Button>
         <span>{t('doubt.newNote')}</span>
-        <Button block={block} onClick={accept('same')}>
+        <Button disabledReason={disabledReason} onClick={accept('same')}>
           {t('doubt.same')}
         </Button>
         <span>{t('doubt.sameNote')}</span>

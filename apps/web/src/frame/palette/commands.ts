@@ -7,7 +7,7 @@ export interface PaletteCommand {
   /** Keyboard shortcut for this command. */
   readonly keys?: string | undefined;
   /** Reason why the command is disabled now; it is listed anyway. */
-  readonly block?: string | null | undefined;
+  readonly disabledReason?: string | null | undefined;
   readonly run: () => void;
 }
 

@@ -84,8 +84,8 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
             onClick={() => run(row)}
           >
             <span className={row.id.startsWith('/') ? 'mono' : undefined}>{row.text}</span>
-            {(row.block ?? row.note) ? (
-              <span className={`cut ${css.note}`}>{row.block ?? row.note}</span>
+            {(row.disabledReason ?? row.note) ? (
+              <span className={`cut ${css.note}`}>{row.disabledReason ?? row.note}</span>
             ) : null}
             {row.keys === undefined ? null : <kbd className={css.keys}>{row.keys}</kbd>}
           </div>
@@ -111,4 +111,5 @@ function withFound(
   return [...close, ...others, ...commands.slice(close.length)];
 }
 
-const isBlocked = ({ block }: PaletteCommand): boolean => block !== null && block !== undefined;
+const isBlocked = ({ disabledReason }: PaletteCommand): boolean =>
+  disabledReason !== null && disabledReason !== undefined;

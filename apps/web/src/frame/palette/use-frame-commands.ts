@@ -7,9 +7,9 @@ import { type ControlTranslate, useControlTexts } from '../../shared/control/en.
 import { needsIntent, type SendControls, useSendControls } from '../../shared/control/use-control.ts';
 import { speak, useFaultText, useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { copyText } from '../../shared/ui/copy.ts';
 import { manualAddress } from '../../shared/ui/manual-link.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
@@ -27,7 +27,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
   const tControl = useControlTexts();
   const faultText = useFaultText();
   const { send } = useSendControls();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const language = useLanguage();
   const navigate = useNavigate();
   const ensemble = useLive((now) => now.ensemble);
@@ -74,7 +74,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
         id: 'motion',
         text: t(isPaused ? 'motion.resume' : 'motion.pause'),
         keys: '.',
-        block: isReduced ? t('motion.reduced') : null,
+        disabledReason: isReduced ? t('motion.reduced') : null,
         run: () => pauseMotion(!isPaused),
       },
       {
@@ -91,7 +91,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
     ];
     const controls = memberCommands(ensemble, tControl, faultText, send).map((command) => ({
       ...command,
-      block,
+      disabledReason,
     }));
     return [...pages, ...entries, ...members, ...controls, ...looks];
   }, [
@@ -101,7 +101,7 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
     tControl,
     faultText,
     send,
-    block,
+    disabledReason,
     language,
     navigate,
     isPaused,

@@ -13,8 +13,8 @@ import { formatBytes, formatCount, formatStamp } from '../../shared/i18n/format.
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible } from '../../shared/path.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { SessionName } from '../../shared/ui/links.tsx';
 import { type Column, Unknown } from '../../shared/ui/table/table.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
@@ -118,7 +118,7 @@ export function useProcessColumns(
 
 function Forget({ id, process }: { readonly id: string; readonly process: string }) {
   const t = useApplicationsTexts();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const { submit, isPending } = useSubmit(forgetMutation);
   const name = escapeInvisible(process);
   const forget = () =>
@@ -133,8 +133,8 @@ function Forget({ id, process }: { readonly id: string; readonly process: string
     <button
       type="button"
       className={css.forget}
-      disabled={block !== null || isPending}
-      title={block ?? t('forget.hint', { name })}
+      disabled={disabledReason !== null || isPending}
+      title={disabledReason ?? t('forget.hint', { name })}
       onClick={() => void forget()}
     >
       {t('forget')}

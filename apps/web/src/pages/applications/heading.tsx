@@ -9,8 +9,8 @@ import { formatAge } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible, isWithin, shortPath } from '../../shared/path.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
+import { isReadingOff, useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useLive } from '../../shared/stores/live.ts';
-import { isReadingOff, useRightBlock } from '../../shared/stores/write-block.ts';
 import { BesideTabs } from '../../shared/ui/beside-tabs.tsx';
 import { Button, buttonClass } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
@@ -74,7 +74,7 @@ export function withLeaders(text: string, leaders: readonly string[]): string[] 
 export function Tools({ details }: DetailsProps) {
   const t = useApplicationsTexts();
   const isLive = usePastMoment() === null;
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const [isForgetting, setForgetting] = useState(false);
   const { root, processes, isForgotten } = details;
   const [before, after] = t('open', { root: '\0' }).split('\0');
@@ -84,7 +84,7 @@ export function Tools({ details }: DetailsProps) {
         <div className={css.tools} data-keeps-width>
           {isLive ? <Age readAtMs={details.readAtMs} /> : null}
           {isLive && !isForgotten && processes?.live === 0 ? (
-            <Button block={block} onClick={() => setForgetting(true)}>
+            <Button disabledReason={disabledReason} onClick={() => setForgetting(true)}>
               {t('forget.open')}
             </Button>
           ) : null}

@@ -119,7 +119,7 @@ export function BackupDetails({ backup, view }: BackupProps) {
         <DownloadButton backup={backup} view={view} />
         <Button
           variant="danger"
-          block={isPinned ? t('delete.pinned') : null}
+          disabledReason={isPinned ? t('delete.pinned') : null}
           onClick={() => setDeleting(true)}
         >
           <Trash2 size={13} />
@@ -206,7 +206,7 @@ export function DownloadButton({ backup: { id, isEncrypted }, view }: BackupProp
   return (
     <Button
       title={t(isEncrypted ? 'download.encrypted' : 'download.hint')}
-      block={view.mayDownload ? null : t('download.masked')}
+      disabledReason={view.mayDownload ? null : t('download.masked')}
       onClick={download}
     >
       <Download size={13} />

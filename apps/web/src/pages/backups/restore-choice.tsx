@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { restoreWarningsQuery } from '../../shared/api/past.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatStamp } from '../../shared/i18n/format.ts';
-import { useWriteBlock } from '../../shared/stores/write-block.ts';
+import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
@@ -53,7 +53,7 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
   const [typed, setTyped] = useState('');
   const path = typed.trim().replace(/(?<=.)\/$/, '');
   const isPath = path.startsWith('/');
-  const block = useWriteBlock('edit');
+  const disabledReason = useWriteDisabledReason('edit');
   const at = backupMoment(backup.id);
   const review = () => void navigate({ ...TREE, search: { at, path, restore: '1' } });
   return (
@@ -66,7 +66,7 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
           {t('subtree.choose')}
         </Link>
       </p>
-      {block === null ? null : <Callout tone="caution" title={block} />}
+      {disabledReason === null ? null : <Callout tone="caution" title={disabledReason} />}
       <DialogActions onCancel={onClose}>
         <Button type="submit" variant="primary" disabled={!isPath}>
           {t('subtree.review')}

@@ -13,7 +13,7 @@ import { Details } from '../../shared/ui/list-page.tsx';
 import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import { ChangeDiff } from '../../shared/undo/change-diff.tsx';
 import { currentEnsemble } from '../../shared/wire/address.ts';
-import { Outcome, Sentence, useUndoBlock } from './change-parts.tsx';
+import { Outcome, Sentence, useUndoDisabledReason } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
 import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
@@ -70,16 +70,16 @@ function Action({ record }: { readonly record: AuditRecord }) {
 
 function Undo({ record, onUndo }: Pick<ChangePaneProps, 'onUndo'> & { readonly record: AuditRecord }) {
   const t = useChangesTexts();
-  const block = useUndoBlock(record);
+  const disabledReason = useUndoDisabledReason(record);
   const { kind, op, job, undo, isUndone } = record;
   if (kind !== 'write' && (kind !== 'job' || isReadOnlyJob(op))) return null;
   if (undo === null) return <p className="soft">{t(isUndone ? 'wasUndone' : 'noUndo')}</p>;
   return (
     <div className={css.acts}>
-      <Button block={block} onClick={() => onUndo(undo)}>
+      <Button disabledReason={disabledReason} onClick={() => onUndo(undo)}>
         {t(job === null ? 'undo' : 'undoJob')}
       </Button>
-      {block === null ? null : <span className="soft">{block}</span>}
+      {disabledReason === null ? null : <span className="soft">{disabledReason}</span>}
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import { actionSentence } from '../../shared/actions/action-sentence.ts';
 import { useActionTexts } from '../../shared/actions/en.ts';
+import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
-import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Name } from '../../shared/ui/name.tsx';
 import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
@@ -37,9 +37,9 @@ export function Sentence({ record }: { readonly record: AuditRecord }) {
 }
 
 /** Returns why the user cannot undo the action of a record; null if they can. */
-export function useUndoBlock(record: AuditRecord | undefined): string | null {
+export function useUndoDisabledReason(record: AuditRecord | undefined): string | null {
   const paths = record?.kind === 'write' && record.path !== null ? [record.path] : [];
-  return useWriteBlock(record?.op === 'setQuota' ? 'maintain' : 'edit', ...paths);
+  return useWriteDisabledReason(record?.op === 'setQuota' ? 'maintain' : 'edit', ...paths);
 }
 
 /** Outcome of an operation; unknown if its end was not recorded. */

@@ -14,7 +14,7 @@ import jobCss from '../../shared/jobs/jobs.module.css';
 import { useUndoState } from '../../shared/jobs/use-job.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
-import { Outcome, Sentence, useUndoBlock } from './change-parts.tsx';
+import { Outcome, Sentence, useUndoDisabledReason } from './change-parts.tsx';
 import type { ChangeRow } from './change-rows.ts';
 import css from './changes.module.css';
 import { useChangesTexts } from './en.ts';
@@ -118,13 +118,13 @@ function Undo({
   onUndo,
 }: Pick<ChangesTableProps, 'onUndo'> & { readonly row: ChangeRow }) {
   const t = useChangesTexts();
-  const block = useUndoBlock(record);
+  const disabledReason = useUndoDisabledReason(record);
   const id = record?.undo;
   // The undo of a job's single write would revert the whole job.
   const isPart = record?.kind === 'write' && record.job !== null && record.job !== key;
   if (!id || isPart || record.isRunning || job?.endedAtMs === null) return null;
   return (
-    <Button variant="quiet" tabIndex={-1} block={block} onClick={() => onUndo(id)}>
+    <Button variant="quiet" tabIndex={-1} disabledReason={disabledReason} onClick={() => onUndo(id)}>
       {t('undo')}
     </Button>
   );

@@ -7,8 +7,8 @@ import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { ReachSteps } from '../../shared/connection/reach-steps.tsx';
 import { TEST_HASH } from '../../shared/connection/test-hash.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { type StreamState, useLive } from '../../shared/stores/live.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -22,7 +22,7 @@ import { ensembleYaml } from './ensemble-yaml.ts';
 /** Tests whether ZooKeeper answers at an address. Each host is tested up to the first step that fails. */
 export function ReachPane() {
   const t = useConnectionTexts();
-  const block = useRightBlock('connections');
+  const disabledReason = useRightDisabledReason('connections');
   const canAdd = useEnsembles().data?.canAdd === true;
   const isLinked = useLocation({ select: ({ hash }) => hash === TEST_HASH });
   const own = useLive(ownServers);
@@ -43,11 +43,16 @@ export function ReachPane() {
             placeholder="zk-1.example:2181,zk-2.example:2181"
             onText={setHosts}
           />
-          <Button type="submit" variant="primary" block={block} disabled={isPending || hosts.trim() === ''}>
+          <Button
+            type="submit"
+            variant="primary"
+            disabledReason={disabledReason}
+            disabled={isPending || hosts.trim() === ''}
+          >
             {t(isPending ? 'testing' : 'test')}
           </Button>
         </Form>
-        {block === null ? null : <p>{block}</p>}
+        {disabledReason === null ? null : <p>{disabledReason}</p>}
         <FaultNote fault={fault} />
         <ul className={css.hosts} aria-live="polite">
           {result?.hosts.map(({ host, steps }) => (

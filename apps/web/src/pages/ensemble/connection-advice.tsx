@@ -4,7 +4,7 @@ import { clientPortsMutation } from '../../shared/api/connection.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useExplain, useTranslate } from '../../shared/i18n/language.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Field } from '../../shared/ui/field.tsx';
@@ -36,7 +36,7 @@ export function SpareAddresses({ standing: { spareAddresses } }: { readonly stan
 export function ClientPortsForm({ host }: { readonly host: string }) {
   const t = useTranslate();
   const tEnsemble = useEnsembleTexts();
-  const block = useRightBlock('connections');
+  const disabledReason = useRightDisabledReason('connections');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState<string | null>(null);
   const { submit, isPending, fault } = useSubmit(clientPortsMutation);
@@ -67,7 +67,11 @@ export function ClientPortsForm({ host }: { readonly host: string }) {
         value={text}
         onText={setText}
       />
-      <Button type="submit" disabled={isPending || block !== null} title={block ?? undefined}>
+      <Button
+        type="submit"
+        disabled={isPending || disabledReason !== null}
+        title={disabledReason ?? undefined}
+      >
         {tEnsemble('ports.find')}
       </Button>
       {problem === null ? null : <p role="alert">{problem}</p>}

@@ -23,7 +23,7 @@ interface Action {
 export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; member: MemberView }) {
   const t = useControlTexts();
   const tEnsemble = useEnsembleTexts();
-  const { act, block, fault, isSending } = useControl(ensemble);
+  const { act, disabledReason, fault, isSending } = useControl(ensemble);
   const hasCuts = ensemble.standing.cuts.some(({ a, b }) => a === member.id || b === member.id);
   const isLeader = leads(member, ensemble.standing);
   const actions = [
@@ -43,7 +43,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
           <Button
             key={key}
             variant={needsIntent(ensemble, control) ? 'danger' : 'plain'}
-            block={block}
+            disabledReason={disabledReason}
             disabled={isSending}
             aria-describedby={noteId}
             onFocus={() => setAimed(key)}
@@ -55,7 +55,7 @@ export function MemberActions({ ensemble, member }: { ensemble: EnsembleView; me
         ))}
       </div>
       <p id={noteId} className={css.consequence} data-testid="consequence">
-        {block ??
+        {disabledReason ??
           (told === undefined
             ? null
             : tEnsemble('ifPressed', {

@@ -48,7 +48,7 @@ export function DiagramPane(props: DiagramPaneProps) {
   const { ensemble, view, other, chart, axis, steps, replay, showsPhases, isLatest, onLive } = props;
   const t = useTranslate();
   const tFailover = useFailoverTexts();
-  const { act, block, fault } = useControl(ensemble);
+  const { act, disabledReason, fault } = useControl(ensemble);
   const [isCutting, setCutting] = useState(false);
   const { live } = chart;
   const isAlone = ensemble.members.length < 2;
@@ -61,7 +61,7 @@ export function DiagramPane(props: DiagramPaneProps) {
   };
   const beside = ({ member }: ChartLane): ReactNode =>
     member !== undefined && hasControls ? (
-      <PowerButton {...{ ensemble, member, block }} onControl={control} />
+      <PowerButton {...{ ensemble, member, disabledReason }} onControl={control} />
     ) : null;
   const head = (
     <header className={css.bar} data-live={live !== null}>
@@ -70,7 +70,11 @@ export function DiagramPane(props: DiagramPaneProps) {
         {live === null ? null : <LaneLegend chart={chart} />}
         {hasMessages && live !== null ? <MotionButton /> : null}
         {hasControls && !isAlone && live !== null ? (
-          <Button block={block} aria-pressed={isCutting} onClick={() => setCutting(!isCutting)}>
+          <Button
+            disabledReason={disabledReason}
+            aria-pressed={isCutting}
+            onClick={() => setCutting(!isCutting)}
+          >
             <Scissors size={14} />
             <span className="unseen-on-phone">{t('links.tool')}</span>
           </Button>
@@ -119,12 +123,17 @@ export function DiagramPane(props: DiagramPaneProps) {
 interface PowerButtonProps {
   readonly ensemble: EnsembleView;
   readonly member: MemberView;
-  readonly block: string | null;
+  readonly disabledReason: string | null;
   readonly onControl: (control: ControlBody) => void;
 }
 
 /** Kills a member, or undoes the fault that it has. */
-function PowerButton({ ensemble, member: { id, thread, isolated }, block, onControl }: PowerButtonProps) {
+function PowerButton({
+  ensemble,
+  member: { id, thread, isolated },
+  disabledReason,
+  onControl,
+}: PowerButtonProps) {
   const t = useControlTexts();
   const action =
     thread === 'killed' ? 'restart' : thread === 'paused' ? 'resume' : isolated ? 'rejoin' : 'kill';
@@ -133,7 +142,7 @@ function PowerButton({ ensemble, member: { id, thread, isolated }, block, onCont
     <Button
       variant={action === 'kill' ? 'plain' : 'primary'}
       className={lanesCss.power}
-      block={block}
+      disabledReason={disabledReason}
       aria-label={controlText('act', ensemble, [control], t)}
       onClick={() => onControl(control)}
     >
@@ -149,7 +158,7 @@ function MotionButton() {
     <IconButton
       icon={isPaused ? ZapOff : Zap}
       label={t(isPaused ? 'motion.resume' : 'motion.pause')}
-      block={isReduced ? t('motion.reduced') : null}
+      disabledReason={isReduced ? t('motion.reduced') : null}
       onClick={() => pauseMotion(!isPaused)}
     />
   );

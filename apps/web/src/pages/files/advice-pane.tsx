@@ -4,7 +4,7 @@ import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { ProcedureLink } from '../../shared/health/fix-steps.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { createStore, useStore } from '../../shared/store.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { Callout } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -19,7 +19,7 @@ const repaired = createStore<RepairResult | null>(null);
 export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVerdict }) {
   const t = useFilesTexts();
   const local = useLocalText();
-  const block = useRightBlock('export');
+  const disabledReason = useRightDisabledReason('export');
   const [isRepairing, setRepairing] = useState(false);
   const result = useStore(repaired, (now) => now);
   const { repair } = advice;
@@ -38,7 +38,7 @@ export function AdvicePane({ verdict: { advice } }: { readonly verdict: FilesVer
           <p className={repair.isAdvised ? undefined : css.soft}>{local(repair.text)}</p>
           <Button
             variant={repair.isAdvised && result === null ? 'primary' : 'plain'}
-            block={block}
+            disabledReason={disabledReason}
             onClick={() => setRepairing(true)}
           >
             {t('repair')}

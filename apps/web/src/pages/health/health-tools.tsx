@@ -4,7 +4,7 @@ import { checkNowMutation, reportMutation } from '../../shared/api/health.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { ReportMenu } from '../../shared/health/report-menu.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { useHealthTexts } from './en.ts';
@@ -13,13 +13,13 @@ import { useHealthTexts } from './en.ts';
 export function HealthTools() {
   const t = useHealthTexts();
   const faultText = useFaultText();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const check = useSubmit(checkNowMutation);
   const onError = (fault: Fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`);
   return (
     <>
       <Button
-        block={block}
+        disabledReason={disabledReason}
         aria-busy={check.isPending}
         onClick={() => void check.submit(undefined, { onSuccess: () => showToast(t('checked')), onError })}
       >

@@ -10,8 +10,8 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { can } from '../../shared/stores/capabilities.ts';
+import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useLive } from '../../shared/stores/live.ts';
-import { useRightBlock } from '../../shared/stores/write-block.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { takesLetters } from '../../shared/ui/letter-keys.ts';
@@ -167,7 +167,7 @@ function Tools({
   readonly onSelect: (path: string) => void;
 }) {
   const t = useOverviewTexts();
-  const block = useRightBlock('connections');
+  const disabledReason = useRightDisabledReason('connections');
   if (ensemble === null || !can(ensemble, 'sandbox')) return null;
   return (
     <div className={css.foot}>
@@ -175,7 +175,7 @@ function Tools({
       <KillLeader ensemble={ensemble} />
       <StartKilled ensemble={ensemble} />
       <TryDemo onSelect={onSelect} />
-      {block === null ? <ConnectLink /> : null}
+      {disabledReason === null ? <ConnectLink /> : null}
     </div>
   );
 }

@@ -8,7 +8,7 @@ import { useStoppable } from '../../shared/demo/try-processes.tsx';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { useStore } from '../../shared/store.ts';
-import { useWriteBlock } from '../../shared/stores/write-block.ts';
+import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
@@ -88,7 +88,7 @@ function StopNode() {
 /** Button that queues for the demo's lock like any other client, or leaves the queue if already in it. */
 function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
   const t = useOverviewTexts();
-  const block = useWriteBlock('edit', LOCK);
+  const disabledReason = useWriteDisabledReason('edit', LOCK);
   const { view } = useRecipe(LOCK, 'lock');
   const create = useSubmit(createNodeMutation);
   const remove = useSubmit(deleteNodeMutation);
@@ -118,12 +118,12 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
         onError,
       },
     );
-  const isDisabled = create.isPending || remove.isPending || block !== null;
+  const isDisabled = create.isPending || remove.isPending || disabledReason !== null;
   if (mine === undefined)
     return (
       <Button
         disabled={isDisabled}
-        title={block ?? t('take.will', { path: LOCK })}
+        title={disabledReason ?? t('take.will', { path: LOCK })}
         onClick={() => void take()}
       >
         {t('take')}
@@ -132,7 +132,7 @@ function TakeLock({ onSelect }: { readonly onSelect: (path: string) => void }) {
   return (
     <Button
       disabled={isDisabled}
-      title={block ?? t('take.leave', { path: mine.path })}
+      title={disabledReason ?? t('take.leave', { path: mine.path })}
       onClick={() => void leave(mine)}
     >
       {mine.watches === null ? t('take.holds') : t('take.waits', { n: at })}

@@ -2,7 +2,7 @@ import type { ScenarioId } from '@vivarium/contract';
 import { Play } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useDemoTexts } from '../../shared/demo/en.ts';
-import { useWriteBlock } from '../../shared/stores/write-block.ts';
+import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -25,7 +25,7 @@ const offsetText = (ms: number): string => `+${(ms / 1_000).toFixed(1)} s`;
 export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
   const t = useDemoTexts();
   const tTable = useTableTexts();
-  const block = useWriteBlock('operate');
+  const disabledReason = useWriteDisabledReason('operate');
   const run = useScenario();
   // When the run that was started from this pane reports the path of its recipe, the pane opens the recipe.
   const { submit, data: mine, fault } = useRunScenario();
@@ -50,7 +50,7 @@ export function ScenarioPane({ scenario, onShow }: ScenarioPaneProps) {
         <h3>{t(`scenario.${scenario}`)}</h3>
         <p>{t(`description.${scenario}`)}</p>
         <span className={css.act}>
-          <Button disabled={isRunning} block={block} onClick={() => void submit(scenario)}>
+          <Button disabled={isRunning} disabledReason={disabledReason} onClick={() => void submit(scenario)}>
             <Play size={14} />
             {t(isRunning && shown === null ? 'scenarioRunning' : 'runScenario')}
           </Button>

@@ -4,10 +4,10 @@ import type { ProductSessionRole } from '../../shared/applications/session-roles
 import { BlindList, BlockedLink } from '../../shared/four-letter/blind-list.tsx';
 import { formatCount, formatStamp, formatTime } from '../../shared/i18n/format.ts';
 import { useCan } from '../../shared/stores/capabilities.ts';
+import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { isLeaderless, useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { useWriteBlock } from '../../shared/stores/write-block.ts';
 import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
@@ -124,14 +124,14 @@ function CopyId({ id }: { readonly id: string }) {
 function CloseButton({ onClose }: { readonly onClose: () => void }) {
   const t = useSessionTexts();
   const canClose = useCan('closeSessions');
-  const block = useWriteBlock('operate');
+  const disabledReason = useWriteDisabledReason('operate');
   if (!canClose) return <span className={css.aside}>{t('notOurs')}</span>;
   return (
     <>
-      <Button variant="danger" block={block} onClick={onClose}>
+      <Button variant="danger" disabledReason={disabledReason} onClick={onClose}>
         {t('close')}
       </Button>
-      {block === null ? null : <span className={css.aside}>{block}</span>}
+      {disabledReason === null ? null : <span className={css.aside}>{disabledReason}</span>}
     </>
   );
 }

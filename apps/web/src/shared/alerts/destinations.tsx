@@ -2,7 +2,7 @@ import type { AlertsView } from '@vivarium/contract';
 import { testAlertMutation } from '../api/alerts.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useFaultText } from '../i18n/language.ts';
-import { useRightBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import { Table } from '../ui/table/table.tsx';
 import css from './alerts-pane.module.css';
@@ -44,13 +44,13 @@ interface DestinationProps {
 function Test({ to, destination: { fault, reason } }: DestinationProps) {
   const t = useAlertTexts();
   const faultText = useFaultText();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const test = useSubmit(testAlertMutation);
   const sent = test.data?.cause === null ? t('testSent') : null;
   const result = test.fault === null ? sent : faultText(test.fault).meaning;
   return (
     <div className="row">
-      <Button block={block} disabled={test.isPending} onClick={() => void test.submit(to)}>
+      <Button disabledReason={disabledReason} disabled={test.isPending} onClick={() => void test.submit(to)}>
         {t(test.isPending ? 'testing' : 'test')}
       </Button>
       <span role="status" className={css.result} data-failed={fault !== null}>

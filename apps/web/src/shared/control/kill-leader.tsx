@@ -10,7 +10,7 @@ import { useControl } from './use-control.ts';
 /** Opens the live page Failover, asks for confirmation there, and kills the leader. */
 export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useControlTexts();
-  const { act, block } = useControl(ensemble);
+  const { act, disabledReason } = useControl(ensemble);
   const navigate = useNavigate();
   const { standing } = ensemble;
   if (!can(ensemble, 'controls') || ensemble.members.length < 2) return null;
@@ -19,7 +19,7 @@ export function KillLeader({ ensemble }: { readonly ensemble: EnsembleView }) {
   return (
     <Button
       variant="danger"
-      block={block}
+      disabledReason={disabledReason}
       title={effectOf(ensemble, [control], t).text}
       onClick={() => {
         act(control);

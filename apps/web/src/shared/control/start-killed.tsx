@@ -9,7 +9,7 @@ import { useControl } from './use-control.ts';
 /** Offers to start each member that was killed. */
 export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
   const t = useControlTexts();
-  const { act, block, fault } = useControl(ensemble);
+  const { act, disabledReason, fault } = useControl(ensemble);
   if (!can(ensemble, 'controls')) return null;
   const controls = ensemble.members
     .filter(({ thread }) => thread === 'killed')
@@ -17,7 +17,12 @@ export function StartKilled({ ensemble }: { readonly ensemble: EnsembleView }) {
   return (
     <>
       {controls.map((control) => (
-        <Button key={control.member} variant="primary" block={block} onClick={() => act(control)}>
+        <Button
+          key={control.member}
+          variant="primary"
+          disabledReason={disabledReason}
+          onClick={() => act(control)}
+        >
           {controlText('act', ensemble, [control], t)}
         </Button>
       ))}

@@ -2,7 +2,7 @@ import type { ControlBody, EnsembleView, Fault } from '@vivarium/contract';
 import { useCallback } from 'react';
 import { controlMutation } from '../api/members.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { useRightBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { showToast } from '../ui/toast.ts';
 import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
@@ -40,12 +40,12 @@ export function useSendControls() {
 /** Provides `act`, which sends harmless actions immediately and asks for confirmation of disruptive ones. */
 export function useControl(ensemble: EnsembleView) {
   const { send, isPending, fault, reset } = useSendControls();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const act = (...controls: readonly ControlBody[]): void => {
     reset();
-    if (block !== null) showToast(block);
+    if (disabledReason !== null) showToast(disabledReason);
     else if (controls.some((control) => needsIntent(ensemble, control))) askControl(...controls);
     else void send(ensemble, controls);
   };
-  return { act, block, fault, isSending: isPending };
+  return { act, disabledReason, fault, isSending: isPending };
 }

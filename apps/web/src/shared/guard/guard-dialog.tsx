@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { useServerNowMs } from '../stores/clock.ts';
-import { useRightBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button, Choice, IconButton } from '../ui/button.tsx';
 import { Dialog, DialogActions } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -27,7 +27,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
   const [path, setPath] = useState('');
   const { submit: ask, fault } = useGuardChange();
   const { mode, unlockedUntilMs, prefixes, connection } = guard;
-  const block = useRightBlock('unlock');
+  const disabledReason = useRightDisabledReason('unlock');
   const isLocked = mode === 'locked' && unlockedUntilMs === null;
   const protect = async (next: readonly string[]): Promise<void> => {
     if (await ask({ action: 'protect', prefixes: [...next] })) setPath('');
@@ -38,23 +38,23 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
         <Choice
           label={t('mode.label')}
           value={mode}
-          block={block}
+          disabledReason={disabledReason}
           onChoose={(next) => void ask({ action: 'mode', mode: next })}
           options={MODES.map((value) => ({ value, text: t(`mode.${value}`) }))}
         />
       </div>
       <p className="soft">
-        {isLocked && block !== null
+        {isLocked && disabledReason !== null
           ? tCommon('write.lockedForRole', { way: tCommon('fault.withoutUnlock') })
           : t(`says.${mode}`)}
       </p>
-      {block === null ? null : <p className="soft">{t('onlyOperators')}</p>}
+      {disabledReason === null ? null : <p className="soft">{t('onlyOperators')}</p>}
       {guard.isFileDamaged ? <p className="soft">{t('fileDamaged')}</p> : null}
       {isLocked && guard.unlock !== undefined ? (
         <div className={css.row}>
           <Button
             variant="primary"
-            block={block}
+            disabledReason={disabledReason}
             onClick={() => {
               onClose();
               unlockStep.set({ next: () => undefined });
@@ -66,7 +66,12 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
       ) : isLocked ? (
         <Form className={css.row} onSubmit={() => void ask({ action: 'unlock', name })}>
           <Field label={t('unlockName', { name: connection })} value={name} onText={setName} />
-          <Button type="submit" variant="primary" block={block} disabled={name !== connection}>
+          <Button
+            type="submit"
+            variant="primary"
+            disabledReason={disabledReason}
+            disabled={name !== connection}
+          >
             {t('unlock')}
           </Button>
         </Form>
@@ -90,7 +95,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
                   icon={X}
                   label={t('prefixes.drop', { path: escapeInvisible(prefix) })}
                   variant="quiet"
-                  block={block}
+                  disabledReason={disabledReason}
                   disabled={isLocked}
                   onClick={() => void protect(prefixes.filter((each) => each !== prefix))}
                 />
@@ -105,7 +110,7 @@ export function GuardDialog({ guard, onClose }: { readonly guard: GuardView; rea
           }}
         >
           <Field label={t('prefixes.path')} value={path} onText={setPath} />
-          <Button type="submit" block={block} disabled={isLocked || !path.startsWith('/')}>
+          <Button type="submit" disabledReason={disabledReason} disabled={isLocked || !path.startsWith('/')}>
             {t('prefixes.add')}
           </Button>
         </Form>

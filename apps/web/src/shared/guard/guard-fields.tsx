@@ -1,8 +1,8 @@
 import type { Right, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { escapeInvisible } from '../path.ts';
+import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { useLive } from '../stores/live.ts';
-import { useWriteBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Field } from '../ui/field.tsx';
 import { useGuardTexts } from './en.ts';
@@ -19,7 +19,7 @@ export interface GuardDraft {
   /** True if all required fields are filled in. */
   readonly isReady: boolean;
   /** Reason why writing is not possible now. */
-  readonly block: string | null;
+  readonly disabledReason: string | null;
   /** Opens the unlock dialog; null if unlocking would not help. */
   readonly hold: ReturnType<typeof useHold>;
   readonly prefix: string | null;
@@ -50,7 +50,7 @@ export function useGuardDraftFor(
   about: readonly string[],
   paths: readonly string[],
 ): GuardDraft {
-  const block = useWriteBlock(right, ...about);
+  const disabledReason = useWriteDisabledReason(right, ...about);
   const hold = useHold(right, ...about);
   const prefixes = useLive((now) => now.guard?.prefixes);
   const needsReason = useLive((now) => now.guard?.needsReason === true);
@@ -75,11 +75,11 @@ export function useGuardDraftFor(
       ...(prefix === null ? {} : { confirm: typed.confirm }),
     },
     isReady:
-      block === null &&
+      disabledReason === null &&
       (prefix === null || typed.confirm === prefix) &&
       (!needsReason || (reason !== '' && ticket !== '')),
     needsReason,
-    block,
+    disabledReason,
     hold,
     prefix,
     typed,
@@ -93,12 +93,12 @@ export function useGuardDraftFor(
  */
 export function GuardFields({ draft }: { readonly draft: GuardDraft }) {
   const t = useGuardTexts();
-  const { block, hold, prefix, typed, needsReason, set } = draft;
+  const { disabledReason, hold, prefix, typed, needsReason, set } = draft;
   return (
     <div className={css.fields} data-writes="true">
-      {block === null ? null : (
+      {disabledReason === null ? null : (
         <div className={css.guarded}>
-          <span>{block}</span>
+          <span>{disabledReason}</span>
           {hold === null ? null : (
             <span>
               <Button onClick={() => hold(() => undefined)}>{t('own.unlock')}</Button>

@@ -2,7 +2,7 @@ import type { GuardBody, GuardView } from '@vivarium/contract';
 import { Lock, LockOpen } from 'lucide-react';
 import { useFaultText } from '../i18n/language.ts';
 import { useStore } from '../store.ts';
-import { useRightBlock, useWriteBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason, useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import { lazyPart } from '../ui/lazy-part.tsx';
 import { Part } from '../ui/part.tsx';
@@ -31,8 +31,8 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
   const t = useGuardTexts();
   const faultText = useFaultText();
   const step = useStore(unlockStep, (now) => now);
-  const lacking = useRightBlock('unlock');
-  const block = useWriteBlock();
+  const lacking = useRightDisabledReason('unlock');
+  const disabledReason = useWriteDisabledReason();
   const { unlockedUntilMs, unlock, connection } = guard;
   const leftMs = unlockedUntilMs === null ? null : unlockedUntilMs - nowMs;
   const { submit } = useGuardChange();
@@ -50,7 +50,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
         {leftMs === null ? (
           <Button
             className={css.turn}
-            block={lacking === null ? null : (block ?? lacking)}
+            disabledReason={lacking === null ? null : (disabledReason ?? lacking)}
             onClick={() => unlockStep.set({ next: () => undefined })}
           >
             {t('own.unlock')}
@@ -58,7 +58,7 @@ export function OwnLock({ guard, nowMs, onSettings }: OwnLockProps) {
         ) : isEnding ? (
           <Button
             className={css.turn}
-            block={lacking}
+            disabledReason={lacking}
             onClick={() => void ask({ action: 'unlock', name: connection, ...unlock })}
           >
             {t('own.longer')}

@@ -1,14 +1,14 @@
 import type { Right } from '@vivarium/contract';
 import { createStore } from '../store.ts';
+import { writeDisabledReason } from '../stores/disabled-reason.ts';
 import { type StreamState, useLive } from '../stores/live.ts';
-import { writeBlockOf } from '../stores/write-block.ts';
 
 /** Action to run after the unlock dialog succeeds; null while the dialog is closed. */
 export const unlockStep = createStore<{ readonly next: () => void } | null>(null);
 
 /** Whether only the lock blocks a write, on an ensemble where each user must unlock writes separately. */
 function isHeld(now: StreamState, right: Right, paths: readonly string[]): boolean {
-  return now.guard?.unlock !== undefined && writeBlockOf(now, right, paths) === 'write.locked';
+  return now.guard?.unlock !== undefined && writeDisabledReason(now, right, paths) === 'write.locked';
 }
 
 /**

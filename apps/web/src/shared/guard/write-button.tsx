@@ -1,6 +1,6 @@
 import { Lock, type LucideIcon } from 'lucide-react';
 import { sourceHas } from '../source.ts';
-import { useWriteBlock } from '../stores/write-block.ts';
+import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
 import { Button, type ButtonProps } from '../ui/button.tsx';
 import css from './guard.module.css';
 import { useHold } from './unlock-step.ts';
@@ -17,7 +17,7 @@ export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {
  * unlock dialog. If writes are blocked for any other reason, the button is disabled.
  */
 export function WriteButton({ icon, path, onWrite, variant, children, ...rest }: WriteButtonProps) {
-  const block = useWriteBlock('edit', path);
+  const disabledReason = useWriteDisabledReason('edit', path);
   const hold = useHold('edit', path);
   if (!sourceHas('writes')) return null;
   const Icon = hold === null ? icon : Lock;
@@ -26,8 +26,8 @@ export function WriteButton({ icon, path, onWrite, variant, children, ...rest }:
       {...rest}
       variant={hold === null ? variant : undefined}
       className={hold === null ? rest.className : css.held}
-      block={hold === null ? block : null}
-      title={block ?? undefined}
+      disabledReason={hold === null ? disabledReason : null}
+      title={disabledReason ?? undefined}
       onClick={() => (hold === null ? onWrite() : hold(onWrite))}
     >
       <Icon size={14} />

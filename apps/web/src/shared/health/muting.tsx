@@ -4,7 +4,7 @@ import { unmuteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { formatShortStamp } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
-import { useRightBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import type { MenuItem } from '../ui/menu.tsx';
 import { showToast } from '../ui/toast.ts';
@@ -15,12 +15,12 @@ const UNITS_SHOWN = 3;
 /** Returns the actions that mute and unmute a finding, and the failure of the last attempt to unmute one. */
 export function useMuting(onMute: (finding: Finding) => void) {
   const t = useMuteTexts();
-  const block = useRightBlock('operate');
+  const disabledReason = useRightDisabledReason('operate');
   const unmute = useSubmit(unmuteMutation);
   const muting = (finding: Finding): MenuItem[] => {
     const end = (): void => void unmute.submit(finding.id, { onSuccess: () => showToast(t('unmute.done')) });
-    const muteItem = { id: 'mute', text: t('mute'), block, run: () => onMute(finding) };
-    const unmuteItem = { id: 'unmute', text: t('unmute'), block, run: end };
+    const muteItem = { id: 'mute', text: t('mute'), disabledReason, run: () => onMute(finding) };
+    const unmuteItem = { id: 'unmute', text: t('unmute'), disabledReason, run: end };
     if (finding.mute !== null) return [unmuteItem];
     return finding.partialMutes === undefined ? [muteItem] : [muteItem, unmuteItem];
   };
@@ -28,11 +28,11 @@ export function useMuting(onMute: (finding: Finding) => void) {
 }
 
 export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
-  return items.map(({ id, text, block = null, run }, at) => {
+  return items.map(({ id, text, disabledReason = null, run }, at) => {
     const Icon = id === 'mute' ? BellOff : Bell;
     return (
       // The first button keeps its key, and so the focus, when it turns from Mute into Unmute.
-      <Button key={at === 0 ? 'first' : id} variant="quiet" block={block} onClick={run}>
+      <Button key={at === 0 ? 'first' : id} variant="quiet" disabledReason={disabledReason} onClick={run}>
         <Icon size={13} />
         {text}
       </Button>

@@ -1,8 +1,8 @@
 import { type JobPlan, type JobView, REASON_MIN } from '@vivarium/contract';
 import { useState } from 'react';
 import { approveJobMutation } from '../api/jobs.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { useLive } from '../stores/live.ts';
-import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog, dialogCss } from '../ui/dialog.tsx';
 import { FaultNote } from '../ui/fault-note.tsx';
@@ -26,21 +26,21 @@ export interface ApproveProps {
 export function Approve({ job, plan }: ApproveProps) {
   const t = useJobTexts();
   const isOwn = useLive(({ guard }) => guard?.access?.id === plan.authorId);
-  const isAdmin = useRightBlock('admin') === null;
-  const lacking = useRightBlock('edit', ...plan.paths);
-  const block = isOwn ? t('approve.own') : lacking;
+  const isAdmin = useRightDisabledReason('admin') === null;
+  const lacking = useRightDisabledReason('edit', ...plan.paths);
+  const disabledReason = isOwn ? t('approve.own') : lacking;
   const [asked, setAsked] = useState<'approve' | 'alone' | null>(null);
   return (
     <>
       {isAdmin ? (
-        <Button block={lacking} onClick={() => setAsked('alone')}>
+        <Button disabledReason={lacking} onClick={() => setAsked('alone')}>
           {t('alone')}
         </Button>
       ) : null}
-      <Button variant="primary" block={block} onClick={() => setAsked('approve')}>
+      <Button variant="primary" disabledReason={disabledReason} onClick={() => setAsked('approve')}>
         {t('approve.open')}
       </Button>
-      {block === null ? null : <p className={css.why}>{block}</p>}
+      {disabledReason === null ? null : <p className={css.why}>{disabledReason}</p>}
       {asked === null ? null : (
         <ApproveDialog job={job} plan={plan} isAlone={asked === 'alone'} onClose={() => setAsked(null)} />
       )}

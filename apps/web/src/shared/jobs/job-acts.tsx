@@ -3,8 +3,8 @@ import { type ComponentType, useState } from 'react';
 import { cancelJobMutation } from '../api/jobs.ts';
 import { formatBytes } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { useLive } from '../stores/live.ts';
-import { useRightBlock } from '../stores/write-block.ts';
 import { Button } from '../ui/button.tsx';
 import { Part } from '../ui/part.tsx';
 import { Approve } from './approve.tsx';
@@ -34,8 +34,8 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   const tCommon = useTranslate();
   const [asked, setAsked] = useState<'resume' | { readonly undo: string } | null>(null);
   const { undo } = job;
-  const exportBlock = useRightBlock('export');
-  const editBlock = useRightBlock('edit', ...neededPaths(job));
+  const exportDisabled = useRightDisabledReason('export');
+  const editDisabled = useRightDisabledReason('edit', ...neededPaths(job));
   const isOwn = useLive(({ guard }) => guard?.access?.id === job.who);
   const undone = useUndoState(job);
   const cancelling = useJobSubmit(cancelJobMutation);
@@ -52,7 +52,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
     return (
       <div className={css.acts}>
         <span className={css.stays}>{cancelSentence(job, t)}</span>
-        <Button block={isOwn ? null : editBlock} onClick={cancel}>
+        <Button disabledReason={isOwn ? null : editDisabled} onClick={cancel}>
           {t('cancel')}
         </Button>
         {job.plan === undefined ? null : <Approve job={job} plan={job.plan} />}
@@ -63,12 +63,12 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
   return (
     <div className={css.acts}>
       {job.fileBytes === null ? null : (
-        <Button variant="primary" block={exportBlock} onClick={download}>
+        <Button variant="primary" disabledReason={exportDisabled} onClick={download}>
           {t('download', { size: formatBytes(job.fileBytes, tCommon) })}
         </Button>
       )}
       {undo === null || undone === 'undone' || undone === 'undoing' ? null : (
-        <Button block={editBlock} onClick={() => setAsked({ undo: undo.id })}>
+        <Button disabledReason={editDisabled} onClick={() => setAsked({ undo: undo.id })}>
           {undone === null ? t('undo', { n: undo.writes }) : t('undo.rest')}
         </Button>
       )}
@@ -77,7 +77,7 @@ export function JobActs({ job, UndoDialog, onFault }: JobActsProps) {
       job.kind !== 'edit' &&
       !isRejectedTransaction(job) &&
       job.fault?.code !== 'SUBTREE_CHANGED' ? (
-        <Button variant="primary" block={editBlock} onClick={() => setAsked('resume')}>
+        <Button variant="primary" disabledReason={editDisabled} onClick={() => setAsked('resume')}>
           {t('resume')}
         </Button>
       ) : null}

@@ -1,8 +1,8 @@
 import { formatAge, formatTime } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useOfNow, useServerNowMs } from '../stores/clock.ts';
+import { isReadingOff } from '../stores/disabled-reason.ts';
 import { useLive } from '../stores/live.ts';
-import { isReadingOff } from '../stores/write-block.ts';
 import css from './aged-note.module.css';
 
 /** A shorter gap, such as that of an election, gets no note, because the note moves the rows below it, ms. */

@@ -6,18 +6,18 @@ import { ignoreStrayTyping } from './stray-typing.ts';
 export interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
   readonly variant?: 'plain' | 'primary' | 'danger' | 'quiet' | undefined;
   /** Why the action is not possible. Disables the button, and replaces its tooltip. */
-  readonly block?: string | null;
+  readonly disabledReason?: string | null;
 }
 
-function blocked(block: string | null): { disabled?: true; title?: string } {
-  return block === null ? {} : { disabled: true, title: block };
+function blocked(disabledReason: string | null): { disabled?: true; title?: string } {
+  return disabledReason === null ? {} : { disabled: true, title: disabledReason };
 }
 
 /** Returns the classes that make a link look like a button. */
 export const buttonClass = (variant: ButtonProps['variant'] = 'plain'): string =>
   `${css.button} ${css[variant] ?? ''}`;
 
-export function Button({ variant = 'plain', className, block = null, ...rest }: ButtonProps) {
+export function Button({ variant = 'plain', className, disabledReason = null, ...rest }: ButtonProps) {
   return (
     <button
       type="button"
@@ -25,7 +25,7 @@ export function Button({ variant = 'plain', className, block = null, ...rest }: 
       data-main={variant === 'primary' || variant === 'danger' ? true : undefined}
       onKeyDown={ignoreStrayTyping}
       {...rest}
-      {...blocked(block)}
+      {...blocked(disabledReason)}
     />
   );
 }
@@ -50,12 +50,18 @@ export interface ChoiceProps<T extends string> {
   readonly value: T | null;
   readonly options: readonly { readonly value: T; readonly text: ReactNode }[];
   /** Why no choice is possible. */
-  readonly block?: string | null;
+  readonly disabledReason?: string | null;
   readonly onChoose: (value: T) => void;
 }
 
 /** A group of exclusive options. */
-export function Choice<T extends string>({ label, value, options, block = null, onChoose }: ChoiceProps<T>) {
+export function Choice<T extends string>({
+  label,
+  value,
+  options,
+  disabledReason = null,
+  onChoose,
+}: ChoiceProps<T>) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset cannot be laid out as one control here.
     <div role="group" aria-label={label} className={css.group}>
@@ -65,7 +71,7 @@ export function Choice<T extends string>({ label, value, options, block = null, 
           type="button"
           className={css.option}
           aria-pressed={option.value === value}
-          {...blocked(block)}
+          {...blocked(disabledReason)}
           onClick={() => onChoose(option.value)}
         >
           {option.text}

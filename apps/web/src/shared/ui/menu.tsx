@@ -14,7 +14,7 @@ export interface MenuItem {
   /** Set for an item that switches something on and off. */
   readonly isChecked?: boolean;
   /** Why the action is not possible. Disables the item; the menu shows the reason below its items. */
-  readonly block?: string | null;
+  readonly disabledReason?: string | null;
   /** A line separates neighbours whose groups differ. */
   readonly group?: string;
   readonly run: () => void;
@@ -61,7 +61,7 @@ export interface ContextMenuProps {
 
 /** An open list of actions. Arrow keys move, Enter runs, Esc and Tab close it and return the focus. */
 export function ContextMenu({ at, label, heading, items, onClose, onBack }: ContextMenuProps) {
-  const blocks = [...new Set(items.flatMap(({ block }) => block ?? []))];
+  const blocks = [...new Set(items.flatMap(({ disabledReason }) => disabledReason ?? []))];
   const [opener, setOpener] = useState<HTMLButtonElement | null>(null);
   const resting = useRef<ReturnType<typeof setTimeout>>(undefined);
   const submenu = items.filter((item) => 'items' in item).find(({ id }) => id === opener?.value);
@@ -107,8 +107,8 @@ export function ContextMenu({ at, label, heading, items, onClose, onBack }: Cont
             })}
             tabIndex={-1}
             value={item.id}
-            disabled={item.disabled === true || typeof item.block === 'string'}
-            title={item.block ?? undefined}
+            disabled={item.disabled === true || typeof item.disabledReason === 'string'}
+            title={item.disabledReason ?? undefined}
             className={css.item}
             {...('items' in item && { 'aria-haspopup': 'menu', 'aria-expanded': item === submenu })}
             onPointerEnter={({ currentTarget, pointerType }) => {
@@ -129,10 +129,10 @@ export function ContextMenu({ at, label, heading, items, onClose, onBack }: Cont
           </button>
         </Fragment>
       ))}
-      {blocks.map((block) => (
+      {blocks.map((disabledReason) => (
         // Screen readers get the reason from the title of each item.
-        <p key={block} className={css.block} aria-hidden="true">
-          {block}
+        <p key={disabledReason} className={css.block} aria-hidden="true">
+          {disabledReason}
         </p>
       ))}
       {opener && submenu && (

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { changedValuesQuery, revealValuesMutation } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { aclText } from '../perms.ts';
-import { useRightBlock } from '../stores/write-block.ts';
+import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/button.tsx';
 import { Diff } from '../ui/diff.tsx';
 import { ErrorNote, FaultNote } from '../ui/fault-note.tsx';
@@ -27,7 +27,7 @@ interface ChangeDiffProps {
 /** Shows a znode's data and ACL before and after a change that was made through Vivarium. */
 export function ChangeDiff({ id, path, isReversed = false, children }: ChangeDiffProps) {
   const t = useUndoTexts();
-  const block = useRightBlock('reveal');
+  const disabledReason = useRightDisabledReason('reveal');
   const { data: stored, error } = useQuery(changedValuesQuery(id, path));
   const { submit: reveal, data: revealed, fault } = useSubmit(revealValuesMutation);
   const values = revealed ?? stored;
@@ -45,7 +45,7 @@ export function ChangeDiff({ id, path, isReversed = false, children }: ChangeDif
         <p className="soft">
           {t(`values.${note}`)}{' '}
           {note === 'masked' ? (
-            <Button block={block} onClick={() => void reveal({ id, path })}>
+            <Button disabledReason={disabledReason} onClick={() => void reveal({ id, path })}>
               {t('values.reveal')}
             </Button>
           ) : null}

@@ -13,7 +13,7 @@ afterEach(cleanup);
 function Row() {
   const [step, setStep] = useState('row');
   const items = [
-    { id: 'blocked', text: 'Blocked', block: 'No right', run: () => setStep('wrong') },
+    { id: 'blocked', text: 'Blocked', disabledReason: 'No right', run: () => setStep('wrong') },
     { id: 'ask', text: 'Ask', run: () => setStep('first') },
   ];
   const end = () => setStep('row');

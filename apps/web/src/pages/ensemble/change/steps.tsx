@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { Copyable } from '../../../shared/health/finding-parts.tsx';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useMembersTexts } from './en.ts';
 import { Outlook } from './margins.tsx';
@@ -66,14 +66,19 @@ function Gate({ states: { configuration, seesAllVoters, inSync, views }, step, o
   const t = useMembersTexts();
   const missing = configuration.servers.map(({ id }) => id).filter((id) => !inSync.has(id) && id !== old);
   const unobserved = missing.filter((id) => !views.has(id));
-  const block = useRightBlock('operate', '/zookeeper/config');
+  const disabledReason = useRightDisabledReason('operate', '/zookeeper/config');
   const isPossible = !seesAllVoters || step.during >= 0;
   return (
     <div className={css.act}>
-      <Button variant="primary" block={block} disabled={missing.length > 0 || !isPossible} onClick={onOpen}>
+      <Button
+        variant="primary"
+        disabledReason={disabledReason}
+        disabled={missing.length > 0 || !isPossible}
+        onClick={onOpen}
+      >
         {t('begin')}
       </Button>
-      {block === null ? null : <span>{block}</span>}
+      {disabledReason === null ? null : <span>{disabledReason}</span>}
       {isPossible ? null : <span className={css.lost}>{t('stopsWrites')}</span>}
       {missing.length === 0 ? null : <span>{t('waits', { ids: missing.join(', ') })}</span>}
       {unobserved.length === 0 ? null : <span>{t('unobserved', { ids: unobserved.join(', ') })}</span>}

@@ -8,7 +8,7 @@ import { useWordTexts } from '../../../shared/four-letter/en.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button, Choice } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../../shared/ui/field.tsx';
@@ -27,7 +27,7 @@ export interface WordAnswerProps {
 export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerProps) {
   const t = useTranslate();
   const tWord = useWordTexts();
-  const block = useRightBlock('inspect');
+  const disabledReason = useRightDisabledReason('inspect');
   const [filter, setFilter] = useState('');
   const nowMs = useServerNowMs();
   const { data, error, isFetching, refetch } = useQuery(wordQuery(member.id, word));
@@ -46,7 +46,9 @@ export function WordAnswer({ member, word, canChoose, isRaw, onGo }: WordAnswerP
             {WORDS.map((each) => (
               <option
                 key={each}
-                {...(block !== null && COSTLY_WORDS.includes(each) ? { disabled: true, title: block } : {})}
+                {...(disabledReason !== null && COSTLY_WORDS.includes(each)
+                  ? { disabled: true, title: disabledReason }
+                  : {})}
               >
                 {each}
               </option>

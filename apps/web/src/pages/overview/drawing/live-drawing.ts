@@ -1,8 +1,8 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { createStore } from '../../../shared/store.ts';
+import { isReadingOff } from '../../../shared/stores/disabled-reason.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { TreeStore } from '../../../shared/stores/tree-store.ts';
-import { isReadingOff } from '../../../shared/stores/write-block.ts';
 import { DrawnTree } from './drawn-tree.ts';
 
 /** Number of levels below the root that a usual window has room to open. */

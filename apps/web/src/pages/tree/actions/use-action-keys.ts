@@ -1,7 +1,7 @@
 import { useGuardTexts } from '../../../shared/guard/en.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { showToast, toast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
@@ -28,7 +28,7 @@ export function useCopyPaths(): (paths: readonly string[]) => void {
 export function useActionKeys(...where: readonly string[]): (action: KeyAction, path: string) => void {
   const t = useNodeTexts();
   const undoLabel = useGuardTexts()('undo');
-  const block = useRightBlock('edit', ...where);
+  const disabledReason = useRightDisabledReason('edit', ...where);
   const copyPaths = useCopyPaths();
   // Tab would not reach the button of the message in time.
   const undo = (): void => {
@@ -45,7 +45,7 @@ export function useActionKeys(...where: readonly string[]): (action: KeyAction, 
     if (what === 'copy') return copyPaths(paths.length === 0 ? [path] : paths);
     if (!sourceHas('writes')) return;
     if (what === 'undo') undo();
-    else if (block !== null) showToast(block);
+    else if (disabledReason !== null) showToast(disabledReason);
     else if (what === 'delete' && selection !== NOTHING)
       asked.set({ what, scope: scopeOfSelection(selection) });
     else if (path !== '/' || what === 'create')

@@ -4,8 +4,8 @@ import { useHold } from '../../../shared/guard/unlock-step.ts';
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { decodedName, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
+import { useRightDisabledReason, useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { useRightBlock, useWriteBlock } from '../../../shared/stores/write-block.ts';
 import { Button, type ButtonProps } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { ContextMenu, type MenuItem, type Submenu } from '../../../shared/ui/menu.tsx';
@@ -143,24 +143,26 @@ function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => Men
   const t = useNodeTexts();
   const { path: open } = usePlace();
   const paths = scope.paths ?? [scope.path];
-  const writeBlock = useWriteBlock('edit', ...paths);
+  const writeDisabled = useWriteDisabledReason('edit', ...paths);
   const hold = useHold('edit', ...paths);
-  const exportBlock = useRightBlock('export');
-  const editBlock = useRightBlock('edit');
-  const revealBlock = useRightBlock('reveal');
+  const exportDisabled = useRightDisabledReason('export');
+  const editDisabled = useRightDisabledReason('edit');
+  const revealDisabled = useRightDisabledReason('reveal');
   // A copy would show a masked value in another place.
-  const maskBlock = isMasked ? revealBlock : null;
+  const maskDisabled = isMasked ? revealDisabled : null;
   return (what) => {
     const run = (): void => asked.set({ what, scope });
     // Only Delete's key acts on the selection.
     const keys = what === 'delete' || scope.path === open ? KEYS[what] : undefined;
     const item = { id: what, text: t(`more.${what}`), ...(keys && { keys }), run };
-    if (what === 'export') return { ...item, block: exportBlock };
+    if (what === 'export') return { ...item, disabledReason: exportDisabled };
     if (!sourceHas('writes')) return false;
     // A copy writes only to its target, which may be in another ensemble. The dialog asks to unlock that.
-    if (what === 'copy') return { ...item, block: (exportBlock && editBlock) ?? maskBlock };
-    const block = what === 'move' || what === 'rename' ? maskBlock : null;
-    return hold === null ? { ...item, block: writeBlock ?? block } : { ...item, block, run: () => hold(run) };
+    if (what === 'copy') return { ...item, disabledReason: (exportDisabled && editDisabled) ?? maskDisabled };
+    const disabledReason = what === 'move' || what === 'rename' ? maskDisabled : null;
+    return hold === null
+      ? { ...item, disabledReason: writeDisabled ?? disabledReason }
+      : { ...item, disabledReason, run: () => hold(run) };
   };
 }
 

@@ -1,7 +1,7 @@
 import type { AclView } from '@vivarium/contract';
 import { KeyRound } from 'lucide-react';
 import { useState } from 'react';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
@@ -12,12 +12,12 @@ const AuthDialog = lazyPart(async () => (await import('./auth-dialog.tsx')).Auth
 /** Button that opens the authentication dialog, filled with the first user in the ACL. */
 export function AuthButton({ acl }: { readonly acl: readonly AclView[] }) {
   const t = useNodeTexts();
-  const block = useRightBlock('edit');
+  const disabledReason = useRightDisabledReason('edit');
   const [isOpen, setOpen] = useState(false);
   const user = acl.find(({ scheme }) => scheme === 'digest')?.id.split(':', 1)[0] ?? '';
   return (
     <>
-      <Button block={block} onClick={() => setOpen(true)}>
+      <Button disabledReason={disabledReason} onClick={() => setOpen(true)}>
         <KeyRound size={14} />
         {t('auth.open')}
       </Button>

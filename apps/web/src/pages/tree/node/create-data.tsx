@@ -63,7 +63,7 @@ export function DataFile({ path, data, onData }: DataProps & { readonly path: st
     <div>
       <LoadButton
         {...{ path, onFile, onRefuse }}
-        block={typeof data === 'string' && data !== '' ? t('file.typed') : null}
+        disabledReason={typeof data === 'string' && data !== '' ? t('file.typed') : null}
       />
       {typeof data === 'string' ? null : (
         <Button variant="quiet" onClick={() => onData('')}>

@@ -77,7 +77,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
             {...{ onFile, onRefuse, shows }}
             path={node.path}
             canLoad={canWrite && !isPast}
-            block={draft === undefined ? null : tValue('draft.first')}
+            disabledReason={draft === undefined ? null : tValue('draft.first')}
             stored={isRevealed ? null : stored}
           />
         </div>

@@ -14,7 +14,7 @@ import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -69,7 +69,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   const meaning = useScopeMeaning(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
   const consent = useDeleteConsent(plan, meaning.needsName);
   const exporting = useExport();
-  const exportBlock = useRightBlock('export');
+  const exportDisabled = useRightDisabledReason('export');
   const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;
   const hasRate = !isSubtree && n >= (rule ? 1 : CLEANUP_RATE);
   return (
@@ -91,7 +91,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       acts={
         plan === undefined || n === 0 ? null : (
           <Button
-            block={exportBlock}
+            disabledReason={exportDisabled}
             onClick={() => exporting.start(isSubtree ? { path } : { path, plan: plan.id })}
           >
             {t('exportFirst')}

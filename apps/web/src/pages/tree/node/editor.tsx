@@ -10,7 +10,7 @@ import {
 } from '@vivarium/values';
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
 import { useHold } from '../../../shared/guard/unlock-step.ts';
-import { useWriteBlock } from '../../../shared/stores/write-block.ts';
+import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -207,7 +207,7 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
   const { draft, state, type, isFormatted } = editing;
-  const block = useWriteBlock('edit', node.path);
+  const disabledReason = useWriteDisabledReason('edit', node.path);
   const hold = useHold('edit', node.path);
   const isStale = state === 'conflict' || state === 'recreated';
   const steps = opened.steps
@@ -228,7 +228,7 @@ function Footer({ editing, props: { node, opened, canWrite } }: PartProps) {
         className={`label ${css.state}`}
         data-testid="editor-state"
         data-state={state}
-        title={block ?? undefined}
+        title={disabledReason ?? undefined}
         tabIndex={-1}
       >
         {!canWrite && t(hold !== null ? 'editor.locked' : 'editor.readOnly')}

@@ -3,7 +3,7 @@ import { revealNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -19,7 +19,7 @@ interface MaskedPartProps extends DataPartProps {
 export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
   const t = useTranslate();
   const tNode = useNodeTexts();
-  const block = useRightBlock('reveal');
+  const disabledReason = useRightDisabledReason('reveal');
   const { submit: reveal, data: shown, fault } = useSubmit(revealNodeMutation);
   // Show revealed data only until the znode changes; the new version is masked again.
   if (shown?.stat.mzxid === node.stat.mzxid)
@@ -29,13 +29,13 @@ export function MaskedPart({ node, canWrite, at = null }: MaskedPartProps) {
       <div className={css.masked}>
         <span aria-hidden="true">{'• '.repeat(16)}</span>
         <span className="label">{formatBytes(node.stat.dataLength, t)}</span>
-        <Button block={block} onClick={() => void reveal({ path: node.path, at })}>
+        <Button disabledReason={disabledReason} onClick={() => void reveal({ path: node.path, at })}>
           <EyeOff size={14} />
           {tNode('masked.reveal')}
         </Button>
       </div>
       {fault === null ? (
-        <p className={css.notice}>{tNode(block === null ? 'masked.note' : 'masked.noRight')}</p>
+        <p className={css.notice}>{tNode(disabledReason === null ? 'masked.note' : 'masked.noRight')}</p>
       ) : (
         <FaultNote fault={fault} />
       )}

@@ -4,10 +4,14 @@ import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { nameOf, parentOf } from '../../../shared/path.ts';
+import {
+  useRightDisabledReason,
+  useWriteDisabledReason,
+  writeDisabledReason,
+} from '../../../shared/stores/disabled-reason.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { useEarliestNode } from '../../../shared/stores/streamed-node.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { useRightBlock, useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -31,8 +35,8 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const t = useNodeTexts();
   const { path, search, go } = usePlace();
   const query = useNode(path);
-  const block = useWriteBlock('edit', path);
-  const canWrite = block === null;
+  const disabledReason = useWriteDisabledReason('edit', path);
+  const canWrite = disabledReason === null;
   const needsRead = search.tab === 'acl' || search.tab === 'stat';
   const node = useEarliestNode(needsRead ? null : path, query);
   const isSkimmed = useIsSkimmed(path);
@@ -66,7 +70,7 @@ export function NodePane({ onCreate }: NodePaneProps) {
         <Refused
           path={path}
           fault={faultOf(query.error)}
-          block={block}
+          disabledReason={disabledReason}
           onGo={(next) => void go({ path: next })}
           onCreate={(name) => onCreate('/', name)}
         />
@@ -98,13 +102,13 @@ export function NodePane({ onCreate }: NodePaneProps) {
 /** Says why the person's role cannot write here. The tooltips of disabled buttons reach neither touch nor keyboard. */
 function RoleNote({ path }: { readonly path: string }) {
   const t = useNodeTexts();
-  const kind = useLive((now) => writeBlockOf(now, 'edit', [path]));
-  const block = useWriteBlock('edit', path);
-  const isLacking = useRightBlock('edit', path) !== null;
+  const kind = useLive((now) => writeDisabledReason(now, 'edit', [path]));
+  const disabledReason = useWriteDisabledReason('edit', path);
+  const isLacking = useRightDisabledReason('edit', path) !== null;
   if (!isLacking && kind !== 'write.lockedForRole') return null;
   return (
     <p className="note" data-testid="role-note">
-      {kind === 'write.role' ? t('node.viewer') : block}
+      {kind === 'write.role' ? t('node.viewer') : disabledReason}
     </p>
   );
 }

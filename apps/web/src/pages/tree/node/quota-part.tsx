@@ -123,11 +123,21 @@ function Limits({ quota, canWrite }: LimitsProps) {
       )}
       <div className={`${css.actions} ${css.whole}`}>
         {quota.limits === null ? null : (
-          <Button variant="danger" block={guard.block} disabled={!isReady} onClick={() => void send(null)}>
+          <Button
+            variant="danger"
+            disabledReason={guard.disabledReason}
+            disabled={!isReady}
+            onClick={() => void send(null)}
+          >
             {t('quota.remove')}
           </Button>
         )}
-        <Button type="submit" variant="primary" block={guard.block} disabled={!isReady || limits === null}>
+        <Button
+          type="submit"
+          variant="primary"
+          disabledReason={guard.disabledReason}
+          disabled={!isReady || limits === null}
+        >
           {t('quota.save')}
         </Button>
       </div>

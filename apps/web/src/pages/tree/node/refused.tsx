@@ -21,13 +21,13 @@ export interface RefusedProps {
   readonly path: string;
   readonly fault: Fault;
   /** Why the znode cannot be created. */
-  readonly block: string | null;
+  readonly disabledReason: string | null;
   readonly onGo: (path: string) => void;
   readonly onCreate: (name: string) => void;
 }
 
 /** Explains why a node could not be read and offers ways to continue. */
-export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
+export function Refused({ path, fault, disabledReason, onGo, onCreate }: RefusedProps) {
   const t = useNodeTexts();
   if (fault.code === 'NOAUTH') return <NoAccess path={path} fault={fault} />;
   const isMissing = fault.code === 'NONODE';
@@ -37,7 +37,7 @@ export function Refused({ path, fault, block, onGo, onCreate }: RefusedProps) {
       {isMissing || fault.code === 'BADARGUMENTS' ? (
         <div className={css.refusedActs}>
           {isMissing && sourceHas('writes') ? (
-            <Button block={block} onClick={() => onCreate(path.slice(1))}>
+            <Button disabledReason={disabledReason} onClick={() => onCreate(path.slice(1))}>
               {t('missing.create', { name: nameOf(path) })}
             </Button>
           ) : null}

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { MeaningLine } from '../../../shared/meaning/meaning.tsx';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
@@ -92,11 +92,11 @@ export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
 
 function ExportButton({ path, at }: { readonly path: string; readonly at: string }) {
   const t = useNodeTexts();
-  const block = useRightBlock('export');
+  const disabledReason = useRightDisabledReason('export');
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button block={block} onClick={() => setOpen(true)}>
+      <Button disabledReason={disabledReason} onClick={() => setOpen(true)}>
         {t('more.export')}
       </Button>
       <Part fallback={null} takesKeys>

@@ -5,7 +5,7 @@ import { pastChangesQuery } from '../../../shared/api/past.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import { escapeInvisible, nameOf } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { useWriteBlock } from '../../../shared/stores/write-block.ts';
+import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { usePastTreeTexts } from './en.ts';
@@ -29,7 +29,7 @@ export interface RestoreActsProps {
 /** Buttons that restore a znode or its subtree. If the znode was deleted, the primary button restores the subtree. */
 export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
   const t = usePastTreeTexts();
-  const block = useWriteBlock('edit', node.path);
+  const disabledReason = useWriteDisabledReason('edit', node.path);
   const now = useNow(node.path);
   const { path, stat } = node;
   const { data: changes, isError } = useQuery(pastChangesQuery(moment.at, null, path));
@@ -62,7 +62,7 @@ export function RestoreActs({ node, moment, onRestore }: RestoreActsProps) {
         <Button
           key={text}
           variant={at === 0 ? 'primary' : 'plain'}
-          block={block}
+          disabledReason={disabledReason}
           onClick={() => onRestore({ path, isWhole })}
         >
           {at === 0 ? <Undo2 size={15} /> : null}

@@ -70,7 +70,7 @@ export function ReplaceButton({ job, search, found, onAgain }: ReplaceButtonProp
           {t('replaceOpen')}
         </WriteButton>
       ) : isReady && values.length > 0 ? (
-        <Button block={t('noneSelected')}>{t('replaceOpen')}</Button>
+        <Button disabledReason={t('noneSelected')}>{t('replaceOpen')}</Button>
       ) : null}
       {opened && (
         <ReplaceDialog

@@ -3,7 +3,7 @@ import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { readable, shortPath } from '../../../shared/path.ts';
-import { useRightBlock } from '../../../shared/stores/write-block.ts';
+import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { asked } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
@@ -18,7 +18,7 @@ export function SelectionBar() {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const selection = useSelection();
-  const exportBlock = useRightBlock('export');
+  const exportDisabled = useRightDisabledReason('export');
   const { label, inherited } = useSelectionCount();
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
@@ -38,7 +38,11 @@ export function SelectionBar() {
             : ` ${tNode('selection.except', { n: selection.unticked.size })}`}
         </span>
       </span>
-      <Button variant="quiet" block={exportBlock} onClick={() => asked.set({ what: 'export', scope })}>
+      <Button
+        variant="quiet"
+        disabledReason={exportDisabled}
+        onClick={() => asked.set({ what: 'export', scope })}
+      >
         <Download size={14} />
         {tNode('more.export')}
       </Button>

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type RefObject, useEffect, useRef, useState } from 'react';
 import { withoutLineEnd } from '../../../shared/line-end.ts';
 import { sourceHas } from '../../../shared/source.ts';
+import { useWriteDisabledReason, writeDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { drafts, edited } from '../../../shared/stores/drafts.ts';
 import { live } from '../../../shared/stores/live.ts';
-import { useWriteBlock, writeBlockOf } from '../../../shared/stores/write-block.ts';
 import { isAltCharacter } from '../../../shared/ui/is-typing.ts';
 import { takesLetters } from '../../../shared/ui/letter-keys.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
@@ -62,11 +62,11 @@ export function useCells(
     justEdited.current = null;
   };
   const isWritable = usePastMoment() === null && sourceHas('writes');
-  const disabledReason = useWriteBlock();
-  const outsideRoleReason = useWriteBlock('edit', '/');
+  const disabledReason = useWriteDisabledReason();
+  const outsideRoleReason = useWriteDisabledReason('edit', '/');
   const indexOf = (path = ''): number => rows?.indexOf?.(path) ?? -1;
   const canWrite = ({ path }: SheetRow): boolean =>
-    isWritable && writeBlockOf(live.get(), 'edit', [path]) === null;
+    isWritable && writeDisabledReason(live.get(), 'edit', [path]) === null;
   const open = (row: SheetRow, typed?: string): boolean => {
     const opened = cellDraftOf(row);
     if (typeof opened === 'string' || !canWrite(row)) return false;

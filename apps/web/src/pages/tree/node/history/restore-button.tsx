@@ -2,8 +2,8 @@ import type { NodeView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { revealNodeMutation } from '../../../../shared/api/tree.ts';
 import { useSubmit } from '../../../../shared/api/use-submit.ts';
+import { useWriteDisabledReason } from '../../../../shared/stores/disabled-reason.ts';
 import { drafts, useHasDraft } from '../../../../shared/stores/drafts.ts';
-import { useWriteBlock } from '../../../../shared/stores/write-block.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../../shared/ui/fault-note.tsx';
 import { usePlace } from '../../../../shared/url/use-place.ts';
@@ -28,7 +28,7 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
   const { go } = usePlace();
   const { path, isMasked } = node;
   const hasDraft = useHasDraft(path);
-  const block = useWriteBlock('edit', path);
+  const disabledReason = useWriteDisabledReason('edit', path);
   const { submit: reveal, fault } = useSubmit(revealNodeMutation);
   const restore = (base: NodeView): void => {
     const draft = replacingDraft(base, bytesOfBase64(data ?? ''), data === null);
@@ -41,7 +41,9 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
   return (
     <>
       <Button
-        block={block ?? (hasDraft ? tValue('draft.first') : isCurrent ? t('current') : null)}
+        disabledReason={
+          disabledReason ?? (hasDraft ? tValue('draft.first') : isCurrent ? t('current') : null)
+        }
         disabled={!canWrite}
         // The review compares with the current value, which a masked znode lacks.
         onClick={() => (isMasked ? void reveal({ path, at: null }, { onSuccess: restore }) : restore(node))}

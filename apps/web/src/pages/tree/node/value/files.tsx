@@ -26,7 +26,7 @@ export interface LoadedFile {
 }
 
 interface LoadProps {
-  readonly block?: string | null;
+  readonly disabledReason?: string | null;
   readonly path: string;
   readonly onFile: (file: LoadedFile) => void;
   /** Receives the sentence that says why a file was not loaded. */
@@ -64,7 +64,7 @@ export function LoadButton(props: LoadProps) {
   const { field, choose } = useFileChoice(props);
   return (
     <>
-      <Button variant="quiet" block={props.block ?? null} onClick={choose}>
+      <Button variant="quiet" disabledReason={props.disabledReason ?? null} onClick={choose}>
         <Upload size={14} aria-hidden /> {useValueTexts()('file.load')}
       </Button>
       {field}
@@ -81,14 +81,14 @@ interface ValueMenuProps extends LoadProps {
 
 /** The menu above a value: its displays, the commands of its editor, and loading and saving a file. */
 export function ValueMenu(props: ValueMenuProps) {
-  const { path, stored, canLoad, block = null } = props;
+  const { path, stored, canLoad, disabledReason = null } = props;
   const t = useValueTexts();
   const { field, choose } = useFileChoice(props);
   const items = [
     useCopyValueItem(stored?.length ? () => stored : null),
     ...props.shows,
     ...useStore(editorCommands, (now) => now),
-    ...(canLoad ? [{ id: 'load', text: t('file.load'), block, run: choose }] : []),
+    ...(canLoad ? [{ id: 'load', text: t('file.load'), disabledReason, run: choose }] : []),
     ...(stored?.length ? [{ id: 'save', text: t('file.save'), run: () => download(path, stored) }] : []),
   ];
   return (

@@ -4,10 +4,14 @@ import { type MessageKey, type Translate, useTranslate } from '../i18n/language.
 import { escapeInvisible, isWithin } from '../path.ts';
 import { type StreamState, useLive } from './live.ts';
 
-type Block = Extract<MessageKey, `write.${string}`>;
+type DisabledReason = Extract<MessageKey, `write.${string}`>;
 
 /** Returns what a person lacks for an action with `right` on the subtrees at `paths`; null if nothing. */
-function rightBlockOf(access: AccessHere | undefined, right: Right, paths: readonly string[]): Block | null {
+function rightDisabledReason(
+  access: AccessHere | undefined,
+  right: Right,
+  paths: readonly string[],
+): DisabledReason | null {
   if (access === undefined) return null;
   const { rights, below, writesNowhere } = access;
   if (right === 'edit' && writesNowhere === true) return 'write.nowhere';
@@ -20,12 +24,12 @@ function rightBlockOf(access: AccessHere | undefined, right: Right, paths: reado
  * Returns the translation key of the reason why a write is blocked; null if it is allowed. A missing right comes first,
  * because neither waiting nor unlocking helps then.
  */
-export function writeBlockOf(
+export function writeDisabledReason(
   { link, ensemble, guard }: StreamState,
   right: Right = 'edit',
   paths: readonly string[] = [],
-): Block | null {
-  const lacking = rightBlockOf(guard?.access, right, paths);
+): DisabledReason | null {
+  const lacking = rightDisabledReason(guard?.access, right, paths);
   if (lacking !== null) return lacking;
   // Late updates do not endanger an edit, because the server checks its version and the guard.
   const isReachable = link.state === 'live' || (link.state === 'stale' && right === 'edit');
@@ -34,13 +38,13 @@ export function writeBlockOf(
   // If `unlockedUntilMs` is set, writes are temporarily unlocked. There is no need to compare it with the clock,
   // because the server sends an update as soon as that time has passed.
   if (guard?.mode === 'locked' && guard.unlockedUntilMs === null)
-    return rightBlockOf(guard.access, 'unlock', []) === null ? 'write.locked' : 'write.lockedForRole';
+    return rightDisabledReason(guard.access, 'unlock', []) === null ? 'write.locked' : 'write.lockedForRole';
   if (ensemble === null) return 'write.noSession';
   return ofSession(ensemble);
 }
 
 /** The dashboard's own session decides. The verdict only names the cause. */
-function ofSession(ensemble: EnsembleView): Block | null {
+function ofSession(ensemble: EnsembleView): DisabledReason | null {
   const { client, embedded } = ensemble;
   if (client.state !== 'connected') return ofStanding(ensemble) ?? 'write.noSession';
   if (client.isReadOnly) return 'write.readOnly';
@@ -48,7 +52,7 @@ function ofSession(ensemble: EnsembleView): Block | null {
   return embedded ? ofStanding(ensemble) : null;
 }
 
-function ofStanding({ standing }: EnsembleView): Block | null {
+function ofStanding({ standing }: EnsembleView): DisabledReason | null {
   if (isPartlySeen(standing.verdict)) return null;
   switch (standing.verdict.kind) {
     case 'electing':
@@ -69,21 +73,21 @@ export function isReadingOff({ link, ensemble }: StreamState): boolean {
 }
 
 /** Returns why a write with `right` to `paths` is blocked, as text for disabled controls; null if it is allowed. */
-export function useWriteBlock(right: Right = 'edit', ...paths: readonly string[]): string | null {
-  return useBlockText(right, (now) => writeBlockOf(now, right, paths));
+export function useWriteDisabledReason(right: Right = 'edit', ...paths: readonly string[]): string | null {
+  return useReasonText(right, (now) => writeDisabledReason(now, right, paths));
 }
 
-/** Like `useWriteBlock`, for an action that needs only the right, and neither a quorum nor an unlocked ensemble. */
-export function useRightBlock(right: Right, ...paths: readonly string[]): string | null {
-  return useBlockText(right, ({ guard }) => rightBlockOf(guard?.access, right, paths));
+/** Like `useWriteDisabledReason`, for an action that needs only the right, and neither a quorum nor an unlocked ensemble. */
+export function useRightDisabledReason(right: Right, ...paths: readonly string[]): string | null {
+  return useReasonText(right, ({ guard }) => rightDisabledReason(guard?.access, right, paths));
 }
 
-function useBlockText(right: Right, blockOf: (now: StreamState) => Block | null): string | null {
+function useReasonText(right: Right, reasonOf: (now: StreamState) => DisabledReason | null): string | null {
   const t: Translate = useTranslate();
-  const block = useLive(blockOf);
+  const reason = useLive(reasonOf);
   const below = useLive(
     ({ guard }) => guard?.access?.below.map(escapeInvisible).join(t('between.items')) ?? '',
   );
-  if (block === null) return null;
-  return t(block, { role: t(`role.${LOWEST_ROLE[right]}`), below, way: t('fault.withoutUnlock') });
+  if (reason === null) return null;
+  return t(reason, { role: t(`role.${LOWEST_ROLE[right]}`), below, way: t('fault.withoutUnlock') });
 }

@@ -1,7 +1,7 @@
 import type { AccessHere, GuardView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
+import { writeDisabledReason } from '../../../src/shared/stores/disabled-reason.ts';
 import type { StreamState } from '../../../src/shared/stores/live.ts';
-import { writeBlockOf } from '../../../src/shared/stores/write-block.ts';
 import { ensemble, lost } from '../../pages/ensemble/members.ts';
 
 const live = (facts: Partial<StreamState>): StreamState => ({
@@ -22,7 +22,7 @@ describe('reason why writing is off', () => {
   it('is none on a connected ensemble while the session can write, whatever the verdict', () => {
     const external = { ...lost(), embedded: false };
     const as = (client: Partial<typeof external.client>) =>
-      writeBlockOf(live({ ensemble: { ...external, client: { ...external.client, ...client } } }));
+      writeDisabledReason(live({ ensemble: { ...external, client: { ...external.client, ...client } } }));
     expect(as({ state: 'connected' })).toBeNull();
     expect(as({ state: 'connected', isReadOnly: true })).toBe('write.readOnly');
     expect(as({ state: 'lost' })).toBe('write.noQuorum');
@@ -30,18 +30,18 @@ describe('reason why writing is off', () => {
 
   it('distinguishes a lost quorum, a lost session and a lost server', () => {
     const client = { state: 'lost', session: null, sinceMs: 0 } as const;
-    expect(writeBlockOf(live({}))).toBeNull();
-    expect(writeBlockOf(live({ ensemble: lost() }))).toBe('write.noQuorum');
-    expect(writeBlockOf(live({ ensemble: ensemble({ client }) }))).toBe('write.noSession');
-    expect(writeBlockOf(live({ link: { state: 'lost', retryAtMs: 0 } }))).toBe('write.noServer');
-    expect(writeBlockOf(live({ link: { state: 'stale' } }), 'operate')).toBe('write.noServer');
-    expect(writeBlockOf(live({ link: { state: 'stale' } }))).toBeNull();
+    expect(writeDisabledReason(live({}))).toBeNull();
+    expect(writeDisabledReason(live({ ensemble: lost() }))).toBe('write.noQuorum');
+    expect(writeDisabledReason(live({ ensemble: ensemble({ client }) }))).toBe('write.noSession');
+    expect(writeDisabledReason(live({ link: { state: 'lost', retryAtMs: 0 } }))).toBe('write.noServer');
+    expect(writeDisabledReason(live({ link: { state: 'stale' } }), 'operate')).toBe('write.noServer');
+    expect(writeDisabledReason(live({ link: { state: 'stale' } }))).toBeNull();
     const locked = { connection: 'a', mode: 'locked', unlockedUntilMs: null, prefixes: [] } as const;
-    expect(writeBlockOf(live({ guard: { ...locked, prefixes: [] } }))).toBe('write.locked');
-    expect(writeBlockOf(live({ guard: { ...locked, prefixes: [], unlockedUntilMs: 1 } }))).toBeNull();
+    expect(writeDisabledReason(live({ guard: { ...locked, prefixes: [] } }))).toBe('write.locked');
+    expect(writeDisabledReason(live({ guard: { ...locked, prefixes: [], unlockedUntilMs: 1 } }))).toBeNull();
     const mark = { zxid: '0x1', node: null };
     const doubt = { expected: mark, found: mark };
-    expect(writeBlockOf(live({ guard: { ...locked, prefixes: [], doubt } }))).toBe('write.otherTree');
+    expect(writeDisabledReason(live({ guard: { ...locked, prefixes: [], doubt } }))).toBe('write.otherTree');
   });
 });
 
@@ -53,17 +53,17 @@ describe('reason why a role may not act', () => {
     live({ guard: { connection: 'a', mode, unlockedUntilMs: null, prefixes: [], access } });
 
   it('is the missing right, even while the ensemble is locked', () => {
-    expect(writeBlockOf(as(viewer))).toBe('write.role');
-    expect(writeBlockOf(as(viewer, 'locked'))).toBe('write.role');
-    expect(writeBlockOf(as(editor), 'maintain')).toBe('write.role');
-    expect(writeBlockOf(as(editor))).toBeNull();
+    expect(writeDisabledReason(as(viewer))).toBe('write.role');
+    expect(writeDisabledReason(as(viewer, 'locked'))).toBe('write.role');
+    expect(writeDisabledReason(as(editor), 'maintain')).toBe('write.role');
+    expect(writeDisabledReason(as(editor))).toBeNull();
     const nowhere: AccessHere = {
       role: 'editor',
       rights: ['view', 'export'],
       below: [],
       writesNowhere: true,
     };
-    expect(writeBlockOf(as(nowhere))).toBe('write.nowhere');
+    expect(writeDisabledReason(as(nowhere))).toBe('write.nowhere');
   });
 
   it.each([
@@ -72,15 +72,15 @@ describe('reason why a role may not act', () => {
     [['/payroll'], 'write.below'],
     [['/b'], 'write.below'],
     [['/pay/x', '/other'], 'write.below'],
-  ])('for a write to %j is %s', (paths, block) => {
-    expect(writeBlockOf(as(editor), 'edit', paths)).toBe(block);
-    expect(writeBlockOf(as({ ...editor, below: [] }), 'edit', paths)).toBeNull();
-    expect(writeBlockOf(as({ ...editor, below: ['/'] }), 'edit', paths)).toBeNull();
+  ])('for a write to %j is %s', (paths, disabledReason) => {
+    expect(writeDisabledReason(as(editor), 'edit', paths)).toBe(disabledReason);
+    expect(writeDisabledReason(as({ ...editor, below: [] }), 'edit', paths)).toBeNull();
+    expect(writeDisabledReason(as({ ...editor, below: ['/'] }), 'edit', paths)).toBeNull();
   });
 
   it('suggests unlocking only where that would allow the write', () => {
-    expect(writeBlockOf(as(editor, 'locked'), 'edit', ['/pay'])).toBe('write.lockedForRole');
-    expect(writeBlockOf(as(operator, 'locked'), 'edit', ['/pay'])).toBe('write.locked');
-    expect(writeBlockOf(as(operator, 'locked'), 'edit', ['/other'])).toBe('write.below');
+    expect(writeDisabledReason(as(editor, 'locked'), 'edit', ['/pay'])).toBe('write.lockedForRole');
+    expect(writeDisabledReason(as(operator, 'locked'), 'edit', ['/pay'])).toBe('write.locked');
+    expect(writeDisabledReason(as(operator, 'locked'), 'edit', ['/other'])).toBe('write.below');
   });
 });
