@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { auditRecord } from './audit.ts';
 import { right, role } from './right.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 
@@ -16,26 +16,32 @@ export const accessQuery = Type.Object(
     /** Path of the znode on which the right is checked. */
     at: Type.Optional(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessQuery = Static<typeof accessQuery>;
 
 /** One condition of an access check. If access is denied, the last condition with `isMet: false` is the reason. */
 export const accessStep = Type.Union([
   /** The user name or group by which an access rule matches the user; null if no rule does. */
-  Type.Object({ kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) }, closed),
+  Type.Object(
+    { kind: Type.Literal('name'), isMet: Type.Boolean(), name: orNull(Type.String()) },
+    noExtraKeys,
+  ),
   /**
    * The role that the user has on the ensemble, and the line number of the access rule that grants it. Both are null if
    * no rule grants a role.
    */
   Type.Object(
     { kind: Type.Literal('line'), isMet: Type.Boolean(), role: orNull(role), line: orNull(Type.Integer()) },
-    closed,
+    noExtraKeys,
   ),
   /** The lowest role that grants the requested right. */
-  Type.Object({ kind: Type.Literal('role'), isMet: Type.Boolean(), role }, closed),
+  Type.Object({ kind: Type.Literal('role'), isMet: Type.Boolean(), role }, noExtraKeys),
   /** The paths to which the user's access rule limits writes; empty if it allows none. */
-  Type.Object({ kind: Type.Literal('path'), isMet: Type.Boolean(), below: Type.Array(znodePath) }, closed),
+  Type.Object(
+    { kind: Type.Literal('path'), isMet: Type.Boolean(), below: Type.Array(znodePath) },
+    noExtraKeys,
+  ),
 ]);
 export type AccessStep = Static<typeof accessStep>;
 
@@ -49,7 +55,7 @@ export const accessHelper = Type.Object(
     seenMs: orNull(wallMs),
     isHere: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessHelper = Static<typeof accessHelper>;
 
@@ -60,7 +66,7 @@ export const accessAnswer = Type.Object(
     /** People who have the right, most recently online first. Empty if `isAllowed` is true. */
     helpers: Type.Array(accessHelper),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessAnswer = Static<typeof accessAnswer>;
 
@@ -68,7 +74,10 @@ export type AccessAnswer = Static<typeof accessAnswer>;
 export const accessRow = Type.Object(
   {
     ensembles: Type.Array(
-      Type.Object({ name: Type.String(), title: orNull(Type.String()), tag: orNull(Type.String()) }, closed),
+      Type.Object(
+        { name: Type.String(), title: orNull(Type.String()), tag: orNull(Type.String()) },
+        noExtraKeys,
+      ),
     ),
     role: orNull(role),
     /** User names and groups through which the access rules give the user this role. */
@@ -77,7 +86,7 @@ export const accessRow = Type.Object(
     /** Subtrees to which the user's writes are limited; empty if there is no limit. */
     below: Type.Array(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessRow = Static<typeof accessRow>;
 
@@ -101,7 +110,7 @@ export const accessPage = Type.Object(
           /** The OpenID provider left out the user's groups because there are too many. */
           areGroupsOmitted: Type.Optional(Type.Boolean()),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     rows: Type.Array(accessRow),
@@ -117,7 +126,7 @@ export const accessPage = Type.Object(
           writesNowhere: Type.Optional(Type.Literal(true)),
           line: Type.Integer(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Result of the access check; null if the query has no `right`. */
@@ -125,8 +134,8 @@ export const accessPage = Type.Object(
     /** The user's latest actions in the audit log, newest first. */
     actions: Type.Array(auditRecord),
     /** People whose access the requesting user may look up. Empty unless the requesting user is an admin. */
-    people: Type.Array(Type.Object({ id: Type.String(), name: Type.String() }, closed)),
+    people: Type.Array(Type.Object({ id: Type.String(), name: Type.String() }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessPage = Static<typeof accessPage>;

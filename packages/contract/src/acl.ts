@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { undoOffer, writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
-import { closed, hex64, orNull, version, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, version, znodePath } from './scalars.ts';
 
 export const aclBody = Type.Object(
   {
@@ -12,11 +12,11 @@ export const aclBody = Type.Object(
     czxid: hex64,
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type AclBody = Static<typeof aclBody>;
 
-export const aclResult = Type.Object({ stat: statView, undo: orNull(undoOffer) }, closed);
+export const aclResult = Type.Object({ stat: statView, undo: orNull(undoOffer) }, noExtraKeys);
 export type AclResult = Static<typeof aclResult>;
 
 /**
@@ -29,7 +29,7 @@ export const authBody = Type.Object(
     /** For digest: `user:password`. */
     auth: Type.String({ minLength: 1, maxLength: 4_096 }),
   },
-  closed,
+  noExtraKeys,
 );
 export type AuthBody = Static<typeof authBody>;
 
@@ -39,10 +39,10 @@ export const identityQuery = Type.Object({ path: Type.Optional(znodePath) });
 /** Identities of the dashboard's session, as reported by ZooKeeper. Null if the server is older than 3.7. */
 export const identityView = Type.Object(
   {
-    identities: orNull(Type.Array(Type.Object({ scheme: Type.String(), id: Type.String() }, closed))),
+    identities: orNull(Type.Array(Type.Object({ scheme: Type.String(), id: Type.String() }, noExtraKeys))),
     /** Permission bits that the ACL of the asked znode gives them; missing if they cannot be known. */
     perms: Type.Optional(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type IdentityView = Static<typeof identityView>;

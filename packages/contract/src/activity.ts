@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { alertView } from './alerts.ts';
 import { localText } from './local-text.ts';
 import { noticeFacts } from './notice.ts';
-import { closed, hex64, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
 /** Page size of the activity list: maximum number of entries, or of individual writes, in one response. */
 export const ACTIVITY_PAGE = 200;
@@ -51,7 +51,7 @@ export const activityQuery = Type.Object(
     /** Return the newest entries of the time range instead of the oldest. */
     newest: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type ActivityQuery = Static<typeof activityQuery>;
 
@@ -64,11 +64,13 @@ export const activityClient = Type.Object(
     /** Network address of the client; null if the dashboard never saw its connection on any member. */
     address: orNull(Type.String()),
     /** The client's role in a recognised application, such as broker 3. */
-    role: orNull(Type.Object({ role: Type.String(), name: Type.String(), certainty: Type.String() }, closed)),
+    role: orNull(
+      Type.Object({ role: Type.String(), name: Type.String(), certainty: Type.String() }, noExtraKeys),
+    ),
     /** Whether this dashboard opened the session. */
     own: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ActivityClient = Static<typeof activityClient>;
 
@@ -95,7 +97,7 @@ export const activityWrite = Type.Object(
     /** Number of further znodes deleted: the descendants of a deleted znode, or the ephemerals of a closed session. */
     removed: Type.Integer(),
     /** The first delete of a recursive delete, which removes the descendants before their root. */
-    first: Type.Optional(Type.Object({ zxid: hex64, atMs: wallMs }, closed)),
+    first: Type.Optional(Type.Object({ zxid: hex64, atMs: wallMs }, noExtraKeys)),
     /** Version of the data after `setData`; null otherwise. */
     version: orNull(Type.Integer()),
     client: activityClient,
@@ -103,7 +105,7 @@ export const activityWrite = Type.Object(
     who: orNull(Type.String()),
     job: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ActivityWrite = Static<typeof activityWrite>;
 
@@ -137,7 +139,7 @@ export const ensembleAtChange = Type.Object(
     failover: orNull(Type.Integer()),
     text: localText,
   },
-  closed,
+  noExtraKeys,
 );
 export type EnsembleAtChange = Static<typeof ensembleAtChange>;
 
@@ -172,7 +174,7 @@ export const applicationEntry = Type.Object(
     zookeeper: ensembleAtChange,
     ...repeats,
   },
-  closed,
+  noExtraKeys,
 );
 export type ApplicationEntry = Static<typeof applicationEntry>;
 
@@ -190,7 +192,7 @@ const znodeEntry = Type.Object(
     firstAtMs: wallMs,
     atMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type ZnodeEntry = Static<typeof znodeEntry>;
 
@@ -198,7 +200,7 @@ export const activityEntry = Type.Union([
   applicationEntry,
   znodeEntry,
   /** A time until `atMs` in which the tree was not watched. */
-  Type.Object({ kind: Type.Literal('gap'), fromMs: wallMs, atMs: wallMs }, closed),
+  Type.Object({ kind: Type.Literal('gap'), fromMs: wallMs, atMs: wallMs }, noExtraKeys),
   Type.Object(
     {
       kind: Type.Literal('write'),
@@ -211,7 +213,7 @@ export const activityEntry = Type.Union([
       more: Type.Integer(),
       lastAtMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** An ensemble event, such as an election, or an action that a user took in Vivarium. */
   Type.Object(
@@ -228,10 +230,10 @@ export const activityEntry = Type.Union([
       writes: orNull(Type.Integer()),
       ...repeats,
     },
-    closed,
+    noExtraKeys,
   ),
   /** An alert that fired or was resolved. */
-  Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView, ...repeats }, closed),
+  Type.Object({ kind: Type.Literal('alert'), atMs: wallMs, alert: alertView, ...repeats }, noExtraKeys),
   /** Writes that get no entry of their own (see `activityReason`), collapsed into one entry. */
   Type.Object(
     {
@@ -242,16 +244,19 @@ export const activityEntry = Type.Union([
        * First and last row of these writes in the activity index. Null if the writes were not recorded and their number
        * was computed from zxids.
        */
-      rows: orNull(Type.Object({ from: position, to: position }, closed)),
+      rows: orNull(Type.Object({ from: position, to: position }, noExtraKeys)),
       writes: Type.Integer(),
       clients: Type.Integer(),
       /** Histogram of the writes over time. */
       bars: Type.Array(Type.Integer()),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A gap in the recording, with the number of missed transactions. */
-  Type.Object({ kind: Type.Literal('unseen'), fromMs: wallMs, toMs: wallMs, writes: Type.Integer() }, closed),
+  Type.Object(
+    { kind: Type.Literal('unseen'), fromMs: wallMs, toMs: wallMs, writes: Type.Integer() },
+    noExtraKeys,
+  ),
 ]);
 export type ActivityEntry = Static<typeof activityEntry>;
 
@@ -286,13 +291,13 @@ export const activityPage = Type.Object(
           state: Type.Union([Type.Literal('complete'), Type.Literal('watching'), Type.Literal('unknown')]),
           applications: Type.Integer(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Whether more entries match: older ones if the query has `newest`, otherwise newer ones. */
     more: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ActivityPage = Static<typeof activityPage>;
 
@@ -314,7 +319,7 @@ export const latestQuery = Type.Object(
     /** Leave out the actions that the user can read in the audit log. */
     others: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type LatestQuery = Static<typeof latestQuery>;
 
@@ -326,12 +331,12 @@ export const latestEvents = Type.Object(
     /** Since when the tree has been watched without a break of a minute; null while it is not watched. */
     watchedFromMs: orNull(wallMs),
   },
-  closed,
+  noExtraKeys,
 );
 export type LatestEvents = Static<typeof latestEvents>;
 
 /** Query for the individual writes behind a `fold` entry, which collapses ordinary writes into one line. */
-export const foldQuery = Type.Object({ from: position, to: position, ...filters }, closed);
+export const foldQuery = Type.Object({ from: position, to: position, ...filters }, noExtraKeys);
 export type FoldQuery = Static<typeof foldQuery>;
 
 /** A group of writes that have the same operation and are below the same path. */
@@ -344,10 +349,10 @@ export const foldGroup = Type.Object(
     /** The client that made these writes; null if there were several. */
     client: orNull(activityClient),
   },
-  closed,
+  noExtraKeys,
 );
 export type FoldGroup = Static<typeof foldGroup>;
-export const foldGroups = Type.Object({ groups: Type.Array(foldGroup), others: Type.Integer() }, closed);
+export const foldGroups = Type.Object({ groups: Type.Array(foldGroup), others: Type.Integer() }, noExtraKeys);
 export type FoldGroups = Static<typeof foldGroups>;
 
 export const writesQuery = Type.Object(
@@ -361,17 +366,17 @@ export const writesQuery = Type.Object(
     /** List every delete separately. By default, deleting a subtree is listed as one write. */
     joined: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type WritesQuery = Static<typeof writesQuery>;
 
 export const activityWrites = Type.Object(
   { writes: Type.Array(activityWrite), more: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type ActivityWrites = Static<typeof activityWrites>;
 
 /** Request for a session's alias. `id` is the session id, as clients and servers print it. */
-export const aliasBody = Type.Object({ id: hex64 }, closed);
-export const aliasResult = Type.Object({ alias }, closed);
+export const aliasBody = Type.Object({ id: hex64 }, noExtraKeys);
+export const aliasResult = Type.Object({ alias }, noExtraKeys);
 export type AliasResult = Static<typeof aliasResult>;

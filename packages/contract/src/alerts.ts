@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** Alerts whose sentences receivers and the page compose themselves. All others come with a text. */
 export type PlainAlertRule =
@@ -36,7 +36,9 @@ export const alertView = Type.Object(
     /** The text of the finding, which a `PlainAlertRule` has only while its subject is not observed. */
     text: Type.Optional(localText),
     /** In a message: the units, such as shards, that broke since the last one, and the names of the first. */
-    newUnits: Type.Optional(Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) }, closed)),
+    newUnits: Type.Optional(
+      Type.Object({ count: Type.Integer(), names: Type.Array(Type.String()) }, noExtraKeys),
+    ),
     /** How many messages have reported further units since the alert fired. */
     spreads: Type.Optional(Type.Integer()),
     sinceMs: wallMs,
@@ -45,7 +47,7 @@ export const alertView = Type.Object(
     /** Set if it ended because its rule was switched off or could not be checked. The problem may persist. */
     isUnconfirmed: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type AlertView = Static<typeof alertView>;
 
@@ -62,24 +64,24 @@ const deliveryReason = Type.Union([
         Type.Literal('strangeAnswer'),
       ]),
     },
-    closed,
+    noExtraKeys,
   ),
   Type.Object(
     { code: Type.Union([Type.Literal('rejected'), Type.Literal('redirected')]), status: Type.Integer() },
-    closed,
+    noExtraKeys,
   ),
   /** The body of the answer refused the message, for good or for now. `answer` is its code and text. */
   Type.Object(
     { code: Type.Union([Type.Literal('refused'), Type.Literal('busy')]), answer: Type.String() },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ code: Type.Literal('timedOut'), seconds: Type.Number() }, closed),
+  Type.Object({ code: Type.Literal('timedOut'), seconds: Type.Number() }, noExtraKeys),
   /** Vivarium did not send, to stay within the rate limit of a chat. */
-  Type.Object({ code: Type.Literal('throttled'), seconds: Type.Number() }, closed),
+  Type.Object({ code: Type.Literal('throttled'), seconds: Type.Number() }, noExtraKeys),
   /** The destination's URL is unreadable or invalid. `place` is its location in the configuration file. */
-  Type.Object({ code: Type.Literal('badAddress'), place: Type.String(), error: Type.String() }, closed),
+  Type.Object({ code: Type.Literal('badAddress'), place: Type.String(), error: Type.String() }, noExtraKeys),
   /** An error of the operating system or of Node.js, such as ECONNREFUSED. */
-  Type.Object({ code: Type.Literal('quoted'), text: Type.String() }, closed),
+  Type.Object({ code: Type.Literal('quoted'), text: Type.String() }, noExtraKeys),
 ]);
 export type DeliveryReason = Static<typeof deliveryReason>;
 
@@ -94,7 +96,7 @@ export const alertDelivery = Type.Object(
     /** Structured form of `cause`. Absent in messages stored by earlier versions of Vivarium. */
     reason: Type.Optional(deliveryReason),
   },
-  closed,
+  noExtraKeys,
 );
 export type AlertDelivery = Static<typeof alertDelivery>;
 
@@ -105,7 +107,7 @@ export const alertMessage = Type.Object(
     alert: alertView,
     deliveries: Type.Array(alertDelivery),
   },
-  closed,
+  noExtraKeys,
 );
 export type AlertMessage = Static<typeof alertMessage>;
 
@@ -135,7 +137,7 @@ export const alertsView = Type.Object(
           check: Type.Optional(Type.String()),
           title: Type.Optional(localText),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     firing: Type.Array(alertView),
@@ -152,19 +154,19 @@ export const alertsView = Type.Object(
           /** Structured form of `fault`. */
           reason: Type.Optional(deliveryReason),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type AlertsView = Static<typeof alertsView>;
 
-export const alertTestBody = Type.Object({ to: Type.Integer({ minimum: 0, maximum: 100 }) }, closed);
+export const alertTestBody = Type.Object({ to: Type.Integer({ minimum: 0, maximum: 100 }) }, noExtraKeys);
 
 /** Result of a test message; `cause` is null if it arrived. */
 export const alertTestResult = Type.Object(
   { cause: orNull(Type.String()), reason: Type.Optional(deliveryReason) },
-  closed,
+  noExtraKeys,
 );
 export type AlertTestResult = Static<typeof alertTestResult>;

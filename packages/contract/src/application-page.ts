@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { finding } from './health.ts';
 import { localText } from './local-text.ts';
 import { presentOrPast } from './past.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 const applicationId = Type.String({ minLength: 1, maxLength: 10_000 });
@@ -23,10 +23,10 @@ const columnType = Type.Enum(['text', 'count', 'bytes', 'time']);
 export type ApplicationColumnType = Static<typeof columnType>;
 
 /** An application's own columns. Each row has one cell for each, which is null if its value is unknown. */
-const columns = Type.Array(Type.Object({ title: localText, type: columnType }, closed));
+const columns = Type.Array(Type.Object({ title: localText, type: columnType }, noExtraKeys));
 const cells = Type.Array(Type.Union([Type.String(), Type.Number(), localText, Type.Null()]));
 
-export const applicationQuery = Type.Object({ id: applicationId, ...presentOrPast.properties }, closed);
+export const applicationQuery = Type.Object({ id: applicationId, ...presentOrPast.properties }, noExtraKeys);
 
 /** One application: what its heading says, and which tables it has. A table that it lacks is null. */
 export const applicationDetails = Type.Object(
@@ -42,7 +42,7 @@ export const applicationDetails = Type.Object(
     leaders: Type.Array(Type.String()),
     /** What is wrong in this tree, worst first, however briefly. Health reports those that last. */
     problems: Type.Array(
-      Type.Pick(finding, ['id', 'level', 'text', 'evidence', 'consequence', 'fix', 'copy'], closed),
+      Type.Pick(finding, ['id', 'level', 'text', 'evidence', 'consequence', 'fix', 'copy'], noExtraKeys),
     ),
     /** Says what could not be read, or not yet; null if the model is complete. */
     unread: orNull(localText),
@@ -52,7 +52,7 @@ export const applicationDetails = Type.Object(
     processes: orNull(
       Type.Object(
         { title: localText, heading: localText, live: count, gone: count, total: count, columns },
-        closed,
+        noExtraKeys,
       ),
     ),
     units: orNull(
@@ -68,12 +68,12 @@ export const applicationDetails = Type.Object(
           columns,
           legend: orNull(localText),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
-    backlogs: orNull(Type.Object({ total: count, problems: count }, closed)),
+    backlogs: orNull(Type.Object({ total: count, problems: count }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type ApplicationDetails = Static<typeof applicationDetails>;
 
@@ -89,13 +89,13 @@ export const applicationRowsQuery = Type.Object(
     /** From 1 to 500. Default: 100. */
     limit: Type.Optional(Type.String({ pattern: '^([1-9][0-9]?|[1-4][0-9]{2}|500)$' })),
   },
-  closed,
+  noExtraKeys,
 );
 export type ApplicationRowsQuery = Static<typeof applicationRowsQuery>;
 
 /** A page of rows, worst first. `total` counts the rows that match the query. */
 const paged = <Row extends Type.TSchema>(row: Row) =>
-  Type.Object({ total: count, offset: count, rows: Type.Array(row) }, closed);
+  Type.Object({ total: count, offset: count, rows: Type.Array(row) }, noExtraKeys);
 
 const processRow = Type.Object(
   {
@@ -118,7 +118,7 @@ const processRow = Type.Object(
     canForget: Type.Boolean(),
     cells,
   },
-  closed,
+  noExtraKeys,
 );
 export type ProcessRow = Static<typeof processRow>;
 export const processRows = paged(processRow);
@@ -133,12 +133,12 @@ const unitRow = Type.Object(
     statusText: localText,
     /** At most 20, the leader first. `path` is the znode of the process. */
     copies: Type.Array(
-      Type.Object({ process: Type.String(), state: copyState, path: orNull(znodePath) }, closed),
+      Type.Object({ process: Type.String(), state: copyState, path: orNull(znodePath) }, noExtraKeys),
     ),
     moreCopies: count,
     cells,
   },
-  closed,
+  noExtraKeys,
 );
 export type UnitRow = Static<typeof unitRow>;
 export const unitRows = paged(unitRow);
@@ -154,7 +154,7 @@ const backlogRow = Type.Object(
     /** Why nothing works it off. */
     stopped: orNull(localText),
   },
-  closed,
+  noExtraKeys,
 );
 export type BacklogRow = Static<typeof backlogRow>;
 export const backlogRows = paged(backlogRow);
@@ -162,16 +162,16 @@ export const backlogRows = paged(backlogRow);
 /** Forgets a process that is gone, or without `process` an application of which no process is live. */
 export const forgetBody = Type.Object(
   { id: applicationId, process: Type.Optional(Type.String({ maxLength: 10_000 })) },
-  closed,
+  noExtraKeys,
 );
 
 /** `rebuilt`: the application creates the znode again. `safe`: it is a leftover. */
 const znodeRisk = Type.Enum(['harmful', 'rebuilt', 'safe']);
 export type ZnodeRisk = Static<typeof znodeRisk>;
 
-export const meaningQuery = Type.Object({ path: znodePath, ...presentOrPast.properties }, closed);
+export const meaningQuery = Type.Object({ path: znodePath, ...presentOrPast.properties }, noExtraKeys);
 
-const effect = Type.Object({ risk: znodeRisk, text: localText }, closed);
+const effect = Type.Object({ risk: znodeRisk, text: localText }, noExtraKeys);
 
 /** What a znode is to an application, and what the application would do after each kind of change. */
 const znodeMeaning = Type.Object(
@@ -189,7 +189,7 @@ const znodeMeaning = Type.Object(
     /** The application's own command that removes it. */
     command: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ZnodeMeaning = Static<typeof znodeMeaning>;
 
@@ -200,6 +200,6 @@ export const znodeMeanings = Type.Object(
     /** The applications whose roots lie below it, which a change of the whole subtree affects. */
     below: Type.Array(znodeMeaning),
   },
-  closed,
+  noExtraKeys,
 );
 export type ZnodeMeanings = Static<typeof znodeMeanings>;

@@ -1,16 +1,16 @@
 import Type, { type Static } from 'typebox';
 import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
-import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
+import { isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /** A count; null if it could not be read. */
 const known = orNull(Type.Integer({ minimum: 0 }));
 
 /** Holder of an exclusive role, such as Kafka's controller. `unknown` if the holder could not be read. */
 export const roleHolder = Type.Union([
-  Type.Object({ is: Type.Literal('held'), by: Type.String() }, closed),
-  Type.Object({ is: Type.Literal('vacant') }, closed),
-  Type.Object({ is: Type.Literal('unknown'), isMasked }, closed),
+  Type.Object({ is: Type.Literal('held'), by: Type.String() }, noExtraKeys),
+  Type.Object({ is: Type.Literal('vacant') }, noExtraKeys),
+  Type.Object({ is: Type.Literal('unknown'), isMasked }, noExtraKeys),
 ]);
 export type RoleHolder = Static<typeof roleHolder>;
 
@@ -88,7 +88,7 @@ export const applicationClient = Type.Object(
     /** The effect of ending the session, as sentences. */
     impact: localText,
   },
-  closed,
+  noExtraKeys,
 );
 export type ApplicationClient = Static<typeof applicationClient>;
 
@@ -108,7 +108,7 @@ export const applicationView = Type.Object(
     /** Sessions of the application, identified by alias. The list is incomplete for a large application. */
     clients: Type.Array(applicationClient),
   },
-  closed,
+  noExtraKeys,
 );
 export type RecognisedApplication = Static<typeof applicationView>;
 
@@ -124,6 +124,6 @@ export const applicationList = Type.Object(
     /** Whether the search reached its limit of znode reads, so that there may be more applications. */
     isPartial: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type RecognisedApplications = Static<typeof applicationList>;

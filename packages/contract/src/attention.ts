@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { clientRole } from './applications.ts';
 import { reasonData } from './reason.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
@@ -21,7 +21,7 @@ export const attentionItem = Type.Union([
       sinceMs: wallMs,
       losable: orNull(count),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A member lacks transactions that the leader has committed, and does not catch up. */
   Type.Object(
@@ -32,7 +32,7 @@ export const attentionItem = Type.Union([
       txns: count,
       sinceMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** A session has been silent for two thirds of its timeout. */
   Type.Object(
@@ -40,14 +40,14 @@ export const attentionItem = Type.Union([
       code: Type.Literal('sessionSilent'),
       alias: Type.String(),
       /** The client's role and name in an application, such as broker 3; null if it has none. */
-      role: orNull(Type.Object({ role: clientRole, name: Type.String(), path: znodePath }, closed)),
+      role: orNull(Type.Object({ role: clientRole, name: Type.String(), path: znodePath }, noExtraKeys)),
       address: orNull(Type.String()),
       lastSeenMs: wallMs,
       expiresMs: wallMs,
       /** Number of ephemeral nodes that will be deleted if the session expires; null if unknown. */
       ephemerals: orNull(count),
     },
-    closed,
+    noExtraKeys,
   ),
   /** The replication queue of a ClickHouse replica is growing. */
   Type.Object(
@@ -60,7 +60,7 @@ export const attentionItem = Type.Union([
       perSecond: Type.Number(),
       sinceMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** Kafka partitions with fewer replicas in sync than assigned. */
   Type.Object(
@@ -72,7 +72,7 @@ export const attentionItem = Type.Union([
       topics: Type.Array(Type.String()),
       sinceMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** A queue has grown for several minutes. */
   Type.Object(
@@ -83,7 +83,7 @@ export const attentionItem = Type.Union([
       perSecond: Type.Number(),
       sinceMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** A lock has been held for a long time while other clients wait for it. */
   Type.Object(
@@ -96,7 +96,7 @@ export const attentionItem = Type.Union([
       waiting: count,
       sinceMs: wallMs,
     },
-    closed,
+    noExtraKeys,
   ),
   /** The data of a znode, or the list of its children, approach `jute.maxbuffer`. */
   Type.Object(
@@ -112,7 +112,7 @@ export const attentionItem = Type.Union([
        */
       isLimitAssumed: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A host has almost as many connections to a member as `maxClientCnxns` allows. */
   Type.Object(
@@ -124,7 +124,7 @@ export const attentionItem = Type.Union([
       connections: count,
       limit: count,
     },
-    closed,
+    noExtraKeys,
   ),
 ]);
 export type AttentionItem = Static<typeof attentionItem>;

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import type { ControlBody } from './control.ts';
 import type { GuardBody } from './guard.ts';
-import { closed, isMasked, orNull, znodePath } from './scalars.ts';
+import { isMasked, noExtraKeys, orNull, znodePath } from './scalars.ts';
 
 /** Operations of audit records of the kind `write`. The page has a sentence for each operation of each kind. */
 export type WriteOp = 'create' | 'setData' | 'delete' | 'setACL' | 'setQuota' | 'multi';
@@ -67,7 +67,7 @@ export const auditQuery = Type.Object(
      */
     actions: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type AuditQuery = Static<typeof auditQuery>;
 
@@ -106,7 +106,7 @@ export const auditRecord = Type.Object(
     /** Present if the action has been undone, for as long as its undo record is kept. */
     isUndone: Type.Optional(Type.Literal(true)),
   },
-  closed,
+  noExtraKeys,
 );
 export type AuditRecord = Static<typeof auditRecord>;
 
@@ -120,7 +120,7 @@ export const auditPage = Type.Object(
     /** Time of the oldest record scanned for this page, ISO 8601. Present only if `more` is true. */
     readTo: Type.Optional(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type AuditPage = Static<typeof auditPage>;
 
@@ -136,11 +136,11 @@ export const auditCheck = Type.Object(
     /** First line that breaks the hash chain, numbered across all files of the log; null if the chain is intact. */
     firstBrokenLine: orNull(Type.Integer()),
     /** File that contains `firstBrokenLine`, and the line number within that file. */
-    brokenIn: Type.Optional(Type.Object({ file: Type.String(), line: Type.Integer() }, closed)),
+    brokenIn: Type.Optional(Type.Object({ file: Type.String(), line: Type.Integer() }, noExtraKeys)),
     /** Set if the newest record that Vivarium wrote is not in the log. `firstBrokenLine` is then the line after the last. */
     isEndMissing: Type.Optional(Type.Literal(true)),
     lastHash: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type AuditCheck = Static<typeof auditCheck>;

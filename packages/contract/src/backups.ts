@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { localText } from './local-text.ts';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 const durationMs = Type.Integer({ minimum: 0 });
@@ -21,7 +21,7 @@ export const backupTrigger = Type.Union([
 export type BackupTrigger = Static<typeof backupTrigger>;
 
 /** A few words for a table cell, and sentences that say what happened, why, and what to do. */
-const backupProblem = Type.Object({ title: localText, text: localText }, closed);
+const backupProblem = Type.Object({ title: localText, text: localText }, noExtraKeys);
 export type BackupProblem = Static<typeof backupProblem>;
 
 /** `lost`: no top-level znode is left. `replaced`: all are new. `shrunk`: less than half of the znodes are left. */
@@ -74,7 +74,7 @@ const backupView = Type.Object(
           /** Set if some of them are missing, damaged or unreadable. */
           problem: orNull(backupProblem),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** The software that held the tree, such as `Apache ZooKeeper 3.9.4`. */
@@ -83,7 +83,10 @@ const backupView = Type.Object(
     problem: orNull(backupProblem),
     /** Set if its tree is not the one of the backups before it, until an operator accepts that. */
     treeChange: Type.Optional(
-      Type.Object({ kind: treeChangeKind, lastGoodId: orNull(backupId), problem: backupProblem }, closed),
+      Type.Object(
+        { kind: treeChangeKind, lastGoodId: orNull(backupId), problem: backupProblem },
+        noExtraKeys,
+      ),
     ),
     isPinned: Type.Boolean(),
     /** The tier of the retention that keeps it today; `older` if none does. */
@@ -98,7 +101,7 @@ const backupView = Type.Object(
     /** Kinds of the applications that were recognised when it was made, such as `clickhouse`. */
     applications: Type.Array(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type BackupView = Static<typeof backupView>;
 
@@ -114,11 +117,14 @@ const backupSchedule = Type.Object(
     /** A finding is raised if the last verified backup is older. */
     alertAfterMs: durationMs,
   },
-  closed,
+  noExtraKeys,
 );
 
 /** Ages up to which all backups, the first of each day, and the first of each week are kept. Days are in UTC. */
-const backupRetention = Type.Object({ allMs: durationMs, dailyMs: durationMs, weeklyMs: durationMs }, closed);
+const backupRetention = Type.Object(
+  { allMs: durationMs, dailyMs: durationMs, weeklyMs: durationMs },
+  noExtraKeys,
+);
 export type BackupRetention = Static<typeof backupRetention>;
 
 export const backupsView = Type.Object(
@@ -131,7 +137,7 @@ export const backupsView = Type.Object(
     storeProblem: orNull(backupProblem),
     /** Set if backups are missing in `backups` because of their manifests; one entry for each cause. They may be of another ensemble. */
     leftOut: Type.Optional(
-      Type.Array(Type.Object({ ids: Type.Array(backupId), problem: backupProblem }, closed)),
+      Type.Array(Type.Object({ ids: Type.Array(backupId), problem: backupProblem }, noExtraKeys)),
     ),
     /** `flags` under `vivarium up`, `file` under `vivarium serve`. */
     configuredBy: Type.Union([Type.Literal('flags'), Type.Literal('file')]),
@@ -142,7 +148,7 @@ export const backupsView = Type.Object(
     sources: Type.Array(
       Type.Object(
         { source: backupSource, isUsable: orNull(Type.Boolean()), note: orNull(localText) },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** The backup that is being made; ask again to follow it. */
@@ -154,32 +160,32 @@ export const backupsView = Type.Object(
           step: Type.Union([Type.Literal('reading'), Type.Literal('storing'), Type.Literal('verifying')]),
           bytes: count,
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Set if the last attempt of this server gave no verified backup. */
-    lastFailure: orNull(Type.Object({ atMs: wallMs, problem: backupProblem }, closed)),
+    lastFailure: orNull(Type.Object({ atMs: wallMs, problem: backupProblem }, noExtraKeys)),
     /** Whether this server encrypts its backups. */
     isEncrypting: Type.Optional(Type.Boolean()),
     /** Set if the tap's transactions are copied to the store. It has all up to `copiedAtMs`, since the last gap. */
     transactions: Type.Optional(
       Type.Object(
         { copiedAtMs: orNull(wallMs), isLate: Type.Boolean(), problem: orNull(backupProblem) },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** False if values are masked and the user lacks the right `reveal`, because a download holds every value. */
     mayDownload: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type BackupsView = Static<typeof backupsView>;
 
 /** Without `source`, the best available one is used. */
-export const backUpBody = Type.Object({ source: Type.Optional(backupSource) }, closed);
-export const oneBackup = Type.Object({ id: backupId }, closed);
-export const pinBackupBody = Type.Object({ id: backupId, isPinned: Type.Boolean() }, closed);
+export const backUpBody = Type.Object({ source: Type.Optional(backupSource) }, noExtraKeys);
+export const oneBackup = Type.Object({ id: backupId }, noExtraKeys);
+export const pinBackupBody = Type.Object({ id: backupId, isPinned: Type.Boolean() }, noExtraKeys);
 export const backupFileQuery = Type.Object(
   { id: backupId, ticket: Type.Optional(Type.String({ maxLength: 128 })) },
-  closed,
+  noExtraKeys,
 );

@@ -3,7 +3,7 @@ import { childSelection, selectedPaths, selectionMarks } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { aclView } from './node.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, znodePath } from './scalars.ts';
+import { noExtraKeys, znodePath } from './scalars.ts';
 
 const planId = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
 const copyKind = Type.Union([Type.Literal('copy'), Type.Literal('move')]);
@@ -27,7 +27,7 @@ const treeAcl = Type.Array(aclView, { minItems: 1, maxItems: 100 });
  * The job lists every znode as an item, with its kind in `what`. An ephemeral node's item also has the alias
  * that the dashboard shows in place of the owner's session id.
  */
-export const deletePlanBody = Type.Object({ path: znodePath }, closed);
+export const deletePlanBody = Type.Object({ path: znodePath }, noExtraKeys);
 export type DeletePlanBody = Static<typeof deletePlanBody>;
 
 /**
@@ -47,7 +47,7 @@ export const deleteTreeBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type DeleteTreeBody = Static<typeof deleteTreeBody>;
 
@@ -74,7 +74,7 @@ export const copyPlanBody = Type.Object(
     marks: Type.Optional(selectionMarks),
     selection: Type.Optional(childSelection),
   },
-  closed,
+  noExtraKeys,
 );
 export type CopyPlanBody = Static<typeof copyPlanBody>;
 
@@ -94,12 +94,12 @@ export const copyTreeBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type CopyTreeBody = Static<typeof copyTreeBody>;
 
 /** Starts an `aclPlan` job. Its `counts` are: change, same (the znode already has this ACL), failed. */
-export const aclPlanBody = Type.Object({ path: znodePath, acl: treeAcl }, closed);
+export const aclPlanBody = Type.Object({ path: znodePath, acl: treeAcl }, noExtraKeys);
 export type AclPlanBody = Static<typeof aclPlanBody>;
 
 /**
@@ -115,6 +115,6 @@ export const aclTreeBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type AclTreeBody = Static<typeof aclTreeBody>;

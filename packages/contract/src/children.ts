@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
 import { CLEANUP_RATE_MAX, SELECTED_NAMES_MAX, UNCHANGED_DAYS_MAX } from './limits.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, hex64, isMasked, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
+import { hex64, isMasked, noExtraKeys, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
 
 const id = Type.String({ pattern: '^[a-z0-9-]{1,40}$' });
 const flag = Type.Optional(Type.Literal('true'));
@@ -21,7 +21,7 @@ export const listingQuery = Type.Object(
     /** The listing that the caller shows. The new one is then made by reading only the children that have changed. */
     after: Type.Optional(id),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** The children of one znode as they were when they were read. The server keeps it while it is used. */
@@ -45,7 +45,7 @@ export const listingView = Type.Object(
     /** What may be as old as `readAtMs`, because its changes are too many or not reported. `names` includes values. */
     behind: Type.Optional(Type.Union([Type.Literal('names'), Type.Literal('values')])),
   },
-  closed,
+  noExtraKeys,
 );
 export type ListingView = Static<typeof listingView>;
 
@@ -57,7 +57,7 @@ const filterFields = {
   days: Type.Optional(Type.String({ pattern: '^[0-9]{1,5}(\\.[0-9]{1,6})?$' })),
   kind: Type.Optional(Type.Union([Type.Literal('ephemeral'), Type.Literal('persistent')])),
 };
-const childFilter = Type.Object(filterFields, closed);
+const childFilter = Type.Object(filterFields, noExtraKeys);
 export type ChildFilter = Static<typeof childFilter>;
 
 const childColumn = Type.Union([
@@ -86,12 +86,12 @@ export const listingRowsQuery = Type.Object(
     /** Number of rows to skip. */
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,7}$' })),
   },
-  closed,
+  noExtraKeys,
 );
 export type ListingRowsQuery = Static<typeof listingRowsQuery>;
 
 /** The fields of a stat that identify a znode, the version of its value, and that of its list of children. */
-const revision = Type.Object({ czxid: hex64, version, pzxid: hex64 }, closed);
+const revision = Type.Object({ czxid: hex64, version, pzxid: hex64 }, noExtraKeys);
 export type Revision = Static<typeof revision>;
 
 const listingRow = Type.Object(
@@ -120,11 +120,11 @@ const listingRow = Type.Object(
           owner: orNull(sessionName),
           revision: Type.Optional(revision),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ListingRow = Static<typeof listingRow>;
 
@@ -147,7 +147,7 @@ export const listingRows = Type.Object(
     /** With `added`: the number of rows at the top that have kept their places. */
     unmoved: Type.Optional(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ListingRows = Static<typeof listingRows>;
 
@@ -163,7 +163,7 @@ export const childSelection = Type.Object(
     /** Makes a copy or a move keep the children that have changed since the listing, as a delete always does. */
     asListed: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ChildSelection = Static<typeof childSelection>;
 
@@ -176,7 +176,7 @@ export const selectedPaths = Type.Array(znodePath, { minItems: 1, maxItems: SELE
  * as kept. Its children are compared only if it would be deleted.
  */
 export const selectionMarks = Type.Array(
-  Type.Object({ path: znodePath, isTicked: Type.Boolean(), seen: Type.Optional(revision) }, closed),
+  Type.Object({ path: znodePath, isTicked: Type.Boolean(), seen: Type.Optional(revision) }, noExtraKeys),
   { maxItems: 2 * SELECTED_NAMES_MAX },
 );
 export type SelectionMarks = Static<typeof selectionMarks>;
@@ -195,7 +195,7 @@ const cleanupRule = Type.Object(
     /** Limits `anyChildless` to znodes without data. */
     withoutData: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type CleanupRule = Static<typeof cleanupRule>;
 
@@ -224,7 +224,7 @@ export const cleanupPlanBody = Type.Object(
     /** Also deletes selected children that belong or may belong to an application. Not allowed with a `rule`. */
     applicationsToo: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type CleanupPlanBody = Static<typeof cleanupPlanBody>;
 
@@ -245,6 +245,6 @@ export const cleanupBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type CleanupBody = Static<typeof cleanupBody>;

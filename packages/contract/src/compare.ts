@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { jobBody } from './job.ts';
 import { JOB_ITEMS_MAX } from './limits.ts';
-import { closed, znodePath } from './scalars.ts';
+import { noExtraKeys, znodePath } from './scalars.ts';
 
 /**
  * Starts a `compare` job: the subtree at `path` against the one at `otherPath`, in this ensemble or in `ensemble`.
@@ -13,7 +13,7 @@ import { closed, znodePath } from './scalars.ts';
  */
 export const compareBody = Type.Object(
   { path: znodePath, otherPath: znodePath, ensemble: Type.Optional(Type.String({ maxLength: 200 })) },
-  closed,
+  noExtraKeys,
 );
 export type CompareBody = Static<typeof compareBody>;
 
@@ -28,6 +28,6 @@ export const chooseDifferencesBody = Type.Object(
     /** If false, existing znodes keep their ACL, and new ones get that of the nearest existing ancestor. */
     withAcls: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ChooseDifferencesBody = Static<typeof chooseDifferencesBody>;

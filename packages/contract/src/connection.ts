@@ -1,14 +1,14 @@
 import Type, { type Static } from 'typebox';
 import { reasonData } from './reason.ts';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 /** Request to test the connection to each server in `hosts`, a list of the form `host:port,…`. */
-export const reachBody = Type.Object({ hosts: Type.String({ minLength: 1, maxLength: 2_000 }) }, closed);
+export const reachBody = Type.Object({ hosts: Type.String({ minLength: 1, maxLength: 2_000 }) }, noExtraKeys);
 export type ReachBody = Static<typeof reachBody>;
 
 export const clientPorts = Type.Object(
   { ports: Type.Array(Type.Integer({ minimum: 1, maximum: 65_535 }), { maxItems: 16 }) },
-  closed,
+  noExtraKeys,
 );
 
 /** Steps of reaching a server, in order. `srvr` checks whether it answers like a ZooKeeper server. */
@@ -98,7 +98,7 @@ export const connectionProblem = Type.Object(
     /** Found members that serve, but may not get the login. */
     withheldFrom: Type.Optional(Type.Array(Type.String())),
   },
-  closed,
+  noExtraKeys,
 );
 export type ConnectionProblem = Static<typeof connectionProblem>;
 
@@ -114,14 +114,14 @@ export const reachStep = Type.Object(
     tookMs: Type.Number(),
     /** Output of the step: resolved address, `srvr` response or identities; null if it failed or has no output. */
     text: orNull(Type.String()),
-    problem: Type.Optional(Type.Object(problem, closed)),
+    problem: Type.Optional(Type.Object(problem, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type ReachStep = Static<typeof reachStep>;
 
 export const reachResult = Type.Object(
-  { hosts: Type.Array(Type.Object({ host: Type.String(), steps: Type.Array(reachStep) }, closed)) },
-  closed,
+  { hosts: Type.Array(Type.Object({ host: Type.String(), steps: Type.Array(reachStep) }, noExtraKeys)) },
+  noExtraKeys,
 );
 export type ReachResult = Static<typeof reachResult>;

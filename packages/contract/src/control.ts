@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 const sid = Type.Integer({ minimum: 0, maximum: 255 });
 /** Server id without an upper limit: servers outside of Vivarium may have ids above 255. */
@@ -12,9 +12,9 @@ const serverId = Type.Integer({ minimum: 0 });
  */
 export const controlBody = Type.Union([
   /** Terminates the member's thread without a clean shutdown. */
-  Type.Object({ action: Type.Literal('kill'), member: sid }, closed),
+  Type.Object({ action: Type.Literal('kill'), member: sid }, noExtraKeys),
   /** Starts a killed member with its existing directory; a running one is killed first. */
-  Type.Object({ action: Type.Literal('restart'), member: sid }, closed),
+  Type.Object({ action: Type.Literal('restart'), member: sid }, noExtraKeys),
   /** Pauses the member; its sockets stay open. */
   Type.Object(
     {
@@ -22,20 +22,20 @@ export const controlBody = Type.Union([
       member: sid,
       forMs: orNull(Type.Integer({ minimum: 100, maximum: 600_000 })),
     },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ action: Type.Literal('resume'), member: sid }, closed),
+  Type.Object({ action: Type.Literal('resume'), member: sid }, noExtraKeys),
   /** Cuts all network links between this member and the others. */
-  Type.Object({ action: Type.Literal('isolate'), member: sid }, closed),
+  Type.Object({ action: Type.Literal('isolate'), member: sid }, noExtraKeys),
   /** Restores all network links between this member and the others. */
-  Type.Object({ action: Type.Literal('rejoin'), member: sid }, closed),
+  Type.Object({ action: Type.Literal('rejoin'), member: sid }, noExtraKeys),
   /**
    * Asks the leader `member` to pass leadership to the voter `to` (null: any voter in sync). Also works for external
    * ensembles.
    */
-  Type.Object({ action: Type.Literal('handOver'), member: serverId, to: orNull(serverId) }, closed),
-  Type.Object({ action: Type.Literal('cut'), a: sid, b: sid }, closed),
-  Type.Object({ action: Type.Literal('heal'), a: sid, b: sid }, closed),
+  Type.Object({ action: Type.Literal('handOver'), member: serverId, to: orNull(serverId) }, noExtraKeys),
+  Type.Object({ action: Type.Literal('cut'), a: sid, b: sid }, noExtraKeys),
+  Type.Object({ action: Type.Literal('heal'), a: sid, b: sid }, noExtraKeys),
 ]);
 export type ControlBody = Static<typeof controlBody>;
 
@@ -70,7 +70,7 @@ export const consequenceView = Type.Object(
     /** Number of clients that the action disconnects. They reconnect to other members. */
     clientsMove: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ConsequenceView = Static<typeof consequenceView>;
 
@@ -80,7 +80,7 @@ export const controlResult = Type.Object(
     /** For a leadership handover: the longest time in which no write was acknowledged, ms; null if unknown. */
     gapMs: Type.Optional(orNull(Type.Number())),
   },
-  closed,
+  noExtraKeys,
 );
 export type ControlResult = Static<typeof controlResult>;
 
@@ -97,7 +97,7 @@ export const membersBody = Type.Object(
     version: Type.String({ pattern: '^[0-9a-f]{1,16}$' }),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type MembersBody = Static<typeof membersBody>;
 
@@ -107,11 +107,11 @@ export const membersView = Type.Object(
     /** Text of /zookeeper/config. */
     config: Type.String(),
     /** Maps the server id of each monitored member to its id in `EnsembleView.members`. */
-    observed: Type.Array(Type.Object({ server: Type.Integer(), member: Type.Integer() }, closed)),
+    observed: Type.Array(Type.Object({ server: Type.Integer(), member: Type.Integer() }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type MembersView = Static<typeof membersView>;
 
-export const canaryBody = Type.Object({ enabled: Type.Boolean() }, closed);
+export const canaryBody = Type.Object({ enabled: Type.Boolean() }, noExtraKeys);
 export type CanaryBody = Static<typeof canaryBody>;

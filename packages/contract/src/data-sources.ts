@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { reasonData } from './reason.ts';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** Data sources through which an ensemble is observed. */
 export const dataSourceName = Type.Union([
@@ -34,7 +34,7 @@ export const dataSourceView = Type.Object(
     cause: orNull(Type.String()),
     reason: orNull(reasonData),
     /** Timing precision of the data source in ± ms: normally (`idle`), and during an election (`busy`). */
-    resolutionMs: orNull(Type.Object({ idle: Type.Number(), busy: Type.Number() }, closed)),
+    resolutionMs: orNull(Type.Object({ idle: Type.Number(), busy: Type.Number() }, noExtraKeys)),
     /** State for each member, if the source watches members one by one. */
     members: Type.Array(
       Type.Object(
@@ -44,27 +44,27 @@ export const dataSourceView = Type.Object(
           cause: orNull(Type.String()),
           reason: orNull(reasonData),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type DataSourceView = Static<typeof dataSourceView>;
 
 /** A four-letter command that a member did not answer, and why. */
 export const refusedWord = Type.Object(
   { id: Type.Integer(), word: Type.String(), cause: Type.String(), reason: reasonData },
-  closed,
+  noExtraKeys,
 );
 
 /** The commands that members refused when they were last asked, and the line of configuration that allows them. */
 const whitelistView = Type.Object(
   {
-    blocked: Type.Array(Type.Object({ id: Type.Integer(), word: Type.String() }, closed)),
+    blocked: Type.Array(Type.Object({ id: Type.Integer(), word: Type.String() }, noExtraKeys)),
     line: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type WhitelistView = Static<typeof whitelistView>;
 
@@ -100,7 +100,7 @@ export const connectionView = Type.Object(
           copies: Type.Integer(),
           lastCopyAtMs: orNull(wallMs),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Transaction history that the dashboard stores on disk; null if it receives no transactions (no observer tap). */
@@ -113,10 +113,10 @@ export const connectionView = Type.Object(
           fault: orNull(Type.String()),
           reason: orNull(reasonData),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ConnectionView = Static<typeof connectionView>;

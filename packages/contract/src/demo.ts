@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
  * Ids of the demo actors. An actor is a group of clients that generates a sample workload. There are actors for
@@ -61,7 +61,7 @@ export const demoFact = Type.Object(
     /** Subject of the event: the preceding waiter in line, a queue item, a configuration version or a group member. */
     about: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type DemoFact = Static<typeof demoFact>;
 
@@ -75,7 +75,7 @@ export const demoClient = Type.Object(
     /** The latest event that this client reported; null if there is none yet. */
     lastFact: orNull(demoFact),
   },
-  closed,
+  noExtraKeys,
 );
 export type DemoClientView = Static<typeof demoClient>;
 
@@ -104,7 +104,7 @@ export const demoActor = Type.Object(
      */
     takenRoot: orNull(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type DemoActorView = Static<typeof demoActor>;
 
@@ -126,7 +126,7 @@ export const demoView = Type.Object(
     /** Server time at which this state was read, in ms since 1970. Absent if the demo is not available. */
     asOfMs: Type.Optional(Type.Number()),
   },
-  closed,
+  noExtraKeys,
 );
 export type DemoView = Static<typeof demoView>;
 
@@ -136,12 +136,12 @@ export type DemoView = Static<typeof demoView>;
  */
 export const demoSwitchBody = Type.Object(
   { actor: demoActorId, client: orNull(Type.String({ maxLength: 64 })), isOn: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type DemoSwitchBody = Static<typeof demoSwitchBody>;
 
 /** Body of POST /api/demo/pause: stops all demo writes; the clients keep their sessions, locks and leadership. */
-export const demoPauseBody = Type.Object({ isPaused: Type.Boolean() }, closed);
+export const demoPauseBody = Type.Object({ isPaused: Type.Boolean() }, noExtraKeys);
 export type DemoPauseBody = Static<typeof demoPauseBody>;
 
 /**
@@ -149,7 +149,7 @@ export type DemoPauseBody = Static<typeof demoPauseBody>;
  * actors are stopped, and everything below `/demo` is deleted too. Roots outside of `/demo` are deleted only if the
  * demo created them. The response is sent at once; the actor's state is `removing` until the deletion is done.
  */
-export const demoRemoveBody = Type.Object({ actor: orNull(demoActorId) }, closed);
+export const demoRemoveBody = Type.Object({ actor: orNull(demoActorId) }, noExtraKeys);
 export type DemoRemoveBody = Static<typeof demoRemoveBody>;
 
 export const scenarioId = Type.Union([
@@ -165,7 +165,7 @@ export type ScenarioId = Static<typeof scenarioId>;
  * Body of POST /api/demo/scenario: runs a demo scenario once, below a root znode that is created and deleted with the
  * run. Only one scenario runs at a time.
  */
-export const scenarioBody = Type.Object({ scenario: scenarioId }, closed);
+export const scenarioBody = Type.Object({ scenario: scenarioId }, noExtraKeys);
 export type ScenarioBody = Static<typeof scenarioBody>;
 
 /**
@@ -183,9 +183,9 @@ export const scenarioView = Type.Object(
     failure: orNull(Type.String()),
     facts: Type.Array(demoFact),
   },
-  closed,
+  noExtraKeys,
 );
 export type ScenarioView = Static<typeof scenarioView>;
 
-export const lastScenario = Type.Object({ run: orNull(scenarioView) }, closed);
+export const lastScenario = Type.Object({ run: orNull(scenarioView) }, noExtraKeys);
 export type LastScenario = Static<typeof lastScenario>;

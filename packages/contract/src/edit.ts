@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { writeGuard } from './guard.ts';
 import { EDITS_MAX } from './limits.ts';
 import { planTicks } from './plan-ticks.ts';
-import { base64Bytes, closed, hex64, version, znodePath } from './scalars.ts';
+import { base64Bytes, hex64, noExtraKeys, version, znodePath } from './scalars.ts';
 
 /**
  * Starts an `editPlan` job, which plans new values for znodes that must still have this `czxid` and `version`. Its `counts`
@@ -20,7 +20,7 @@ export const editPlanBody = Type.Object(
           czxid: hex64,
           version,
         },
-        closed,
+        noExtraKeys,
       ),
       {
         minItems: 1,
@@ -28,7 +28,7 @@ export const editPlanBody = Type.Object(
       },
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type EditPlanBody = Static<typeof editPlanBody>;
 
@@ -42,6 +42,6 @@ export const editBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type EditBody = Static<typeof editBody>;

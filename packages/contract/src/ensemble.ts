@@ -4,7 +4,7 @@ import { dataSourceName } from './data-sources.ts';
 import { failoverSummary } from './failover.ts';
 import { clientCounts, memberCondition, stateChange } from './member-condition.ts';
 import { reasonData } from './reason.ts';
-import { closed, hex64, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { verdictView } from './verdict.ts';
 
 /** Mode as printed by `zkServer.sh status` after "Mode: ". */
@@ -21,7 +21,7 @@ export type ModeView = Static<typeof modeView>;
 /** A vote in a leader election: the proposed leader, and the fields by which votes are compared. */
 export const voteView = Type.Object(
   { leader: Type.Integer(), zxid: hex64, epoch: Type.Integer(), round: Type.Integer() },
-  closed,
+  noExtraKeys,
 );
 export type VoteView = Static<typeof voteView>;
 
@@ -80,7 +80,9 @@ export const memberView = Type.Object(
     nodeCount: orNull(Type.Integer()),
     received: orNull(Type.Integer()),
     sent: orNull(Type.Integer()),
-    latencyMs: orNull(Type.Object({ min: Type.Number(), avg: Type.Number(), max: Type.Number() }, closed)),
+    latencyMs: orNull(
+      Type.Object({ min: Type.Number(), avg: Type.Number(), max: Type.Number() }, noExtraKeys),
+    ),
     figures: Type.Optional(memberFigures),
     /** When the member last answered a status poll; null if it never has. */
     polledAtMs: orNull(wallMs),
@@ -121,7 +123,7 @@ export const memberView = Type.Object(
           txns: Type.Integer(),
           done: Type.Boolean(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** State of the thread that runs an embedded member; null for external members. */
@@ -143,7 +145,7 @@ export const memberView = Type.Object(
      */
     isShared: Type.Optional(Type.Literal(true)),
   },
-  closed,
+  noExtraKeys,
 );
 export type MemberView = Static<typeof memberView>;
 
@@ -165,12 +167,12 @@ export const clientView = Type.Object(
      */
     problem: Type.Optional(connectionProblem),
   },
-  closed,
+  noExtraKeys,
 );
 export type ClientView = Static<typeof clientView>;
 
 /** A cut link between two members; `a` is the smaller id. */
-export const cutLink = Type.Object({ a: Type.Integer(), b: Type.Integer() }, closed);
+export const cutLink = Type.Object({ a: Type.Integer(), b: Type.Integer() }, noExtraKeys);
 export type CutLink = Static<typeof cutLink>;
 
 const seen = {
@@ -196,11 +198,11 @@ const seen = {
  */
 export const reasonView = Type.Union([
   /** The number of voters is even. An ensemble with one voter fewer would tolerate just as many failures. */
-  Type.Object({ kind: Type.Literal('evenVoters'), voters: Type.Integer(), ...seen }, closed),
+  Type.Object({ kind: Type.Literal('evenVoters'), voters: Type.Integer(), ...seen }, noExtraKeys),
   /** Two servers use the same server id. `address` is the address that one of them reports. */
   Type.Object(
     { kind: Type.Literal('sidTwice'), sid: Type.Integer(), address: orNull(Type.String()), ...seen },
-    closed,
+    noExtraKeys,
   ),
   /**
    * Member `by` and the members in `seenBy` have different `server.<sid>` lines. `theirs` is the line of member `by`,
@@ -215,7 +217,7 @@ export const reasonView = Type.Union([
       ours: orNull(Type.String()),
       ...seen,
     },
-    closed,
+    noExtraKeys,
   ),
   /**
    * The members in `seenBy` have no connection with the member at the address `at`, because one side does not accept
@@ -229,7 +231,7 @@ export const reasonView = Type.Union([
       reason: reasonData,
       ...seen,
     },
-    closed,
+    noExtraKeys,
   ),
 ]);
 export type ReasonView = Static<typeof reasonView>;
@@ -245,7 +247,7 @@ export const unobservedSpan = Type.Object(
     /** Whether the zxid rose meanwhile. False proves nothing, because nobody may have tried to write. */
     hadWrites: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 
 /**
@@ -268,7 +270,7 @@ const spareAddress = Type.Object(
     cause: Type.Optional(Type.String()),
     reason: Type.Optional(reasonData),
   },
-  closed,
+  noExtraKeys,
 );
 export type SpareAddress = Static<typeof spareAddress>;
 
@@ -288,14 +290,16 @@ export const standingView = Type.Object(
     unobserved: Type.Optional(Type.Array(unobservedSpan)),
     /** Addresses that did not serve before the members behind them were found; absent if there are none. */
     formerAddresses: Type.Optional(
-      Type.Array(Type.Object({ address: Type.String(), changes: Type.Array(stateChange) }, closed)),
+      Type.Array(Type.Object({ address: Type.String(), changes: Type.Array(stateChange) }, noExtraKeys)),
     ),
     /** Absent if every address of the connect string is a member. */
     spareAddresses: Type.Optional(Type.Array(spareAddress)),
     /** The host of members that are not observed because they share it, and their client ports are unknown. */
     portsUnknownAt: Type.Optional(Type.String()),
     /** Present while the servers hold another tree than before, as after a wipe, and nobody has accepted it. */
-    otherTree: Type.Optional(Type.Object({ sinceMs: wallMs, expectedZxid: hex64, foundZxid: hex64 }, closed)),
+    otherTree: Type.Optional(
+      Type.Object({ sinceMs: wallMs, expectedZxid: hex64, foundZxid: hex64 }, noExtraKeys),
+    ),
     /** The dashboard's test session, which keeps writing to a znode to measure write outages; null if there is none. */
     canary: orNull(
       Type.Object(
@@ -306,16 +310,16 @@ export const standingView = Type.Object(
           lastAckAtMs: orNull(wallMs),
           latencyMs: orNull(Type.Number()),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type StandingView = Static<typeof standingView>;
 
 /** Number of voters and observers of the embedded ensemble. The page uses them to translate the English `label`. */
-export const embeddedSize = Type.Object({ voters: Type.Integer(), observers: Type.Integer() }, closed);
+export const embeddedSize = Type.Object({ voters: Type.Integer(), observers: Type.Integer() }, noExtraKeys);
 
 /**
  * Something that only some ensembles allow.
@@ -355,7 +359,7 @@ export const ensembleView = Type.Object(
         intervalMs: Type.Integer(),
         stratumMs: Type.Optional(Type.Integer()),
       },
-      closed,
+      noExtraKeys,
     ),
     /** How the dashboard is notified of znode changes. */
     treeMeans: Type.Union([Type.Literal('recursive watch'), Type.Literal('watches on what is open')]),
@@ -365,7 +369,7 @@ export const ensembleView = Type.Object(
     failovers: Type.Array(failoverSummary),
     client: clientView,
   },
-  closed,
+  noExtraKeys,
 );
 export type EnsembleView = Static<typeof ensembleView>;
 
@@ -384,7 +388,7 @@ export const txnBucket = Type.Object(
      */
     means: Type.Optional(dataSourceName),
   },
-  closed,
+  noExtraKeys,
 );
 export type TxnBucket = Static<typeof txnBucket>;
 
@@ -431,6 +435,6 @@ export const eventView = Type.Object(
     /** Number of similar events that were merged into this entry of the event list. */
     count: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type EventView = Static<typeof eventView>;

@@ -5,7 +5,7 @@ import { embeddedSize, modeView } from './ensemble.ts';
 import { finding, healthVerdict } from './health.ts';
 import { localText } from './local-text.ts';
 import { reasonData } from './reason.ts';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 import { verdictView } from './verdict.ts';
 
 const count = Type.Integer({ minimum: 0 });
@@ -45,13 +45,13 @@ export const ensembleCard = Type.Object(
           /** Set if the member is known only from the configuration. */
           isUnobserved: Type.Optional(Type.Literal(true)),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Name of the leader; null if there is no leader. */
     leader: orNull(Type.String()),
     /** The member that is furthest behind the leader; null if there is no leader. */
-    lag: orNull(Type.Object({ member: Type.String(), txns: count }, closed)),
+    lag: orNull(Type.Object({ member: Type.String(), txns: count }, noExtraKeys)),
     writesPerSecond: orNull(Type.Number()),
     /** Client connections, as last reported. */
     connections: count,
@@ -70,7 +70,7 @@ export const ensembleCard = Type.Object(
     /** Whether the ensemble was added in the web UI, and so can be removed there. */
     isAdded: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type EnsembleCard = Static<typeof ensembleCard>;
 export type EnsembleState = EnsembleCard['state'];
@@ -92,7 +92,7 @@ export const ensembleList = Type.Object(
     /** Probable mistakes in the configuration, in the words of the log. Only sent to admins. */
     configWarnings: Type.Optional(Type.Array(Type.String())),
   },
-  closed,
+  noExtraKeys,
 );
 export type EnsembleList = Static<typeof ensembleList>;
 
@@ -106,7 +106,7 @@ export const ensembleHours = Type.Object(
     toMs: wallMs,
     hours: Type.Record(Type.String(), Type.Array(orNull(Type.Number()))),
   },
-  closed,
+  noExtraKeys,
 );
 export type EnsembleHours = Static<typeof ensembleHours>;
 
@@ -134,13 +134,13 @@ export const connectionOptions = Type.Object(
           ticketCache: Type.Optional(line),
           servicePrincipal: Type.Optional(line),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     serverLog: Type.Optional(lines),
     zookeeperAudit: Type.Optional(lines),
   },
-  closed,
+  noExtraKeys,
 );
 export type ConnectionOptions = Static<typeof connectionOptions>;
 
@@ -161,7 +161,7 @@ export const addEnsembleBody = Type.Object(
           username: Type.String({ minLength: 1, maxLength: 1_000 }),
           password: Type.String({ maxLength: 1_000 }),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /**
@@ -175,20 +175,20 @@ export const addEnsembleBody = Type.Object(
           own: Type.String({ maxLength: 32_768 }),
           serverName: Type.Optional(line),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     options: Type.Optional(connectionOptions),
     proxyPassword: Type.Optional(line),
   },
-  closed,
+  noExtraKeys,
 );
 export type AddEnsembleBody = Static<typeof addEnsembleBody>;
 
 /** Request to read the text of "Add an ensemble" without connecting. `isTls` chooses the TLS port of a zoo.cfg. */
 export const readConnectionBody = Type.Object(
   { servers: addEnsembleBody.properties.servers, isTls: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type ReadConnectionBody = Static<typeof readConnectionBody>;
 
@@ -215,11 +215,11 @@ export const readConnectionResult = Type.Object(
     digestUser: orNull(Type.String()),
     saslUser: orNull(Type.String()),
     /** Settings that concern the connection, but would have no effect. */
-    skipped: Type.Array(Type.Object({ key: Type.String(), why: skipReason }, closed)),
+    skipped: Type.Array(Type.Object({ key: Type.String(), why: skipReason }, noExtraKeys)),
     /** Why the text cannot be read, in English; null if it can. */
     mistake: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ReadConnectionResult = Static<typeof readConnectionResult>;
 
@@ -232,17 +232,17 @@ export const addEnsembleResult = Type.Object(
     refusal: Type.Optional(
       Type.Union([
         /** These servers belong to another ensemble than the first that answers. */
-        Type.Object({ kind: Type.Literal('foreign'), addresses: Type.Array(Type.String()) }, closed),
+        Type.Object({ kind: Type.Literal('foreign'), addresses: Type.Array(Type.String()) }, noExtraKeys),
         /** These addresses would get a saved login for the first time. Repeat the edit with them in `trusted`. */
-        Type.Object({ kind: Type.Literal('untrusted'), addresses: Type.Array(Type.String()) }, closed),
+        Type.Object({ kind: Type.Literal('untrusted'), addresses: Type.Array(Type.String()) }, noExtraKeys),
         /** `ssh` or `kubectl` opened no route. */
-        Type.Object({ kind: Type.Literal('tunnel'), cause: Type.String(), reason: reasonData }, closed),
+        Type.Object({ kind: Type.Literal('tunnel'), cause: Type.String(), reason: reasonData }, noExtraKeys),
         /** A setting is unusable. The text is English. */
-        Type.Object({ kind: Type.Literal('mistake'), text: Type.String() }, closed),
+        Type.Object({ kind: Type.Literal('mistake'), text: Type.String() }, noExtraKeys),
       ]),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type AddEnsembleResult = Static<typeof addEnsembleResult>;
 
@@ -255,7 +255,7 @@ export const kubeChoicesBody = Type.Object(
     /** Whether to repeat a login that has failed. Default: true. */
     retryLogin: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type KubeChoicesBody = Static<typeof kubeChoicesBody>;
 
@@ -269,9 +269,9 @@ export const kubeChoices = Type.Object(
     /** The Services and StatefulSets in the namespace that look like ZooKeeper. */
     names: Type.Array(Type.String()),
     /** Why the lists are incomplete. */
-    failure: orNull(Type.Object({ cause: Type.String(), reason: reasonData }, closed)),
+    failure: orNull(Type.Object({ cause: Type.String(), reason: reasonData }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type KubeChoices = Static<typeof kubeChoices>;
 
@@ -281,14 +281,14 @@ const kubeLogin = Type.Object(
     /** What the login plugin has printed, such as a URL and a code. */
     prompt: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type KubeLogin = Static<typeof kubeLogin>;
 
 /** The login for which kubectl is waiting; null if there is none. */
-export const pendingKubeLogin = Type.Object({ login: orNull(kubeLogin) }, closed);
+export const pendingKubeLogin = Type.Object({ login: orNull(kubeLogin) }, noExtraKeys);
 
-export const removeEnsembleBody = Type.Object({ name: Type.String({ maxLength: 63 }) }, closed);
+export const removeEnsembleBody = Type.Object({ name: Type.String({ maxLength: 63 }) }, noExtraKeys);
 
 const secretKind = Type.Union([
   Type.Literal('digest'),
@@ -308,7 +308,7 @@ export const editEnsembleBody = Type.Object(
     /** New addresses that may get the saved secrets. */
     trusted: Type.Optional(lines),
   },
-  closed,
+  noExtraKeys,
 );
 export type EditEnsembleBody = Static<typeof editEnsembleBody>;
 
@@ -323,7 +323,7 @@ export const switchEnsembleBody = Type.Object(
     ]),
     isOn: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type SwitchEnsembleBody = Static<typeof switchEnsembleBody>;
 
@@ -336,23 +336,23 @@ export const savedConnection = Type.Object(
     title: Type.String(),
     tag: orNull(Type.String()),
     connect: Type.String(),
-    tls: orNull(Type.Object({ ca: Type.String(), serverName: Type.String() }, closed)),
+    tls: orNull(Type.Object({ ca: Type.String(), serverName: Type.String() }, noExtraKeys)),
     options: connectionOptions,
     /** Which secrets are saved. `user` is empty for those that are no login. */
-    secrets: Type.Array(Type.Object({ kind: secretKind, user: Type.String() }, closed)),
+    secrets: Type.Array(Type.Object({ kind: secretKind, user: Type.String() }, noExtraKeys)),
     status: Type.Union([
-      Type.Object({ kind: Type.Literal('connected') }, closed),
-      Type.Object({ kind: Type.Literal('connecting') }, closed),
-      Type.Object({ kind: Type.Literal('disconnected') }, closed),
+      Type.Object({ kind: Type.Literal('connected') }, noExtraKeys),
+      Type.Object({ kind: Type.Literal('connecting') }, noExtraKeys),
+      Type.Object({ kind: Type.Literal('disconnected') }, noExtraKeys),
       /** The command line opened this ensemble, with its own settings. */
-      Type.Object({ kind: Type.Literal('replaced') }, closed),
-      Type.Object({ kind: Type.Literal('problem'), problem: connectionProblem }, closed),
+      Type.Object({ kind: Type.Literal('replaced') }, noExtraKeys),
+      Type.Object({ kind: Type.Literal('problem'), problem: connectionProblem }, noExtraKeys),
       /** Its dashboard cannot start. The text is English. */
-      Type.Object({ kind: Type.Literal('failed'), fault: Type.String() }, closed),
+      Type.Object({ kind: Type.Literal('failed'), fault: Type.String() }, noExtraKeys),
     ]),
     /** The connection as a vivarium.yaml. */
     yaml: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type SavedConnection = Static<typeof savedConnection>;

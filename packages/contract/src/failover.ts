@@ -9,7 +9,7 @@ import {
   stateReason,
 } from './member-condition.ts';
 import { reasonData } from './reason.ts';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** Cause of an election: the actual fault if it is known (embedded members), otherwise what the members' states show. */
 export const failoverCause = Type.Object(
@@ -50,14 +50,14 @@ export const failoverCause = Type.Object(
             reason: Type.Optional(stateReason),
             tMs: Type.Number(),
           },
-          closed,
+          noExtraKeys,
         ),
       ),
     ),
     /** English description of the cause, from the member that noticed it first. */
     text: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type FailoverCause = Static<typeof failoverCause>;
 
@@ -86,7 +86,7 @@ export const failoverSummary = Type.Object(
     fromLeader: orNull(Type.Integer()),
     toLeader: orNull(Type.Integer()),
     /** The members at the time of the election. By now, the same id may belong to another member. */
-    members: Type.Optional(Type.Array(Type.Object({ id: Type.Integer(), name: Type.String() }, closed))),
+    members: Type.Optional(Type.Array(Type.Object({ id: Type.Integer(), name: Type.String() }, noExtraKeys))),
     /** Highest election round observed. */
     round: orNull(Type.Integer()),
     /**
@@ -117,11 +117,11 @@ export const failoverSummary = Type.Object(
     ),
     gapResolutionMs: orNull(Type.Number()),
     /** The shortest and the longest write outage that fit what was seen from outside the members. */
-    gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
+    gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, noExtraKeys)),
     /** Set if only the result of the election was seen. It took place between `startedAtMs` and `endedAtMs`. */
     isUnobserved: Type.Optional(Type.Literal(true)),
     /** Set if the outage began while Vivarium did not run: between which times. `startedAtMs` is then only a guess. */
-    startBoundsMs: Type.Optional(Type.Object({ min: wallMs, max: wallMs }, closed)),
+    startBoundsMs: Type.Optional(Type.Object({ min: wallMs, max: wallMs }, noExtraKeys)),
     /** The ensemble's client connections, without Vivarium's own. Absent if they were not counted before. */
     clients: Type.Optional(
       Type.Object(
@@ -135,7 +135,7 @@ export const failoverSummary = Type.Object(
           /** Whether a member could not be counted. */
           isPartial: Type.Boolean(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Set in the last message about a record that turned out to be no failover. Lists do not contain it. */
@@ -147,11 +147,11 @@ export const failoverSummary = Type.Object(
     /** Number of events (marks) in this election so far, including those dropped because of FAILOVER_MARKS_MAX. */
     marks: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type FailoverSummary = Static<typeof failoverSummary>;
 
-const vote = Type.Object({ leader: Type.Integer(), zxid: hex64, epoch: Type.Integer() }, closed);
+const vote = Type.Object({ leader: Type.Integer(), zxid: hex64, epoch: Type.Integer() }, noExtraKeys);
 
 /** The field that decided between two votes. The fields are listed in the order in which they are compared. */
 export const voteDecision = Type.Union([
@@ -175,7 +175,7 @@ const seenBy = {
 };
 const at = { n: Type.Integer(), tMs: Type.Number(), member: Type.Integer(), ...seenBy };
 const mark = <K extends string, P extends Record<string, Type.TSchema>>(kind: K, facts: P) =>
-  Type.Object({ ...at, kind: Type.Literal(kind), ...facts }, closed);
+  Type.Object({ ...at, kind: Type.Literal(kind), ...facts }, noExtraKeys);
 
 /**
  * A mark is an event at one member, `tMs` ms after the start of the election (negative for events that led to it). `n`
@@ -241,7 +241,7 @@ export const failoverBand = Type.Object(
     fromTMs: Type.Number(),
     toTMs: orNull(Type.Number()),
   },
-  closed,
+  noExtraKeys,
 );
 export type FailoverBand = Static<typeof failoverBand>;
 
@@ -255,7 +255,7 @@ const laneFigures = Type.Object(
     /** `follower_sync_time`: its synchronization with the new leader. */
     syncMs: Type.Optional(Type.Number()),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** All details of an election, for replaying and exporting it. */
@@ -273,14 +273,14 @@ export const failoverView = Type.Object(
           laterChanges: Type.Optional(Type.Array(stateChange)),
           figures: Type.Optional(laneFigures),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     marks: Type.Array(failoverMark),
   },
-  closed,
+  noExtraKeys,
 );
 export type FailoverView = Static<typeof failoverView>;
 
-export const failoverQuery = Type.Object({ id: Type.String({ pattern: '^[0-9]{1,9}$' }) }, closed);
+export const failoverQuery = Type.Object({ id: Type.String({ pattern: '^[0-9]{1,9}$' }) }, noExtraKeys);
 export type FailoverQuery = Static<typeof failoverQuery>;

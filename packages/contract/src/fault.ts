@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { nodeView } from './node.ts';
 import { role } from './right.ts';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 /**
  * An error of the API: its code (ZooKeeper's own, or one of ours in upper case), what it means, and what to do next.
@@ -27,10 +27,10 @@ export const fault = Type.Object(
           path: orNull(Type.String()),
           helpers: Type.Array(Type.String()),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type Fault = Static<typeof fault>;

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { FILE_PROBLEM_TEXTS, STORE_TEXTS, type StoreKind } from './file-problem-text.ts';
-import { closed, wallMs } from './scalars.ts';
+import { noExtraKeys, wallMs } from './scalars.ts';
 
 /** A stored file that Vivarium could not read whole since it started. */
 export const fileProblem = Type.Object(
@@ -12,6 +12,6 @@ export const fileProblem = Type.Object(
     /** When the problem was found. The file may have been restored or rewritten since. */
     atMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type FileProblem = Static<typeof fileProblem>;

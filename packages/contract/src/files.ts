@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { procedure } from './fix-steps.ts';
 import { findingLevel } from './health.ts';
 import { localText } from './local-text.ts';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 const copyName = Type.String({ minLength: 1, maxLength: 4_096 });
@@ -16,7 +16,7 @@ const zxidPoint = Type.Object(
     /** Distance from the start of the axis, in transactions. Epochs follow each other without a gap. */
     position: Type.Number(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ZxidPoint = Static<typeof zxidPoint>;
 
@@ -30,9 +30,9 @@ const dataFileView = Type.Object(
     from: zxidPoint,
     to: zxidPoint,
     /** A few words to draw beside the file, such as "ends inside a record"; null if the file is intact. */
-    damage: orNull(Type.Object({ byte: orNull(count), label: localText }, closed)),
+    damage: orNull(Type.Object({ byte: orNull(count), label: localText }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type DataFileView = Static<typeof dataFileView>;
 
@@ -53,7 +53,7 @@ const copyView = Type.Object(
     /** Ordered by zxid. */
     files: Type.Array(dataFileView),
   },
-  closed,
+  noExtraKeys,
 );
 export type CopyView = Static<typeof copyView>;
 
@@ -68,10 +68,12 @@ const fileFinding = Type.Object(
     /** The cause in one line, without a full stop. */
     text: localText,
     /** Rows of a table, beginning with the file. A row with a zxid can link to that transaction. */
-    evidence: Type.Array(Type.Object({ label: localText, value: localText, zxid: orNull(hex64) }, closed)),
+    evidence: Type.Array(
+      Type.Object({ label: localText, value: localText, zxid: orNull(hex64) }, noExtraKeys),
+    ),
     consequence: localText,
   },
-  closed,
+  noExtraKeys,
 );
 export type FileFinding = Static<typeof fileFinding>;
 
@@ -86,17 +88,17 @@ const fileCheck = Type.Object(
           state: Type.Union([Type.Literal('passed'), Type.Literal('failed'), Type.Literal('unchecked')]),
           text: localText,
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type FileCheck = Static<typeof fileCheck>;
 
 const adviceStep = Type.Object(
   { text: localText, command: orNull(Type.String()), procedure: Type.Optional(procedure) },
-  closed,
+  noExtraKeys,
 );
 export type AdviceStep = Static<typeof adviceStep>;
 
@@ -111,11 +113,11 @@ const filesAdvice = Type.Object(
     repair: orNull(
       Type.Object(
         { copy: copyName, without: Type.Array(hex64), text: localText, isAdvised: Type.Boolean() },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type FilesAdvice = Static<typeof filesAdvice>;
 
@@ -124,7 +126,7 @@ const filesVerdict = Type.Object(
     /** The worst level among the findings; `healthy` if there is only advice. */
     state: Type.Union([Type.Literal('now'), Type.Literal('soon'), Type.Literal('healthy')]),
     /** Two parts of one line, the first in bold: "zk-2 cannot start:", "its last log ends inside a record." */
-    headline: Type.Object({ lead: localText, rest: localText }, closed),
+    headline: Type.Object({ lead: localText, rest: localText }, noExtraKeys),
     /** In the order of the command line. */
     copies: Type.Array(copyView),
     /** Name of the copy with the highest readable zxid; null if none can be read. */
@@ -140,19 +142,19 @@ const filesVerdict = Type.Object(
     coverage: localText,
     advice: filesAdvice,
   },
-  closed,
+  noExtraKeys,
 );
 export type FilesVerdict = Static<typeof filesVerdict>;
 
 /** The verdict on opened files. Ask again while both `verdict` and `failure` are null. */
 export const filesView = Type.Object(
   {
-    progress: Type.Object({ readBytes: count, totalBytes: count }, closed),
+    progress: Type.Object({ readBytes: count, totalBytes: count }, noExtraKeys),
     verdict: orNull(filesVerdict),
     /** The reason why the files could not be read. */
     failure: orNull(localText),
   },
-  closed,
+  noExtraKeys,
 );
 export type FilesView = Static<typeof filesView>;
 
@@ -162,7 +164,7 @@ export const repairPlanQuery = Type.Object(
     /** Zxids of oversized transactions to leave out, separated by commas. */
     without: Type.Optional(Type.String({ pattern: '^(0x[0-9a-f]{1,16}(,0x[0-9a-f]{1,16}){0,999})?$' })),
   },
-  closed,
+  noExtraKeys,
 );
 
 const lostTxn = Type.Object(
@@ -176,7 +178,7 @@ const lostTxn = Type.Object(
     pathCount: count,
     why: localText,
   },
-  closed,
+  noExtraKeys,
 );
 export type LostTxn = Static<typeof lostTxn>;
 
@@ -200,7 +202,7 @@ export const repairPlan = Type.Object(
     suggestedTo: Type.String(),
     command: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type RepairPlan = Static<typeof repairPlan>;
 
@@ -211,7 +213,7 @@ export const repairBody = Type.Object(
     /** A folder on the machine where Vivarium runs. It must not exist. */
     to: Type.String({ minLength: 1, maxLength: 4_096 }),
   },
-  closed,
+  noExtraKeys,
 );
 export type RepairBody = Static<typeof repairBody>;
 
@@ -224,6 +226,6 @@ export const repairResult = Type.Object(
     /** The steps from the copy to a serving ensemble. */
     steps: Type.Array(adviceStep),
   },
-  closed,
+  noExtraKeys,
 );
 export type RepairResult = Static<typeof repairResult>;

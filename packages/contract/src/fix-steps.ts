@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { controlBody } from './control.ts';
 import { localText } from './local-text.ts';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 const kind = <Kind extends string>(name: Kind) => ({ kind: Type.Literal(name) });
 const lines = Type.Record(Type.String(), Type.String());
@@ -17,16 +17,19 @@ export type Procedure = Static<typeof procedure>;
 /** The action of a step, for programs. It applies to each of the step's members, in their order. */
 const fixAction = Type.Union([
   /** Changes nothing. */
-  Type.Object(kind('look'), closed),
-  Type.Object(kind('stop'), closed),
+  Type.Object(kind('look'), noExtraKeys),
+  Type.Object(kind('stop'), noExtraKeys),
   /** Starts the members. As soon as a majority runs, each must serve before the next one starts. */
-  Type.Object(kind('start'), closed),
+  Type.Object(kind('start'), noExtraKeys),
   /** Restarts one member after the other, each when the one before serves again. */
-  Type.Object(kind('restart'), closed),
+  Type.Object(kind('restart'), noExtraKeys),
   /** Waits until the members serve. */
-  Type.Object(kind('wait'), closed),
+  Type.Object(kind('wait'), noExtraKeys),
   /** Edits zoo.cfg. The keys of `add` are written only if the file lacks them. */
-  Type.Object({ ...kind('configure'), set: lines, add: lines, remove: Type.Array(Type.String()) }, closed),
+  Type.Object(
+    { ...kind('configure'), set: lines, add: lines, remove: Type.Array(Type.String()) },
+    noExtraKeys,
+  ),
   /**
    * Raises a limit of the process to at least `to`: bytes for `maxBuffer`, MiB for `heap`. `maxBuffer` becomes the
    * highest value that any member has if `to` is null.
@@ -37,7 +40,7 @@ const fixAction = Type.Union([
       limit: Type.Union([Type.Literal('maxBuffer'), Type.Literal('heap'), Type.Literal('openFiles')]),
       to: orNull(Type.Integer()),
     },
-    closed,
+    noExtraKeys,
   ),
   /**
    * Runs a line of a POSIX shell; without members, on the machine of Vivarium. The fix ends if it fails. In `dataLogDir`
@@ -50,16 +53,16 @@ const fixAction = Type.Union([
       folder: orNull(Type.Union([Type.Literal('dataDir'), Type.Literal('dataLogDir')])),
       isIfSeparate: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
   /** Stores the tree that each member serves as a backup below the folder `to`. */
-  Type.Object({ ...kind('export'), to: Type.String() }, closed),
+  Type.Object({ ...kind('export'), to: Type.String() }, noExtraKeys),
   /** Installs a release for the next start. */
-  Type.Object({ ...kind('install'), release: Type.String() }, closed),
+  Type.Object({ ...kind('install'), release: Type.String() }, noExtraKeys),
   /** Work outside ZooKeeper for which there is no general command, such as `stopClients` or `freeSpace`. */
-  Type.Object({ ...kind('byHand'), task: Type.String() }, closed),
+  Type.Object({ ...kind('byHand'), task: Type.String() }, noExtraKeys),
   /** Actions on members that Vivarium started. The page offers them as a button. */
-  Type.Object({ ...kind('control'), controls: Type.Array(controlBody) }, closed),
+  Type.Object({ ...kind('control'), controls: Type.Array(controlBody) }, noExtraKeys),
 ]);
 export type FixAction = Static<typeof fixAction>;
 
@@ -79,7 +82,7 @@ export const fixStep = Type.Object(
     /** Never set. */
     stage: Type.Optional(Type.Integer({ minimum: 1 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type FixStep = Static<typeof fixStep>;
 
@@ -94,7 +97,7 @@ export const membershipQuery = Type.Object(
     /** Set if the new server takes the place of a member with the same id. */
     replaces: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type MembershipQuery = Static<typeof membershipQuery>;
 
@@ -106,7 +109,7 @@ const quorumMargins = Type.Object(
     /** Number of voters afterwards. */
     voters: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type QuorumMargins = Static<typeof quorumMargins>;
 
@@ -119,6 +122,6 @@ export const membershipPlan = Type.Object(
     /** The margins while one member at a time restarts, and after the change; null if it is blocked. */
     margins: Type.Union([quorumMargins, Type.Null()]),
   },
-  closed,
+  noExtraKeys,
 );
 export type MembershipPlan = Static<typeof membershipPlan>;

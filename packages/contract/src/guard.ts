@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { right, role } from './right.ts';
-import { closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, version, wallMs, znodePath } from './scalars.ts';
 import { writeWarnings } from './write-warnings.ts';
 
 /**
@@ -30,7 +30,7 @@ export const writeGuard = Type.Object(
      */
     lockOut: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type WriteGuard = Static<typeof writeGuard>;
 
@@ -38,16 +38,16 @@ export type WriteGuard = Static<typeof writeGuard>;
 const treeMark = Type.Object(
   {
     zxid: hex64,
-    node: orNull(Type.Object({ path: znodePath, czxid: hex64, ctimeMs: wallMs }, closed)),
+    node: orNull(Type.Object({ path: znodePath, czxid: hex64, ctimeMs: wallMs }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 
 /**
  * After opening a new session, the dashboard found a znode tree that does not match the ensemble's known fingerprint.
  * Writes are blocked until a user says whether it is the same ensemble.
  */
-export const treeDoubt = Type.Object({ expected: treeMark, found: treeMark }, closed);
+export const treeDoubt = Type.Object({ expected: treeMark, found: treeMark }, noExtraKeys);
 export type TreeDoubt = Static<typeof treeDoubt>;
 
 /** A user's role and rights on one ensemble. */
@@ -63,7 +63,7 @@ export const accessHere = Type.Object(
     /** Present if the role may write, but its rules name no path of this ensemble. `rights` then lacks `edit`. */
     writesNowhere: Type.Optional(Type.Literal(true)),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessHere = Static<typeof accessHere>;
 
@@ -86,7 +86,7 @@ export const guardView = Type.Object(
     /**
      * Reason and issue ticket that this user entered to unlock writes. Only set if each user must unlock separately.
      */
-    unlock: Type.Optional(Type.Object({ reason: Type.String(), ticket: Type.String() }, closed)),
+    unlock: Type.Optional(Type.Object({ reason: Type.String(), ticket: Type.String() }, noExtraKeys)),
     /** Whether every write needs a reason and a ticket from an issue tracker. */
     needsReason: Type.Optional(Type.Boolean()),
     /** Whether a second person must approve writes to whole subtrees. */
@@ -98,20 +98,20 @@ export const guardView = Type.Object(
       Type.Array(
         Type.Object(
           { kind: Type.Union([Type.Literal('mask'), Type.Literal('protect')]), path: Type.String() },
-          closed,
+          noExtraKeys,
         ),
       ),
     ),
     /** Rights of the signed-in user. Absent if the user signed in with the URL that the server prints at startup. */
     access: Type.Optional(accessHere),
   },
-  closed,
+  noExtraKeys,
 );
 export type GuardView = Static<typeof guardView>;
 
 export const guardBody = Type.Union([
   /** Sets the write protection mode. To change it from `locked`, the user must unlock writes first. */
-  Type.Object({ action: Type.Literal('mode'), mode: safeMode }, closed),
+  Type.Object({ action: Type.Literal('mode'), mode: safeMode }, noExtraKeys),
   /**
    * Unlocks writes for 15 minutes. If each user must unlock separately, `reason` needs at least `REASON_MIN`
    * characters.
@@ -123,13 +123,13 @@ export const guardBody = Type.Union([
       reason: Type.Optional(Type.String({ maxLength: 500 })),
       ticket: Type.Optional(Type.String({ maxLength: 100 })),
     },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ action: Type.Literal('lock') }, closed),
+  Type.Object({ action: Type.Literal('lock') }, noExtraKeys),
   /** Replaces the list of protected paths; `/zookeeper` is always protected. */
   Type.Object(
     { action: Type.Literal('protect'), prefixes: Type.Array(znodePath, { maxItems: 100 }) },
-    closed,
+    noExtraKeys,
   ),
   /**
    * The user's answer to whether an unexpected znode tree (`treeDoubt`) belongs to the same ensemble.
@@ -138,7 +138,7 @@ export const guardBody = Type.Union([
    */
   Type.Object(
     { action: Type.Literal('accept'), ensemble: Type.Union([Type.Literal('same'), Type.Literal('new')]) },
-    closed,
+    noExtraKeys,
   ),
 ]);
 export type GuardBody = Static<typeof guardBody>;
@@ -151,11 +151,11 @@ export const undoOffer = Type.Object(
     writes: Type.Integer(),
     untilMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type UndoOffer = Static<typeof undoOffer>;
 
-export const undoQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
+export const undoQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, noExtraKeys);
 
 /** Effect of a restore or an undo on the sequence counters of parents. */
 export const counterPlan = Type.Object(
@@ -167,7 +167,7 @@ export const counterPlan = Type.Object(
     /** The first ten of those parents. */
     lostPaths: Type.Array(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type CounterPlan = Static<typeof counterPlan>;
 
@@ -205,17 +205,17 @@ export const undoView = Type.Object(
           expectsVersion: orNull(version),
           isWider: Type.Optional(Type.Boolean()),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type UndoView = Static<typeof undoView>;
 
 export const undoBody = Type.Object(
   { id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 export type UndoBody = Static<typeof undoBody>;
 
@@ -225,6 +225,6 @@ export type UndoBody = Static<typeof undoBody>;
  */
 export const undoResult = Type.Object(
   { job: orNull(Type.String()), undo: Type.Optional(undoOffer), warnings: writeWarnings },
-  closed,
+  noExtraKeys,
 );
 export type UndoResult = Static<typeof undoResult>;

@@ -3,7 +3,7 @@ import Type, { type Static } from 'typebox';
 import { fixStep, procedure } from './fix-steps.ts';
 import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from './limits.ts';
 import { localText } from './local-text.ts';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
@@ -31,25 +31,25 @@ const findingSubject = Type.Object(
     /** Id of the application that the znode belongs to, if the finding is about that application. */
     application: Type.Optional(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type FindingSubject = Static<typeof findingSubject>;
 
 /** A page of the same ensemble, such as `tree` or `recipes/locks`, with the values of its query. */
 const findingLink = Type.Object(
   { page: Type.String(), search: Type.Record(Type.String(), Type.String()) },
-  closed,
+  noExtraKeys,
 );
 export type FindingLink = Static<typeof findingLink>;
 
 export const muteView = Type.Object(
   { reason: Type.String(), who: Type.String(), atMs: wallMs, untilMs: wallMs },
-  closed,
+  noExtraKeys,
 );
 export type MuteView = Static<typeof muteView>;
 
 /** A mute that covers `count` broken units of an open finding. `units` names the first of them. */
-const partialMute = Type.Object({ mute: muteView, count, units: Type.Array(Type.String()) }, closed);
+const partialMute = Type.Object({ mute: muteView, count, units: Type.Array(Type.String()) }, noExtraKeys);
 export type PartialMute = Static<typeof partialMute>;
 
 /** A problem that a rule has found. It never contains a session id, and of znode data only names that no mask hides. */
@@ -91,7 +91,7 @@ export const finding = Type.Object(
     /** Set for a symptom whose `fix` only refers to its cause. */
     isFixHeld: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type Finding = Static<typeof finding>;
 
@@ -122,7 +122,7 @@ export const healthVerdict = Type.Object(
     /** Set if over a third of the rules could not be checked, or ACLs hide a subtree. A heading then must not say "Healthy". */
     isPartial: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type HealthVerdict = Static<typeof healthVerdict>;
 
@@ -135,7 +135,7 @@ const live = {
 };
 
 /** The part of the health that every page gets through the stream. */
-export const healthState = Type.Object(live, closed);
+export const healthState = Type.Object(live, noExtraKeys);
 export type HealthState = Static<typeof healthState>;
 
 const uncheckedRule = Type.Object(
@@ -150,14 +150,14 @@ const uncheckedRule = Type.Object(
       Type.Array(
         Type.Object(
           { code: Type.Optional(Type.String()), reason: localText, setting: orNull(Type.String()) },
-          closed,
+          noExtraKeys,
         ),
       ),
     ),
     /** Whether waiting will settle it, or a part of it. */
     isPending: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type UncheckedRule = Static<typeof uncheckedRule>;
 
@@ -171,7 +171,7 @@ export const healthView = Type.Object(
     checkedAtMs: wallMs,
     /** `summary` is the figure that passed, such as "2.8 ms". Rules for something that is not in use are left out. */
     passed: Type.Array(
-      Type.Object({ rule: Type.String(), title: localText, summary: orNull(localText) }, closed),
+      Type.Object({ rule: Type.String(), title: localText, summary: orNull(localText) }, noExtraKeys),
     ),
     /** Rules that could not be checked, wholly or for some members. Such a rule may have findings too. */
     unchecked: Type.Array(uncheckedRule),
@@ -179,11 +179,11 @@ export const healthView = Type.Object(
     coverage: Type.Array(
       Type.Object(
         { source: Type.String(), cost: checkCost, readAtMs: orNull(wallMs), text: orNull(localText) },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type HealthView = Static<typeof healthView>;
 
@@ -192,12 +192,12 @@ export const healthReportQuery = Type.Object(
     format: Type.Optional(Type.Union([Type.Literal('json'), Type.Literal('markdown')])),
     language: Type.Optional(Type.Union([Type.Literal('en'), Type.Literal('zh')])),
   },
-  closed,
+  noExtraKeys,
 );
 
-export const checkBody = Type.Object({}, closed);
+export const checkBody = Type.Object({}, noExtraKeys);
 
-export const explainBody = Type.Object({ text: Type.String({ maxLength: PASTED_CHARS_MAX }) }, closed);
+export const explainBody = Type.Object({ text: Type.String({ maxLength: PASTED_CHARS_MAX }) }, noExtraKeys);
 
 /** The findings of the rules for server logs in pasted lines. They say nothing about the present state of the ensemble. */
 export const explainedLines = Type.Object(
@@ -223,11 +223,11 @@ export const explainedLines = Type.Object(
           /** Whether later lines show that the member has recovered. */
           isOver: Type.Boolean(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ExplainedLines = Static<typeof explainedLines>;
 
@@ -242,8 +242,8 @@ export const muteBody = Type.Object(
     /** From a minute to a year. */
     forMs: Type.Integer({ minimum: 60_000, maximum: 366 * DAY_MS }),
   },
-  closed,
+  noExtraKeys,
 );
 export type MuteBody = Static<typeof muteBody>;
 
-export const unmuteBody = Type.Object({ id: findingId }, closed);
+export const unmuteBody = Type.Object({ id: findingId }, noExtraKeys);

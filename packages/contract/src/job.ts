@@ -3,7 +3,7 @@ import { fault } from './fault.ts';
 import { undoOffer, writeGuard } from './guard.ts';
 import { REASON_MIN, type ReadOnlyJob } from './limits.ts';
 import { aclView } from './node.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 export const jobKind = Type.Union([
   /** Examines a subtree before it is deleted; changes nothing. */
@@ -86,7 +86,7 @@ export const jobPlan = Type.Object(
     below: Type.Optional(Type.Boolean()),
     pastMs: Type.Optional(orNull(wallMs)),
   },
-  closed,
+  noExtraKeys,
 );
 export type JobPlan = Static<typeof jobPlan>;
 
@@ -172,11 +172,11 @@ export const jobView = Type.Object(
     /** Present only while the job waits for approval. */
     plan: Type.Optional(jobPlan),
   },
-  closed,
+  noExtraKeys,
 );
 export type JobView = Static<typeof jobView>;
 
-export const jobQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
+export const jobQuery = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, noExtraKeys);
 /**
  * Query to download a job's file. A download link cannot send the authentication header, so it passes a single-use
  * token in `ticket` instead.
@@ -186,11 +186,11 @@ export const jobFileQuery = Type.Object(
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     ticket: Type.Optional(Type.String({ maxLength: 128 })),
   },
-  closed,
+  noExtraKeys,
 );
-export const jobList = Type.Object({ jobs: Type.Array(jobView) }, closed);
+export const jobList = Type.Object({ jobs: Type.Array(jobView) }, noExtraKeys);
 export type JobList = Static<typeof jobList>;
-export const jobResult = Type.Object({ job: jobView }, closed);
+export const jobResult = Type.Object({ job: jobView }, noExtraKeys);
 export type JobResult = Static<typeof jobResult>;
 
 export const jobItemsQuery = Type.Object(
@@ -199,7 +199,7 @@ export const jobItemsQuery = Type.Object(
     /** Number of items to skip. */
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,6}$' })),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** One line of a job's result: a search match, a large node, a node that could not be deleted, … */
@@ -215,17 +215,17 @@ export const jobItem = Type.Object(
     /** Number of znodes in the subtree, including its root; null if this item does not describe a subtree. */
     nodes: orNull(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type JobItem = Static<typeof jobItem>;
 
 export const jobItems = Type.Object(
   { from: Type.Integer(), items: Type.Array(jobItem), more: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type JobItems = Static<typeof jobItems>;
 
-export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, closed);
+export const jobBody = Type.Object({ id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }) }, noExtraKeys);
 export type JobBody = Static<typeof jobBody>;
 
 /**
@@ -237,12 +237,12 @@ export const approveBody = Type.Object(
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     alone: Type.Optional(Type.String({ minLength: REASON_MIN, maxLength: 500 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type ApproveBody = Static<typeof approveBody>;
 
 export const resumeBody = Type.Object(
   { id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }), guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 export type ResumeBody = Static<typeof resumeBody>;

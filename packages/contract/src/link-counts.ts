@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, wallMs } from './scalars.ts';
+import { noExtraKeys, wallMs } from './scalars.ts';
 
 /**
  * Numbers of messages between members during the interval that ended at `atMs`, by sender and receiver. Pairs of
@@ -23,10 +23,10 @@ export const linkCounts = Type.Object(
           /** Number of leader election notifications. */
           votes: Type.Integer(),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type LinkCounts = Static<typeof linkCounts>;

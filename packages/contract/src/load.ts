@@ -1,10 +1,10 @@
 import Type, { type Static, type TProperties, type TSchema } from 'typebox';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 import { blindSpot } from './session.ts';
 
 export const loadQuery = Type.Object(
   { span: Type.Optional(Type.Union([Type.Literal('15m'), Type.Literal('1h'), Type.Literal('6h')])) },
-  closed,
+  noExtraKeys,
 );
 export type LoadQuery = Static<typeof loadQuery>;
 
@@ -14,7 +14,7 @@ const rate = Type.Object(
     /** Rates in equal steps from `fromMs` to `toMs`; null where nothing was measured. */
     curve: Type.Array(orNull(Type.Number())),
   },
-  closed,
+  noExtraKeys,
 );
 export type LoadRate = Static<typeof rate>;
 
@@ -31,7 +31,7 @@ const ranking = <Row extends TSchema, More extends TProperties>(row: Row, more: 
   orNull(
     Type.Object(
       { readAtMs: wallMs, overMs: Type.Number(), count: Type.Integer(), rows: Type.Array(row), ...more },
-      closed,
+      noExtraKeys,
     ),
   );
 
@@ -44,19 +44,22 @@ export const loadView = Type.Object(
      * From `cons`, pings included. `unmeasured` counts connections that are new, or whose counters were reset. Sessions
      * of Vivarium, also of another process, count only in `own`.
      */
-    clients: ranking(Type.Object({ ...client, member: Type.Integer(), requests: rate }, closed), {
+    clients: ranking(Type.Object({ ...client, member: Type.Integer(), requests: rate }, noExtraKeys), {
       requests: rate,
       unmeasured: Type.Integer(),
-      own: Type.Optional(Type.Object({ sessions: Type.Integer(), requests: rate }, closed)),
+      own: Type.Optional(Type.Object({ sessions: Type.Integer(), requests: rate }, noExtraKeys)),
     }),
-    hosts: ranking(Type.Object({ host: Type.String(), clients: Type.Integer(), requests: rate }, closed), {
-      requests: rate,
-    }),
+    hosts: ranking(
+      Type.Object({ host: Type.String(), clients: Type.Integer(), requests: rate }, noExtraKeys),
+      {
+        requests: rate,
+      },
+    ),
     /**
      * From `mntr`, by top-level znode. Paths are those of the members, without regard to a chroot. The reads of this
      * process are subtracted and count in `ownReads`; the canary is left out.
      */
-    paths: ranking(Type.Object({ path: Type.String(), reads: rate, writes: rate }, closed), {
+    paths: ranking(Type.Object({ path: Type.String(), reads: rate, writes: rate }, noExtraKeys), {
       reads: rate,
       writes: rate,
       ownReads: Type.Optional(rate),
@@ -68,7 +71,7 @@ export const loadView = Type.Object(
     writers: ranking(
       Type.Object(
         { ...client, path: orNull(Type.String()), error: orNull(Type.String()), writes: rate },
-        closed,
+        noExtraKeys,
       ),
       { succeeded: rate, failed: rate },
     ),
@@ -77,6 +80,6 @@ export const loadView = Type.Object(
     withoutPaths: Type.Array(Type.Integer()),
     blind: Type.Array(blindSpot),
   },
-  closed,
+  noExtraKeys,
 );
 export type LoadView = Static<typeof loadView>;

@@ -1,12 +1,12 @@
 import Type, { type Static } from 'typebox';
 import { DATA_PATHS_MAX, statView } from './node.ts';
-import { closed, isMasked, orNull, znodePath } from './scalars.ts';
+import { isMasked, noExtraKeys, orNull, znodePath } from './scalars.ts';
 import { searchBody } from './search.ts';
 
 /** Repeats a search for single znodes, which keeps its results current without reading the tree again. */
 export const matchesBody = Type.Object(
   { ...searchBody.properties, paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }) },
-  closed,
+  noExtraKeys,
 );
 export type MatchesBody = Static<typeof matchesBody>;
 
@@ -28,9 +28,9 @@ const match = Type.Object(
     /** Null if the znode may not be read. */
     stat: orNull(statView),
   },
-  closed,
+  noExtraKeys,
 );
 export type Match = Static<typeof match>;
 
 /** Those of the znodes that exist and match. */
-export const matchesResult = Type.Object({ matches: Type.Array(match) }, closed);
+export const matchesResult = Type.Object({ matches: Type.Array(match) }, noExtraKeys);

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 /** Sign-in method: the URL printed in the terminal, a local account, an OpenID provider, a proxy, or an API token. */
 export const signInWay = Type.Union([
@@ -26,7 +26,7 @@ export const me = Type.Object(
     /** When the API token expires, or when the session will expire if it stays idle. ISO 8601. */
     until: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type Me = Static<typeof me>;
 

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** The state of a member. `silent` means that it does not answer while others do; `unreachable`, that our way may be at fault. */
 export const memberState = Type.Enum([
@@ -47,7 +47,7 @@ export const stateReason = Type.Enum([
 /** `sinceMs` is null before anything is known. Silence dates from the last answer. */
 export const memberCondition = Type.Object(
   { state: memberState, reason: stateReason, sinceMs: orNull(wallMs) },
-  closed,
+  noExtraKeys,
 );
 
 export const lanePhase = Type.Union([
@@ -75,11 +75,11 @@ export const stateChange = Type.Object(
     mode: Type.Optional(servingMode),
     sinceMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type StateChangeView = Static<typeof stateChange>;
 
 /** A member's client connections without Vivarium's own, oldest first. A count holds until the next; null is unknown. */
 export const clientCounts = Type.Array(
-  Type.Object({ sinceMs: wallMs, count: orNull(Type.Integer()) }, closed),
+  Type.Object({ sinceMs: wallMs, count: orNull(Type.Integer()) }, noExtraKeys),
 );

@@ -1,7 +1,16 @@
 import Type, { type Static } from 'typebox';
 import { CHILD_LISTS_MAX } from './limits.ts';
 import { moment, nodeDifference } from './past.ts';
-import { base64Bytes, closed, hex64, orNull, sessionName, version, wallMs, znodePath } from './scalars.ts';
+import {
+  base64Bytes,
+  hex64,
+  noExtraKeys,
+  orNull,
+  sessionName,
+  version,
+  wallMs,
+  znodePath,
+} from './scalars.ts';
 
 /** The stat of a znode; zxids are hex text. */
 export const statView = Type.Object(
@@ -25,24 +34,24 @@ export const statView = Type.Object(
     /** Set if the stat comes from ClickHouse Keeper, where `cversion` and `pzxid` follow other rules. */
     isKeeper: Type.Optional(Type.Literal(true)),
   },
-  closed,
+  noExtraKeys,
 );
 export type StatView = Static<typeof statView>;
 
 export const aclView = Type.Object(
   { scheme: Type.String(), id: Type.String(), perms: Type.Integer() },
-  closed,
+  noExtraKeys,
 );
 export type AclView = Static<typeof aclView>;
 
 /** Query for one znode. With `at`, the znode is read as it was at that past time or zxid. */
-export const nodeQuery = Type.Object({ path: znodePath, at: Type.Optional(moment) }, closed);
+export const nodeQuery = Type.Object({ path: znodePath, at: Type.Optional(moment) }, noExtraKeys);
 export type NodeQuery = Static<typeof nodeQuery>;
 
 /** Query to read a znode. `reveal` unmasks a masked value, which needs the right `reveal` and is audited. */
 export const readNodeQuery = Type.Object(
   { path: znodePath, at: Type.Optional(moment), reveal: Type.Optional(Type.Literal('true')) },
-  closed,
+  noExtraKeys,
 );
 
 /** A znode as returned by one API request. `aclFault` is the error code if reading the ACL was denied. */
@@ -62,10 +71,10 @@ export const nodeView = Type.Object(
     /** Whether a member returned the data, or the dashboard's replica while no member answers. Absent for the past. */
     readFrom: Type.Optional(Type.Union([Type.Literal('replica'), Type.Literal('connection')])),
     /** The server that returned the data: `host:port` as it was dialled, and with the host's IP address. */
-    server: Type.Optional(Type.Object({ address: Type.String(), resolved: Type.String() }, closed)),
+    server: Type.Optional(Type.Object({ address: Type.String(), resolved: Type.String() }, noExtraKeys)),
     readAtMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type NodeView = Static<typeof nodeView>;
 
@@ -78,7 +87,7 @@ export const accessView = Type.Object(
     acl: Type.Array(aclView),
     aclFault: Type.Union([Type.String(), Type.Null()]),
   },
-  closed,
+  noExtraKeys,
 );
 export type AccessView = Static<typeof accessView>;
 
@@ -92,7 +101,7 @@ export const childrenQuery = Type.Object(
     descending: Type.Optional(Type.Union([Type.Literal('true'), Type.Literal('false')])),
     at: Type.Optional(moment),
   },
-  closed,
+  noExtraKeys,
 );
 export type ChildrenQuery = Static<typeof childrenQuery>;
 
@@ -102,12 +111,12 @@ export type ChildrenQuery = Static<typeof childrenQuery>;
  */
 export const largestNodes = Type.Object(
   {
-    nodes: orNull(Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer() }, closed))),
+    nodes: orNull(Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer() }, noExtraKeys))),
     subtrees: orNull(
-      Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer(), nodes: Type.Integer() }, closed)),
+      Type.Array(Type.Object({ path: znodePath, bytes: Type.Integer(), nodes: Type.Integer() }, noExtraKeys)),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type LargestNodes = Static<typeof largestNodes>;
 
@@ -118,7 +127,7 @@ export const DATA_TOGETHER_MAX = 65_536;
 
 export const readDataBody = Type.Object(
   { paths: Type.Array(znodePath, { maxItems: DATA_PATHS_MAX }), at: Type.Optional(moment) },
-  closed,
+  noExtraKeys,
 );
 
 /** Data in the order of the paths; null if a znode does not exist, may not be read, is masked, or is too large. */
@@ -128,12 +137,15 @@ export const readDataResult = Type.Object(
     /** Paths of the znodes whose values are masked; missing if there are none. */
     masked: Type.Optional(Type.Array(znodePath)),
   },
-  closed,
+  noExtraKeys,
 );
 export type ReadDataResult = Static<typeof readDataResult>;
 
 /** Query to search znodes by a part of their stored or decoded name. */
-export const findNodesQuery = Type.Object({ name: Type.String({ minLength: 1, maxLength: 1_000 }) }, closed);
+export const findNodesQuery = Type.Object(
+  { name: Type.String({ minLength: 1, maxLength: 1_000 }) },
+  noExtraKeys,
+);
 
 /** With `limit`, the answer has up to that many znodes, and their `total`. */
 export const findNodesBody = Type.Object(
@@ -142,7 +154,7 @@ export const findNodesBody = Type.Object(
     under: Type.Optional(znodePath),
     limit: Type.Optional(Type.Integer({ minimum: 1, maximum: 5_000 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type FindNodesBody = Static<typeof findNodesBody>;
 
@@ -157,7 +169,7 @@ export const foundNodes = Type.Object(
     /** Number of all matches; null if only a part of the tree was searched. */
     total: Type.Optional(orNull(Type.Integer())),
   },
-  closed,
+  noExtraKeys,
 );
 export type FoundNodes = Static<typeof foundNodes>;
 
@@ -165,7 +177,7 @@ export type FoundNodes = Static<typeof foundNodes>;
  * Difference from a past state of the tree: `what` is the change of the znode itself, and `below` is the number of
  * descendants that differ.
  */
-const since = Type.Object({ what: nodeDifference, below: Type.Integer() }, closed);
+const since = Type.Object({ what: nodeDifference, below: Type.Integer() }, noExtraKeys);
 
 /**
  * A child znode as a row of the tree view. `stat` is null if an ACL denies reading the child, or if the child was
@@ -178,7 +190,7 @@ export const childRow = Type.Object(
     /** Present only when comparing with a past state. For a child added since then, `stat` is its current stat. */
     since: Type.Optional(since),
   },
-  closed,
+  noExtraKeys,
 );
 export type ChildRow = Static<typeof childRow>;
 
@@ -197,7 +209,7 @@ export const childrenPage = Type.Object(
     readFrom: Type.Optional(Type.Union([Type.Literal('replica'), Type.Literal('connection')])),
     readAtMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type ChildrenPage = Static<typeof childrenPage>;
 
@@ -207,8 +219,8 @@ export const childListsBody = Type.Object(
     /** Number of levels below `paths` whose znodes are listed too, if they have few children. */
     depth: Type.Integer({ minimum: 0, maximum: 10 }),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** The first page of several lists of children. A list is left out if it cannot be read, or if the answer is full. */
-export const childLists = Type.Object({ pages: Type.Array(childrenPage) }, closed);
+export const childLists = Type.Object({ pages: Type.Array(childrenPage) }, noExtraKeys);

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { memberCondition } from './member-condition.ts';
 import { reasonData } from './reason.ts';
-import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
+import { hex64, isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 const name = Type.String({ maxLength: 200 });
 /** The name of a member. Activity joins those of members that fail together, so it can be of any length. */
@@ -19,7 +19,7 @@ export const noticeFacts = Type.Union([
       from: orNull(name),
       gapMs: orNull(Type.Number()),
       /** The shortest and the longest possible write outage, if they are too far apart for `gapMs`. */
-      gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
+      gapBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, noExtraKeys)),
       /** The one figure by which pages tell the write outage; absent if `gapMs` is exact. */
       gapEstimate: Type.Optional(
         Type.Object(
@@ -27,25 +27,34 @@ export const noticeFacts = Type.Union([
             kind: Type.Union([Type.Literal('about'), Type.Literal('atLeast'), Type.Literal('atMost')]),
             ms: Type.Number(),
           },
-          closed,
+          noExtraKeys,
         ),
       ),
       /** Between which times the failover began, if that was not seen. */
-      startBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, closed)),
+      startBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, noExtraKeys)),
       /** Set if only the result was seen, so that the election was earlier than this event. */
       isUnobserved: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ what: Type.Literal('quorumLost') }, closed),
+  Type.Object({ what: Type.Literal('quorumLost') }, noExtraKeys),
   /** `isUnobserved` is set if Vivarium was restarted meanwhile, so that the quorum may have returned earlier. */
-  Type.Object({ what: Type.Literal('quorumBack'), isUnobserved: Type.Optional(Type.Literal(true)) }, closed),
+  Type.Object(
+    { what: Type.Literal('quorumBack'), isUnobserved: Type.Optional(Type.Literal(true)) },
+    noExtraKeys,
+  ),
   /** The servers hold another tree than before: their data was wiped or restored, or they are another ensemble. */
-  Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, closed),
+  Type.Object({ what: Type.Literal('treeLost'), expectedZxid: hex64, foundZxid: hex64 }, noExtraKeys),
   /** Sight has returned, and the epoch is the same. `hadWrites`: the zxid rose meanwhile. */
-  Type.Object({ what: Type.Literal('unobserved'), forMs: Type.Number(), hadWrites: Type.Boolean() }, closed),
+  Type.Object(
+    { what: Type.Literal('unobserved'), forMs: Type.Number(), hadWrites: Type.Boolean() },
+    noExtraKeys,
+  ),
   /** Vivarium did not run. `hasSlept`: only the wall clock advanced, so the machine slept or its clock was set forward. */
-  Type.Object({ what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() }, closed),
+  Type.Object(
+    { what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() },
+    noExtraKeys,
+  ),
   Type.Object(
     {
       what: Type.Literal('memberDown'),
@@ -60,7 +69,7 @@ export const noticeFacts = Type.Union([
       /** How long the member was down. Present only if the later `memberBack` event was merged into this event. */
       awayMs: Type.Optional(Type.Number()),
     },
-    closed,
+    noExtraKeys,
   ),
   Type.Object(
     {
@@ -76,10 +85,10 @@ export const noticeFacts = Type.Union([
       /** Set if the member answers, but had not begun to serve 3 s later. Another event follows when it does. */
       isNotServing: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A follower or observer serves, but lacks the leader's writes. */
-  Type.Object({ what: Type.Literal('memberBehind'), name: memberNames }, closed),
+  Type.Object({ what: Type.Literal('memberBehind'), name: memberNames }, noExtraKeys),
   Type.Object(
     {
       what: Type.Literal('memberCaughtUp'),
@@ -88,10 +97,10 @@ export const noticeFacts = Type.Union([
       /** Set if Vivarium was restarted meanwhile, so that `forMs` is an upper bound. */
       isUnobserved: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A member that was down or behind has left the list of members, which ends its fault. */
-  Type.Object({ what: Type.Literal('memberRemoved'), name: memberNames }, closed),
+  Type.Object({ what: Type.Literal('memberRemoved'), name: memberNames }, noExtraKeys),
   /** An election recipe has a new leader. `how` is the way that the previous leader lost its role; null if unknown. */
   Type.Object(
     {
@@ -102,10 +111,10 @@ export const noticeFacts = Type.Union([
       isMasked,
       how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('deleted')])),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A client, such as a Kafka broker, joined or left a group. */
-  Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, closed),
+  Type.Object({ what: Type.Literal('joined'), path: znodePath, name }, noExtraKeys),
   Type.Object(
     {
       what: Type.Literal('left'),
@@ -123,11 +132,14 @@ export const noticeFacts = Type.Union([
       /** Host of its client, if that had gone silent. */
       host: Type.Optional(Type.String()),
     },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, closed),
+  Type.Object({ what: Type.Literal('configured'), path: znodePath, version: Type.Integer() }, noExtraKeys),
   /** A client deleted a subtree. `descendants` counts the deletions that were observed, so it is a lower bound. */
-  Type.Object({ what: Type.Literal('subtreeDeleted'), path: znodePath, descendants: Type.Integer() }, closed),
+  Type.Object(
+    { what: Type.Literal('subtreeDeleted'), path: znodePath, descendants: Type.Integer() },
+    noExtraKeys,
+  ),
   /** A write or a job that was started in Vivarium. */
   Type.Object(
     {
@@ -137,10 +149,10 @@ export const noticeFacts = Type.Union([
       /** For an undo that only creates or only deletes `path` and znodes below it: which of the two. */
       effect: Type.Optional(Type.Union([Type.Literal('create'), Type.Literal('delete')])),
     },
-    closed,
+    noExtraKeys,
   ),
   /** A user's action on members, sessions, the demo or the write-protection settings. `about` names its target. */
-  Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, closed),
+  Type.Object({ what: Type.Literal('controlled'), op: Type.String(), about: Type.String() }, noExtraKeys),
 ]);
 export type NoticeFacts = Static<typeof noticeFacts>;
 
@@ -154,6 +166,6 @@ export const noticeView = Type.Object(
     count: Type.Integer(),
     facts: noticeFacts,
   },
-  closed,
+  noExtraKeys,
 );
 export type NoticeView = Static<typeof noticeView>;

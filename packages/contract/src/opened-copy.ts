@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, hex64, orNull, wallMs } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
@@ -8,7 +8,7 @@ const copyPart = Type.Union([Type.Literal('tree'), Type.Literal('activity'), Typ
 export type CopyPart = Static<typeof copyPart>;
 
 /** `read` starts to read that part, unless it has been read. */
-export const openedCopyQuery = Type.Object({ read: Type.Optional(copyPart) }, closed);
+export const openedCopyQuery = Type.Object({ read: Type.Optional(copyPart) }, noExtraKeys);
 
 const reading = {
   state: Type.Union([
@@ -31,20 +31,20 @@ const lastTree = Type.Object(
     /** False if the logs end before the snapshot does, so that the tree is not of one moment. */
     isExact: Type.Boolean(),
     /** The place at which the replay of the logs had to stop. */
-    damage: orNull(Type.Object({ file: Type.String(), byte: count }, closed)),
+    damage: orNull(Type.Object({ file: Type.String(), byte: count }, noExtraKeys)),
     /** A newer snapshot that cannot be loaded, and whose zxid the logs do not reach. */
     skipped: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 
 const timelineBar = Type.Object(
   {
     txns: count,
     /** The last transaction in the bar; null if it has none. */
-    last: orNull(Type.Object({ zxid: hex64, atMs: wallMs }, closed)),
+    last: orNull(Type.Object({ zxid: hex64, atMs: wallMs }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** One member's files, as `vivarium open` serves them. */
@@ -52,15 +52,15 @@ export const openedCopy = Type.Object(
   {
     name: Type.String(),
     /** All opened copies. Each has its pages below `/c/NAME`. */
-    copies: Type.Array(Type.Object({ name: Type.String(), path: Type.String() }, closed)),
+    copies: Type.Array(Type.Object({ name: Type.String(), path: Type.String() }, noExtraKeys)),
     /** The first and last readable transaction of the logs; null if there is none. */
-    logs: orNull(Type.Object({ fromMs: wallMs, toMs: wallMs, lastZxid: hex64 }, closed)),
+    logs: orNull(Type.Object({ fromMs: wallMs, toMs: wallMs, lastZxid: hex64 }, noExtraKeys)),
     /** `last` is null until the tree is read, and if no tree can be built. `total` is an estimate. */
-    tree: Type.Object({ ...reading, total: count, last: orNull(lastTree) }, closed),
-    activity: Type.Object(reading, closed),
+    tree: Type.Object({ ...reading, total: count, last: orNull(lastTree) }, noExtraKeys),
+    activity: Type.Object(reading, noExtraKeys),
     /** Bars of equal duration, from the first to the last transaction. */
-    timeline: Type.Object({ ...reading, bars: Type.Array(timelineBar) }, closed),
+    timeline: Type.Object({ ...reading, bars: Type.Array(timelineBar) }, noExtraKeys),
   },
-  closed,
+  noExtraKeys,
 );
 export type OpenedCopyView = Static<typeof openedCopy>;

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { plantNode } from './plant.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /** A number of things, or null if the number is unknown. */
 const known = orNull(Type.Integer({ minimum: 0 }));
@@ -28,7 +28,7 @@ const size = {
 };
 
 /** A large or frequently written subtree within a top-level subtree, such as `/kafka/brokers`. */
-export const outlinePart = Type.Object(size, closed);
+export const outlinePart = Type.Object(size, noExtraKeys);
 export type OutlinePart = Static<typeof outlinePart>;
 
 const name = Type.String({ maxLength: 200 });
@@ -38,16 +38,16 @@ export const recipeState = Type.Union([
   /** `path` is the znode of the lock. It may be anywhere within the top-level subtree that this state belongs to. */
   Type.Object(
     { kind: Type.Literal('lock'), path: znodePath, holder: orNull(name), waiting: Type.Integer() },
-    closed,
+    noExtraKeys,
   ),
   Type.Object(
     { kind: Type.Literal('election'), path: znodePath, leader: orNull(name), next: orNull(name) },
-    closed,
+    noExtraKeys,
   ),
   /** `claimed` is the number of items that consumers are processing; null if this queue does not use claims. */
   Type.Object(
     { kind: Type.Literal('queue'), path: znodePath, depth: Type.Integer(), claimed: orNull(Type.Integer()) },
-    closed,
+    noExtraKeys,
   ),
   Type.Object(
     {
@@ -57,9 +57,9 @@ export const recipeState = Type.Union([
       /** Number of sessions; null if not all members were read. Present only if a session holds several members. */
       sessions: Type.Optional(known),
     },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ kind: Type.Literal('configuration'), path: znodePath, version: Type.Integer() }, closed),
+  Type.Object({ kind: Type.Literal('configuration'), path: znodePath, version: Type.Integer() }, noExtraKeys),
 ]);
 export type RecipeState = Static<typeof recipeState>;
 
@@ -81,7 +81,7 @@ export const outlineApplication = Type.Object(
     /** Null if no recipe was recognized at or below the path. */
     recipe: orNull(recipeState),
   },
-  closed,
+  noExtraKeys,
 );
 export type OutlineApplication = Static<typeof outlineApplication>;
 
@@ -94,7 +94,7 @@ export const writeSum = Type.Object(
     changed: Type.Integer(),
     pace: Type.Array(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type WriteSum = Static<typeof writeSum>;
 
@@ -113,14 +113,14 @@ export const outlineView = Type.Object(
     /** Sorted by path. */
     applications: Type.Array(outlineApplication),
     /** Totals for the smaller children of `root` that are not listed in `applications`. */
-    others: Type.Object({ count: Type.Integer(), znodes: known }, closed),
+    others: Type.Object({ count: Type.Integer(), znodes: known }, noExtraKeys),
     /** All znodes of the top-level subtrees, parents first; null if there are more than OUTLINE_NODES_MAX. */
     nodes: orNull(Type.Array(plantNode)),
     /** Paths with most writes during the last minute, busiest first; null if the server does not report writes. */
     busiest: orNull(Type.Array(writeSum)),
     /** Writes to the whole tree during the last minute. `isPartial`: a part of that minute was not watched. */
-    writes: Type.Optional(Type.Object({ total: Type.Integer(), isPartial: Type.Boolean() }, closed)),
+    writes: Type.Optional(Type.Object({ total: Type.Integer(), isPartial: Type.Boolean() }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type OutlineView = Static<typeof outlineView>;

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { undoQuery } from './guard.ts';
 import { aclView } from './node.ts';
-import { closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, version, wallMs, znodePath } from './scalars.ts';
 import { historyQuery, nodeVersion } from './txn.ts';
 
 /** Writes to a znode that have no undo record, such as those of other clients. Its versions reveal them. */
@@ -13,7 +13,7 @@ export const otherWrites = Type.Object(
     data: Type.Integer(),
     acl: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type OtherWrites = Static<typeof otherWrites>;
 
@@ -37,11 +37,11 @@ export const ownChange = Type.Object(
     /** Events between the previous change and this one. */
     othersBefore: orNull(otherWrites),
   },
-  closed,
+  noExtraKeys,
 );
 export type OwnChange = Static<typeof ownChange>;
 
-export const ownHistoryQuery = Type.Object({ path: znodePath }, closed);
+export const ownHistoryQuery = Type.Object({ path: znodePath }, noExtraKeys);
 
 export const ownHistory = Type.Object(
   {
@@ -55,13 +55,13 @@ export const ownHistory = Type.Object(
     bytes: Type.Integer(),
     bytesMax: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type OwnHistory = Static<typeof ownHistory>;
 
 export const changedValuesQuery = Type.Object(
   { ...undoQuery.properties, ...historyQuery.properties },
-  closed,
+  noExtraKeys,
 );
 
 /** Base64, or null for no data. Absent if the znode did not exist, or if the value is not kept or is withheld. */
@@ -79,14 +79,14 @@ export const changedValues = Type.Object(
           /** `acl`: the znode's ACL refuses Vivarium's login today, or the ACL of that time does. */
           withheld: orNull(Type.Union([Type.Literal('acl'), Type.Literal('masked')])),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Digest ids are masked as `user:x`. */
     acl: orNull(
-      Type.Object({ before: Type.Array(aclView), after: Type.Optional(Type.Array(aclView)) }, closed),
+      Type.Object({ before: Type.Array(aclView), after: Type.Optional(Type.Array(aclView)) }, noExtraKeys),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ChangedValues = Static<typeof changedValues>;

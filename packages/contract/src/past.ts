@@ -3,7 +3,7 @@ import { counterPlan, writeGuard } from './guard.ts';
 import { localText } from './local-text.ts';
 import { memberCondition } from './member-condition.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 const ZXID = '0x[0-9a-f]{1,16}';
 const BACKUP = 'backup:[0-9A-Za-z][0-9A-Za-z._-]{0,79}';
@@ -21,14 +21,14 @@ export const moment = Type.String({
 export const fixedMoment = Type.String({ pattern: `^(${ZXID}|${BACKUP})$` });
 
 /** Query for a read of the current state or, with `at`, of a past state. */
-export const presentOrPast = Type.Object({ at: Type.Optional(moment) }, closed);
+export const presentOrPast = Type.Object({ at: Type.Optional(moment) }, noExtraKeys);
 
-export const momentQuery = Type.Object({ at: moment }, closed);
+export const momentQuery = Type.Object({ at: moment }, noExtraKeys);
 
 /**
  * A transaction's zxid and its time by the leader's clock. `atMs` is null if the transaction's log is no longer kept.
  */
-const txnTime = Type.Object({ zxid: hex64, atMs: orNull(wallMs) }, closed);
+const txnTime = Type.Object({ zxid: hex64, atMs: orNull(wallMs) }, noExtraKeys);
 export type TxnTimeView = Static<typeof txnTime>;
 
 /** Result of looking up a past time or zxid: whether the tree can be read there, and the matching transaction. */
@@ -55,9 +55,9 @@ export const momentView = Type.Object(
     /** Set for a moment at which Apache was writing the snapshot that the tree is built from. It has some later changes. */
     isFuzzy: Type.Optional(Type.Literal(true)),
     /** Present for a backup. Its tree is not of one moment unless `isExact`. */
-    backup: Type.Optional(Type.Object({ id: Type.String(), isExact: Type.Boolean() }, closed)),
+    backup: Type.Optional(Type.Object({ id: Type.String(), isExact: Type.Boolean() }, noExtraKeys)),
   },
-  closed,
+  noExtraKeys,
 );
 export type MomentView = Static<typeof momentView>;
 
@@ -86,11 +86,11 @@ export const pastMembers = Type.Object(
           /** Absent if no state was recorded for that time. */
           condition: Type.Optional(memberCondition),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type PastMembers = Static<typeof pastMembers>;
 
@@ -102,23 +102,23 @@ export const nodeDifference = Type.Union([
   Type.Literal('added'),
 ]);
 
-export const pastNodeQuery = Type.Object({ path: znodePath, at: moment }, closed);
+export const pastNodeQuery = Type.Object({ path: znodePath, at: moment }, noExtraKeys);
 
 /** Query fields to compare a subtree at the moment `at` with the later moment `with` (default: now). */
 const compared = { path: znodePath, at: moment, with: Type.Optional(moment) };
 
-export const pastChangesQuery = Type.Object(compared, closed);
+export const pastChangesQuery = Type.Object(compared, noExtraKeys);
 
 /** Query for one page of a znode's children in a diff of two moments; `after` is the previous page's last child. */
 export const pastChildrenQuery = Type.Object(
   { ...compared, after: Type.Optional(Type.String({ maxLength: 65_536 })) },
-  closed,
+  noExtraKeys,
 );
 
 /**
  * The last change in a subtree before a point in time, and the first change after it; each is null if there is none.
  */
-export const pastSteps = Type.Object({ before: orNull(txnTime), after: orNull(txnTime) }, closed);
+export const pastSteps = Type.Object({ before: orNull(txnTime), after: orNull(txnTime) }, noExtraKeys);
 export type PastSteps = Static<typeof pastSteps>;
 
 /** Maximum number of entries in `PastChanges.list`. The totals also count the differences that are not listed. */
@@ -135,9 +135,11 @@ export const pastChanges = Type.Object(
     added: Type.Integer(),
     /** Whether the comparison stopped early because there are too many differences. */
     isCut: Type.Boolean(),
-    list: Type.Array(Type.Object({ path: znodePath, what: nodeDifference, nodes: Type.Integer() }, closed)),
+    list: Type.Array(
+      Type.Object({ path: znodePath, what: nodeDifference, nodes: Type.Integer() }, noExtraKeys),
+    ),
   },
-  closed,
+  noExtraKeys,
 );
 export type PastChanges = Static<typeof pastChanges>;
 
@@ -154,18 +156,18 @@ export const restoreWarnings = Type.Object(
           title: localText,
           text: localText,
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type RestoreWarning = Static<typeof restoreWarnings>['warnings'][number];
 
 /** Query for a dry run of restoring a znode to a past state; `below` includes its descendants. */
 export const restorePlanQuery = Type.Object(
   { path: znodePath, at: moment, below: Type.Optional(Type.Literal('true')) },
-  closed,
+  noExtraKeys,
 );
 
 /**
@@ -202,11 +204,11 @@ export const restorePlan = Type.Object(
     /** Digest of the znodes' current state. The restore request must send it, and fails if they have changed since. */
     digest: Type.String(),
     /** The action that the restore would take on each znode. Znodes that need no change (`same`) are left out. */
-    list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, closed)),
+    list: Type.Array(Type.Object({ path: znodePath, step: restoreStep }, noExtraKeys)),
     /** Absent if no sequence counter is too low after the writes. */
     counters: Type.Optional(counterPlan),
   },
-  closed,
+  noExtraKeys,
 );
 export type RestorePlan = Static<typeof restorePlan>;
 
@@ -216,7 +218,7 @@ export type RestorePlan = Static<typeof restorePlan>;
  */
 export const restorePlanBody = Type.Object(
   { path: znodePath, at: fixedMoment, below: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type RestorePlanBody = Static<typeof restorePlanBody>;
 
@@ -244,6 +246,6 @@ export const restoreBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type RestoreBody = Static<typeof restoreBody>;

@@ -1,8 +1,8 @@
 import Type, { type Static } from 'typebox';
 import { SELECTED_NAMES_MAX } from './limits.ts';
-import { closed, znodePath } from './scalars.ts';
+import { noExtraKeys, znodePath } from './scalars.ts';
 
-const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean() }, closed), {
+const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean() }, noExtraKeys), {
   maxItems: SELECTED_NAMES_MAX,
 });
 
@@ -15,6 +15,6 @@ const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean()
  */
 export const planTicks = Type.Object(
   { subtrees: Type.Optional(marks), znodes: Type.Optional(marks) },
-  closed,
+  noExtraKeys,
 );
 export type PlanTicks = Static<typeof planTicks>;

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { aclView } from './node.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, hex64, orNull, version, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, version, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
 /** A warning about a step. A plan counts the steps that have each, under the same name, if there are any. */
@@ -50,7 +50,7 @@ export const undoForecastQuery = Type.Object(
     path: znodePath,
     bytes: Type.Optional(Type.String({ pattern: '^[0-9]{1,9}$' })),
   },
-  closed,
+  noExtraKeys,
 );
 
 export const undoForecast = Type.Object(
@@ -60,7 +60,7 @@ export const undoForecast = Type.Object(
     /** All warnings about ACLs, quotas and the undo. `/api/tree/size-check` has those about the size. */
     warnings: Type.Optional(Type.Array(planWarning)),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** An excerpt of a value. The old and the new value of a step are cut at the same place, near their first difference. */
@@ -75,7 +75,7 @@ const planValue = Type.Object(
     isCutAfter: Type.Boolean(),
     isMasked: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type PlanValue = Static<typeof planValue>;
 
@@ -86,9 +86,11 @@ const planReplacements = Type.Object(
     text: Type.String(),
     count: Type.Integer(),
     /** The first REPLACEMENTS_SHOWN matches, each with the text before and after it. `…` marks a line that goes on. */
-    places: Type.Array(Type.Object({ lead: Type.String(), old: Type.String(), tail: Type.String() }, closed)),
+    places: Type.Array(
+      Type.Object({ lead: Type.String(), old: Type.String(), tail: Type.String() }, noExtraKeys),
+    ),
   },
-  closed,
+  noExtraKeys,
 );
 export type PlanReplacements = Static<typeof planReplacements>;
 
@@ -109,18 +111,18 @@ const planRow = Type.Object(
     ]),
     path: znodePath,
     /** The expected state of the znode for a `change` or a `delete`. A `create` expects that it is absent. */
-    expects: Type.Optional(Type.Object({ czxid: orNull(hex64), version: orNull(version) }, closed)),
+    expects: Type.Optional(Type.Object({ czxid: orNull(hex64), version: orNull(version) }, noExtraKeys)),
     /** `before` is null for a new znode, and in an undo. */
-    data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, closed)),
+    data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, noExtraKeys)),
     /** On request: both values of a `change` as base64, unless they are masked or the plan lacks the old one. */
-    whole: Type.Optional(Type.Object({ before: Type.String(), after: Type.String() }, closed)),
+    whole: Type.Optional(Type.Object({ before: Type.String(), after: Type.String() }, noExtraKeys)),
     /** For a `delete` of a move: the path of the znode's copy. */
     movedTo: Type.Optional(znodePath),
     /** Set in the plan of a replace, unless the value is masked. */
     replacements: Type.Optional(planReplacements),
     /** `before` is null for a new znode, and if it is unknown. Digest ids are masked as `user:x`. */
     acl: Type.Optional(
-      Type.Object({ before: orNull(Type.Array(aclView)), after: Type.Array(aclView) }, closed),
+      Type.Object({ before: orNull(Type.Array(aclView)), after: Type.Array(aclView) }, noExtraKeys),
     ),
     kind: Type.Optional(createKind),
     ttlMs: Type.Optional(Type.Integer()),
@@ -133,7 +135,7 @@ const planRow = Type.Object(
     detail: Type.Optional(Type.String()),
     warnings: Type.Array(planWarning),
   },
-  closed,
+  noExtraKeys,
 );
 export type PlanRow = Static<typeof planRow>;
 
@@ -148,16 +150,16 @@ export const planRowsQuery = Type.Object(
     /** Adds `whole` to the rows. A page of large values then has fewer rows. */
     whole: Type.Optional(Type.Literal('true')),
   },
-  closed,
+  noExtraKeys,
 );
 export type PlanRowsQuery = Static<typeof planRowsQuery>;
 
 /** Up to PLAN_ROWS_PAGE rows, in the order in which the job carries them out. */
 export const planRows = Type.Object(
   { from: Type.Integer(), rows: Type.Array(planRow), more: Type.Boolean() },
-  closed,
+  noExtraKeys,
 );
 export type PlanRows = Static<typeof planRows>;
 
 /** Returns a finished preview with the `counts` of its ticked rows. The other rows count as `unticked`. */
-export const tickedPlanBody = Type.Object({ id: planRowsQuery.properties.id, ticks: planTicks }, closed);
+export const tickedPlanBody = Type.Object({ id: planRowsQuery.properties.id, ticks: planTicks }, noExtraKeys);

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 
 /** A znode drawn in the background of the overview. */
 export const plantNode = Type.Object(
@@ -22,7 +22,7 @@ export const plantNode = Type.Object(
     /** When the znode's data or children were last seen to change; null if no change was observed. */
     changedAtMs: orNull(wallMs),
   },
-  closed,
+  noExtraKeys,
 );
 export type PlantNode = Static<typeof plantNode>;
 
@@ -30,5 +30,5 @@ export type PlantNode = Static<typeof plantNode>;
  * The znodes drawn in the background of the Overview page, parents first. They are the most recently changed znodes and
  * the znodes near the root.
  */
-export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, closed);
+export const plantView = Type.Object({ nodes: Type.Array(plantNode), readAtMs: wallMs }, noExtraKeys);
 export type PlantView = Static<typeof plantView>;

@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { undoOffer, writeGuard } from './guard.ts';
-import { closed, orNull, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, znodePath } from './scalars.ts';
 
 /**
  * Limits for the number of znodes and the bytes of data in a subtree; null for no limit. Only with `enforceQuota=true`
@@ -14,7 +14,7 @@ export const quotaLimits = Type.Object(
     bytesSoft: orNull(Type.Integer({ minimum: 0 })),
     bytesHard: orNull(Type.Integer({ minimum: 0 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type QuotaLimits = Static<typeof quotaLimits>;
 
@@ -24,17 +24,17 @@ export const quotaView = Type.Object(
     /** The znode on which the quota is set: `path` itself or an ancestor; null if no quota applies. */
     at: orNull(znodePath),
     limits: orNull(quotaLimits),
-    usage: orNull(Type.Object({ nodes: Type.Integer(), bytes: Type.Integer() }, closed)),
+    usage: orNull(Type.Object({ nodes: Type.Integer(), bytes: Type.Integer() }, noExtraKeys)),
     /** Offer to undo a quota change; present only in the response to that change. */
     undo: Type.Optional(undoOffer),
   },
-  closed,
+  noExtraKeys,
 );
 export type QuotaView = Static<typeof quotaView>;
 
 /** Request to set a quota. If `limits` is null, the quota is removed. */
 export const quotaBody = Type.Object(
   { path: znodePath, limits: orNull(quotaLimits), guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 export type QuotaBody = Static<typeof quotaBody>;

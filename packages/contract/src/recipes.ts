@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { moment } from './past.ts';
-import { closed, hex64, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
+import { hex64, isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /**
  * Kinds of recipes that the dashboard recognizes by the structure of their znodes. A read-write lock has the kind
@@ -83,7 +83,7 @@ export const recipeParticipant = Type.Object(
     text: orNull(Type.String()),
     isMasked,
   },
-  closed,
+  noExtraKeys,
 );
 export type RecipeParticipant = Static<typeof recipeParticipant>;
 
@@ -98,11 +98,11 @@ export const lockFacts = Type.Object(
     /** Znode names of the waiters that get the lock next. */
     next: Type.Array(Type.String()),
     /** Thundering herds: nodes whose deletion wakes several waiters at once. Normal only if the waiters are readers. */
-    herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, closed)),
+    herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, noExtraKeys)),
     /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX. */
     total: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type LockFacts = Static<typeof lockFacts>;
 
@@ -130,11 +130,11 @@ export const recipeReign = Type.Object(
           how: Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('deleted')]),
           by: orNull(Type.String()),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type RecipeReign = Static<typeof recipeReign>;
 
@@ -149,7 +149,7 @@ export const electionFacts = Type.Object(
     lineage: Type.Array(recipeReign),
     observedSinceMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type ElectionFacts = Static<typeof electionFacts>;
 
@@ -167,7 +167,7 @@ export const queueItem = Type.Object(
     claimedBy: orNull(Type.String()),
     claimedSinceMs: orNull(wallMs),
   },
-  closed,
+  noExtraKeys,
 );
 export type QueueItem = Static<typeof queueItem>;
 
@@ -191,7 +191,7 @@ export const queueFacts = Type.Object(
      */
     claimsPath: orNull(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type QueueFacts = Static<typeof queueFacts>;
 
@@ -205,7 +205,7 @@ export const groupMember = Type.Object(
     text: orNull(Type.String()),
     isMasked,
   },
-  closed,
+  noExtraKeys,
 );
 export type GroupMemberView = Static<typeof groupMember>;
 
@@ -218,12 +218,12 @@ export const groupFacts = Type.Object(
     moves: Type.Array(
       Type.Object(
         { atMs: wallMs, id: Type.String(), what: Type.Union([Type.Literal('joined'), Type.Literal('left')]) },
-        closed,
+        noExtraKeys,
       ),
     ),
     observedSinceMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type GroupFacts = Static<typeof groupFacts>;
 
@@ -236,7 +236,7 @@ export const configurationVersion = Type.Object(
     text: orNull(Type.String()),
     isMasked,
   },
-  closed,
+  noExtraKeys,
 );
 export type ConfigurationVersion = Static<typeof configurationVersion>;
 
@@ -248,7 +248,7 @@ export const configurationFacts = Type.Object(
     versions: Type.Array(configurationVersion),
     observedSinceMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type ConfigurationFacts = Static<typeof configurationFacts>;
 
@@ -271,10 +271,10 @@ export const recipeView = Type.Object(
       groupFacts,
       configurationFacts,
       /** No recipe was detected at this path. A request can force a recipe kind with `as`. */
-      Type.Object({ kind: Type.Literal('none') }, closed),
+      Type.Object({ kind: Type.Literal('none') }, noExtraKeys),
     ]),
   },
-  closed,
+  noExtraKeys,
 );
 export type RecipeView = Static<typeof recipeView>;
 
@@ -284,7 +284,7 @@ export type RecipeView = Static<typeof recipeView>;
  */
 export const recipeQuery = Type.Object(
   { path: znodePath, as: Type.Optional(recipeKind), at: Type.Optional(moment) },
-  closed,
+  noExtraKeys,
 );
 export type RecipeQuery = Static<typeof recipeQuery>;
 
@@ -305,7 +305,7 @@ export const recipeSummary = Type.Object(
     /** Growth of a queue, in items per second; null if unknown. */
     perSecond: orNull(Type.Number()),
   },
-  closed,
+  noExtraKeys,
 );
 export type RecipeSummary = Static<typeof recipeSummary>;
 
@@ -321,7 +321,7 @@ export const foundRecipe = Type.Object(
     /** Current state of the recipe; absent until its znodes have been read. */
     summary: Type.Optional(recipeSummary),
   },
-  closed,
+  noExtraKeys,
 );
 export type FoundRecipe = Static<typeof foundRecipe>;
 
@@ -331,7 +331,7 @@ export type FoundRecipe = Static<typeof foundRecipe>;
  */
 export const foundQuery = Type.Object(
   { kind: Type.Optional(recipeKind), all: Type.Optional(Type.Literal('true')), at: Type.Optional(moment) },
-  closed,
+  noExtraKeys,
 );
 export type FoundQuery = Static<typeof foundQuery>;
 
@@ -344,10 +344,10 @@ export const foundRecipes = Type.Object(
     /** Whether the search ended after RECIPE_SEARCH_NODES_MAX znodes, so that there may be more recipes. */
     isPartial: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type FoundRecipes = Static<typeof foundRecipes>;
 
 /** A recipe that a page subscribes to. The server pushes each update as a stream change of kind `recipe`. */
-export const followedRecipe = Type.Object({ path: znodePath, as: orNull(recipeKind) }, closed);
+export const followedRecipe = Type.Object({ path: znodePath, as: orNull(recipeKind) }, noExtraKeys);
 export type FollowedRecipe = Static<typeof followedRecipe>;

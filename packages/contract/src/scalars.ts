@@ -2,7 +2,7 @@ import Type from 'typebox';
 import { REQUEST_BYTES_MAX } from './limits.ts';
 
 /** Schema option that rejects objects with unknown keys. */
-export const closed = { additionalProperties: false } as const;
+export const noExtraKeys = { additionalProperties: false } as const;
 
 export const orNull = <T extends Type.TSchema>(schema: T) => Type.Union([schema, Type.Null()]);
 

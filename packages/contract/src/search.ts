@@ -3,7 +3,7 @@ import { selectedPaths, selectionMarks } from './children.ts';
 import { writeGuard } from './guard.ts';
 import { moment } from './past.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, znodePath } from './scalars.ts';
+import { noExtraKeys, znodePath } from './scalars.ts';
 
 /**
  * Starts a `search` job. Its `counts` are: looked (examined znodes), names (matching names), data (matching data),
@@ -29,7 +29,7 @@ export const searchBody = Type.Object(
     /** Searches an earlier tree. */
     at: Type.Optional(moment),
   },
-  closed,
+  noExtraKeys,
 );
 export type SearchBody = Static<typeof searchBody>;
 
@@ -54,14 +54,14 @@ export const replacePlanBody = Type.Object(
     paths: Type.Optional(selectedPaths),
     marks: Type.Optional(selectionMarks),
   },
-  closed,
+  noExtraKeys,
 );
 export type ReplacePlanBody = Static<typeof replacePlanBody>;
 
 /** Starts a `replace` job, which carries out a `replacePlan`. Its `counts` are: changed, same, skipped, failed. */
 export const replaceBody = Type.Object(
   { plan: jobId, ticks: Type.Optional(planTicks), guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 
 /**
@@ -69,5 +69,5 @@ export const replaceBody = Type.Object(
  * When done, it lists the top 100 of each kind, largest first: `node` (by data size), `subtree` (by total size) and
  * `children` (by number of children, given in `nodes`).
  */
-export const sizesBody = Type.Object({ under: znodePath, at: Type.Optional(moment) }, closed);
+export const sizesBody = Type.Object({ under: znodePath, at: Type.Optional(moment) }, noExtraKeys);
 export type SizesBody = Static<typeof sizesBody>;

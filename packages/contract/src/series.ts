@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 /** Metrics of a member that are recorded as time series. The files on disk store them in this order. */
 export const SERIES = [
@@ -47,7 +47,7 @@ export const seriesQuery = Type.Object(
     /** Maximum number of data points wanted; the server derives the length of a time step from it. Default: 360. */
     points: Type.Optional(Type.String({ pattern: '^[1-9]\\d{0,2}$' })),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** Values of a time series, one per time step; null where the member reported nothing. */
@@ -64,7 +64,7 @@ const memberSeries = Type.Object(
     /** Maximum per time step, keyed by metric name. Omitted where the maxima equal the averages. */
     peaks: Type.Record(Type.String(), points),
   },
-  closed,
+  noExtraKeys,
 );
 export type MemberSeries = Static<typeof memberSeries>;
 
@@ -78,7 +78,7 @@ export const seriesPage = Type.Object(
     sinceMs: orNull(wallMs),
     members: Type.Array(memberSeries),
   },
-  closed,
+  noExtraKeys,
 );
 export type SeriesPage = Static<typeof seriesPage>;
 
@@ -90,7 +90,7 @@ const subtreeGrowth = Type.Object(
     nodesPerDay: Type.Number(),
     bytesPerDay: Type.Number(),
   },
-  closed,
+  noExtraKeys,
 );
 
 /**
@@ -99,6 +99,6 @@ const subtreeGrowth = Type.Object(
  */
 export const growthView = Type.Object(
   { sinceMs: orNull(wallMs), subtrees: orNull(Type.Array(subtreeGrowth)) },
-  closed,
+  noExtraKeys,
 );
 export type GrowthView = Static<typeof growthView>;

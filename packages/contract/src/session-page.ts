@@ -1,6 +1,6 @@
 import Type, { type Static } from 'typebox';
 import type { ApplicationKind } from './applications.ts';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 import { sessionList, sessionView } from './session.ts';
 
 const alias = Type.String({ maxLength: 64 });
@@ -13,7 +13,9 @@ export const sessionPageBody = Type.Object(
     q: Type.Optional(Type.String({ maxLength: 4_096 })),
     /** Further text by which sessions are found, such as their role in the user's language. */
     labels: Type.Optional(
-      Type.Array(Type.Object({ alias, text: Type.String({ maxLength: 200 }) }, closed), { maxItems: 2_000 }),
+      Type.Array(Type.Object({ alias, text: Type.String({ maxLength: 200 }) }, noExtraKeys), {
+        maxItems: 2_000,
+      }),
     ),
     /** Default: `none`, which returns `matches`, oldest connection first. */
     by: Type.Optional(
@@ -29,7 +31,9 @@ export const sessionPageBody = Type.Object(
     limit: Type.Optional(rows),
     /** Groups of which more than the first few sessions are wanted. */
     open: Type.Optional(
-      Type.Array(Type.Object({ key: Type.String({ maxLength: 4_096 }), rows }, closed), { maxItems: 1_000 }),
+      Type.Array(Type.Object({ key: Type.String({ maxLength: 4_096 }), rows }, noExtraKeys), {
+        maxItems: 1_000,
+      }),
     ),
     /** A session that its group includes in any case. It is also returned in `named`. */
     chosen: Type.Optional(alias),
@@ -44,7 +48,7 @@ export const sessionPageBody = Type.Object(
     /** If the members block `dump` and there is no tap, searches the tree for the owners of ephemeral nodes. */
     withOwners: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionPageBody = Static<typeof sessionPageBody>;
 
@@ -59,14 +63,14 @@ const sessionGroup = Type.Object(
           kind: Type.Unsafe<ApplicationKind>(Type.String()),
           root: znodePath,
         },
-        closed,
+        noExtraKeys,
       ),
       Type.Object(
         { of: Type.Union([Type.Literal('host'), Type.Literal('member')]), name: orNull(Type.String()) },
-        closed,
+        noExtraKeys,
       ),
-      Type.Object({ of: Type.Literal('others') }, closed),
-      Type.Object({ of: Type.Literal('own') }, closed),
+      Type.Object({ of: Type.Literal('others') }, noExtraKeys),
+      Type.Object({ of: Type.Literal('own') }, noExtraKeys),
     ]),
     count: Type.Integer(),
     late: Type.Integer(),
@@ -75,7 +79,7 @@ const sessionGroup = Type.Object(
     /** Its first sessions: those whose heartbeat is overdue, then those whose role is unique in the group. */
     sessions: Type.Array(sessionView),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionGroup = Static<typeof sessionGroup>;
 
@@ -91,7 +95,7 @@ const hostCount = Type.Object(
     /** Whether `used` is above 80 %. Members refuse connections over the limit. */
     isNearLimit: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type HostCount = Static<typeof hostCount>;
 
@@ -120,13 +124,13 @@ export const sessionPage = Type.Object(
         withEphemeralCount: Type.Integer(),
         hosts: Type.Integer(),
       },
-      closed,
+      noExtraKeys,
     ),
     /** Number of sessions besides the dashboard's own, for each member that is known to have any session. */
     clientsByMember: Type.Optional(
-      Type.Array(Type.Object({ member: Type.Integer(), count: Type.Integer() }, closed)),
+      Type.Array(Type.Object({ member: Type.Integer(), count: Type.Integer() }, noExtraKeys)),
     ),
-    matches: orNull(Type.Object({ count: Type.Integer(), sessions: Type.Array(sessionView) }, closed)),
+    matches: orNull(Type.Object({ count: Type.Integer(), sessions: Type.Array(sessionView) }, noExtraKeys)),
     /** The first 500 groups, and any other with a late or the chosen session. */
     groups: Type.Array(sessionGroup),
     named: Type.Array(sessionView),
@@ -135,6 +139,6 @@ export const sessionPage = Type.Object(
     holders: Type.Array(sessionView),
     hosts: Type.Array(hostCount),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionPage = Static<typeof sessionPage>;

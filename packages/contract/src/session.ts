@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { clientRole } from './applications.ts';
 import { writeGuard } from './guard.ts';
 import { reasonData } from './reason.ts';
-import { closed, hex64, orNull, wallMs, znodePath } from './scalars.ts';
+import { hex64, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 
 /** A four-letter command that a member did not answer, usually because the member's whitelist blocks it. */
 export const blindSpot = Type.Object(
@@ -14,7 +14,7 @@ export const blindSpot = Type.Object(
     /** Line for the member's zoo.cfg that would allow the command; null if the command failed for another reason. */
     line: orNull(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type BlindSpot = Static<typeof blindSpot>;
 
@@ -43,7 +43,7 @@ export const sessionView = Type.Object(
     holds: Type.Optional(znodePath),
     watchCount: orNull(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionView = Static<typeof sessionView>;
 
@@ -56,14 +56,14 @@ export const sessionSource = Type.Object(
     name: Type.Union([Type.Literal('fourLetter'), Type.Literal('adminServer'), Type.Literal('tap')]),
     members: Type.Array(Type.Integer()),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionSource = Static<typeof sessionSource>;
 
 /** Largest number of connections that a member accepts from one host, its `maxClientCnxns`. */
 export const connectionLimit = Type.Object(
   { member: Type.Integer(), connections: Type.Integer({ minimum: 1 }) },
-  closed,
+  noExtraKeys,
 );
 export type ConnectionLimit = Static<typeof connectionLimit>;
 
@@ -83,21 +83,24 @@ export const endedSession = Type.Object(
           name: Type.String(),
           certainty: Type.Union([Type.Literal('certain'), Type.Literal('probable')]),
         },
-        closed,
+        noExtraKeys,
       ),
     ),
     /** Some of the ephemeral nodes that were deleted with the session, and their total number. */
     paths: Type.Array(znodePath),
     ephemeralCount: Type.Integer({ minimum: 0 }),
   },
-  closed,
+  noExtraKeys,
 );
 export type EndedSession = Static<typeof endedSession>;
 
 /**
  * Sessions that owned ephemeral nodes and have ended since `sinceMs`, latest first. `sinceMs` is at most 24 hours ago.
  */
-export const endedSessions = Type.Object({ sinceMs: wallMs, sessions: Type.Array(endedSession) }, closed);
+export const endedSessions = Type.Object(
+  { sinceMs: wallMs, sessions: Type.Array(endedSession) },
+  noExtraKeys,
+);
 export type EndedSessions = Static<typeof endedSessions>;
 
 /** Describes the search of the tree for ephemeral nodes, which replaces `dump` if the members block that. */
@@ -109,7 +112,7 @@ const ownerSearch = Type.Object(
     /** Whether ACLs or the size of the tree kept znodes from being read. Counts are then lower bounds. */
     isPartial: Type.Boolean(),
   },
-  closed,
+  noExtraKeys,
 );
 export type OwnerSearch = Static<typeof ownerSearch>;
 
@@ -129,11 +132,11 @@ export const sessionList = Type.Object(
     /** Set if `withOwners` was asked for, and the ephemeral nodes were looked up in the tree. */
     owners: Type.Optional(ownerSearch),
   },
-  closed,
+  noExtraKeys,
 );
 export type SessionList = Static<typeof sessionList>;
 
-export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) }, closed);
+export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) }, noExtraKeys);
 
 /**
  * Finds sessions by their full id, or those that own a znode at or below a path. This is a request body, not a query
@@ -141,11 +144,11 @@ export const sessionQuery = Type.Object({ alias: Type.String({ maxLength: 64 }) 
  */
 export const findSessionsBody = Type.Object(
   { id: Type.Optional(hex64), path: Type.Optional(znodePath) },
-  closed,
+  noExtraKeys,
 );
 export type FindSessionsBody = Static<typeof findSessionsBody>;
 
-export const foundSessions = Type.Object({ aliases: Type.Array(Type.String()) }, closed);
+export const foundSessions = Type.Object({ aliases: Type.Array(Type.String()) }, noExtraKeys);
 export type FoundSessions = Static<typeof foundSessions>;
 
 /** The predicted consequences of ending a session. */
@@ -157,7 +160,9 @@ export const blastRadius = Type.Object(
      * the node, child watches on its parent and recursive watches above it. For external members, `wchc` reports only
      * some of these watches; the `blind` field then says that the list is incomplete.
      */
-    vanishing: Type.Array(Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, closed)),
+    vanishing: Type.Array(
+      Type.Object({ path: znodePath, watchedBy: Type.Array(Type.String()) }, noExtraKeys),
+    ),
     /** Aliases of all sessions that would get a watch event, without duplicates. */
     told: Type.Array(Type.String()),
     /** Further sessions that watch an ancestor of such a node, with a watch whose kind `wchc` does not report. */
@@ -168,25 +173,25 @@ export const blastRadius = Type.Object(
     /** Set if the ephemeral nodes were looked up in the tree. */
     owners: Type.Optional(ownerSearch),
   },
-  closed,
+  noExtraKeys,
 );
 export type BlastRadius = Static<typeof blastRadius>;
 
 /** Ends a session as if its client had closed it. */
 export const closeSessionBody = Type.Object(
   { alias: Type.String({ maxLength: 64 }), guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 export type CloseSessionBody = Static<typeof closeSessionBody>;
 
 export const closeSessionResult = Type.Object(
   { alias: Type.String(), vanished: orNull(Type.Integer()) },
-  closed,
+  noExtraKeys,
 );
 export type CloseSessionResult = Static<typeof closeSessionResult>;
 
 /** Aliases of sessions, with commas between them. */
-export const sessionIdsQuery = Type.Object({ aliases: Type.String({ maxLength: 4_096 }) }, closed);
+export const sessionIdsQuery = Type.Object({ aliases: Type.String({ maxLength: 4_096 }) }, noExtraKeys);
 
 /** The id for each alias, in order; null if it is unknown, or if the user lacks the right to end sessions. */
-export const sessionIds = Type.Object({ ids: Type.Array(orNull(hex64)) }, closed);
+export const sessionIds = Type.Object({ ids: Type.Array(orNull(hex64)) }, noExtraKeys);

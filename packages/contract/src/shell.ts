@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { undoOffer, writeGuard } from './guard.ts';
 import { planTicks } from './plan-ticks.ts';
-import { closed, orNull, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, znodePath } from './scalars.ts';
 
 /** Id of a shell session, chosen by the server. The session belongs to the browser that opened it. */
 const shellId = Type.String({ pattern: '^[0-9a-f]{32}$' });
@@ -18,7 +18,7 @@ export const shellConsent = Type.Object(
     /** Whether the command may run although it cannot be undone. */
     isFinal: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellConsent = Static<typeof shellConsent>;
 
@@ -40,7 +40,7 @@ export const shellQuestion = Type.Object(
       ]),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellQuestion = Static<typeof shellQuestion>;
 
@@ -57,7 +57,7 @@ export const shellBody = Type.Object(
     /** IANA name of the zone in which a new session prints times; UTC when missing. */
     timeZone: Type.Optional(Type.String({ maxLength: 64 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellBody = Static<typeof shellBody>;
 
@@ -66,10 +66,10 @@ export const shellLine = Type.Object(
   {
     stream: Type.Union([Type.Literal('out'), Type.Literal('err')]),
     parts: Type.Array(
-      Type.Union([Type.String(), Type.Object({ text: Type.String(), path: znodePath }, closed)]),
+      Type.Union([Type.String(), Type.Object({ text: Type.String(), path: znodePath }, noExtraKeys)]),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellLine = Static<typeof shellLine>;
 
@@ -93,21 +93,21 @@ export const shellResult = Type.Object(
     job: Type.Optional(Type.String()),
     question: Type.Optional(shellQuestion),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellResult = Static<typeof shellResult>;
 
 /** Long poll for the shell's watch events. Returns as soon as there is one, or after SHELL_WAIT_MS. */
-export const shellEventsBody = Type.Object({ session: shellId }, closed);
+export const shellEventsBody = Type.Object({ session: shellId }, noExtraKeys);
 export type ShellEventsBody = Static<typeof shellEventsBody>;
 
-export const shellEvents = Type.Object({ lines: Type.Array(shellLine) }, closed);
+export const shellEvents = Type.Object({ lines: Type.Array(shellLine) }, noExtraKeys);
 export type ShellEvents = Static<typeof shellEvents>;
 
 /** Requests completions for the text before the cursor. */
 export const shellCompleteBody = Type.Object(
   { session: orNull(shellId), text: Type.String({ maxLength: 65_536 }) },
-  closed,
+  noExtraKeys,
 );
 export type ShellCompleteBody = Static<typeof shellCompleteBody>;
 
@@ -122,6 +122,6 @@ export const shellCompletions = Type.Object(
     /** Common prefix of all completions. */
     common: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ShellCompletions = Static<typeof shellCompletions>;

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed } from './scalars.ts';
+import { noExtraKeys } from './scalars.ts';
 
 const bytes = Type.Number({ minimum: 0 });
 
@@ -18,6 +18,6 @@ export const storageView = Type.Object(
     /** Free space of the disk. */
     freeBytes: bytes,
   },
-  closed,
+  noExtraKeys,
 );
 export type StorageView = Static<typeof storageView>;

@@ -25,7 +25,7 @@ import { outlineView } from './outline.ts';
 import { plantView } from './plant.ts';
 import { followedRecipe, recipeView } from './recipes.ts';
 import type { Right } from './right.ts';
-import { closed, isMasked, orNull, wallMs, znodePath } from './scalars.ts';
+import { isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 import { txnView } from './txn.ts';
 
 /**
@@ -34,7 +34,7 @@ import { txnView } from './txn.ts';
  */
 export const since = Type.Object(
   { stream: Type.String({ maxLength: 64 }), seq: Type.Integer({ minimum: 0 }) },
-  closed,
+  noExtraKeys,
 );
 export type Since = Static<typeof since>;
 
@@ -47,7 +47,7 @@ export const helloMessage = Type.Object(
     /** Position at which the page's document was served. Asks for `missed` in the first reset. */
     servedAt: Type.Optional(since),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** The znodes in view. Unlike `open`, they cost the ensemble no reads for the children that are not named. */
@@ -62,7 +62,7 @@ const inView = Type.Object(
     /** The `seq` at which the page began to read the added `lists`. Those that have changed since get `children`. */
     seq: Type.Optional(Type.Integer({ minimum: 0 })),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** Message in which a page lists the nodes and recipes that it shows. The page receives changes only for these. */
@@ -87,11 +87,11 @@ export const lookMessage = Type.Object(
      */
     hidden: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** Asks for a `pong`, which queues behind all earlier changes. Its delay shows how far the page is behind. */
-const pingMessage = Type.Object({ type: Type.Literal('ping') }, closed);
+const pingMessage = Type.Object({ type: Type.Literal('ping') }, noExtraKeys);
 
 export const pageMessage = Type.Union([helloMessage, lookMessage, pingMessage]);
 export type PageMessage = Static<typeof pageMessage>;
@@ -104,26 +104,26 @@ export const PAGE_MESSAGE_RIGHTS: { readonly [T in PageMessage['type']]: Right }
 };
 
 export const change = Type.Union([
-  Type.Object({ kind: Type.Literal('member'), member: memberView }, closed),
-  Type.Object({ kind: Type.Literal('standing'), standing: standingView }, closed),
+  Type.Object({ kind: Type.Literal('member'), member: memberView }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('standing'), standing: standingView }, noExtraKeys),
   /** A recorded election began, changed or ended. This summary replaces any earlier one with the same id. */
-  Type.Object({ kind: Type.Literal('failover'), failover: failoverSummary }, closed),
+  Type.Object({ kind: Type.Literal('failover'), failover: failoverSummary }, noExtraKeys),
   /** New events (marks) of a recorded election, ordered by their sequence number `n`. */
   Type.Object(
     { kind: Type.Literal('failoverMarks'), id: Type.Integer(), marks: Type.Array(failoverMark) },
-    closed,
+    noExtraKeys,
   ),
   /** New states of all data sources. */
-  Type.Object({ kind: Type.Literal('means'), means: Type.Array(dataSourceView) }, closed),
+  Type.Object({ kind: Type.Literal('means'), means: Type.Array(dataSourceView) }, noExtraKeys),
   /**
    * Committed transactions that the dashboard received as a ZooKeeper observer. If there are too many for one message,
    * `left` is the number of transactions that were omitted from `txns`.
    */
-  Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, closed),
-  Type.Object({ kind: Type.Literal('links'), links: linkCounts }, closed),
-  Type.Object({ kind: Type.Literal('client'), client: clientView }, closed),
-  Type.Object({ kind: Type.Literal('event'), event: eventView }, closed),
-  Type.Object({ kind: Type.Literal('stratum'), stratum: txnBucket }, closed),
+  Type.Object({ kind: Type.Literal('txns'), txns: Type.Array(txnView), left: Type.Integer() }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('links'), links: linkCounts }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('client'), client: clientView }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('event'), event: eventView }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('stratum'), stratum: txnBucket }, noExtraKeys),
   /**
    * A znode changed. If `change` is "stat", the field `stat` holds the new Stat, or null if the node has been deleted.
    * `data` is the node's data in base64. It is included only for a `focus` with short data, and never for a znode
@@ -144,25 +144,25 @@ export const change = Type.Union([
       /** Only with `inView`: the stat was read without an event, to find changes that ZooKeeper does not report. */
       isCheck: Type.Optional(Type.Literal(true)),
     },
-    closed,
+    noExtraKeys,
   ),
   /** For a `focus` with `inView`: the listings of its children are outdated. */
-  Type.Object({ kind: Type.Literal('listing'), path: znodePath }, closed),
+  Type.Object({ kind: Type.Literal('listing'), path: znodePath }, noExtraKeys),
   /** A job began, changed or ended. This state replaces any earlier state of the job with the same id. */
-  Type.Object({ kind: Type.Literal('job'), job: jobView }, closed),
-  Type.Object({ kind: Type.Literal('guard'), guard: guardView }, closed),
+  Type.Object({ kind: Type.Literal('job'), job: jobView }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('guard'), guard: guardView }, noExtraKeys),
   /** The verdict and all findings, whenever one of them changes. */
-  Type.Object({ kind: Type.Literal('health'), health: healthState }, closed),
+  Type.Object({ kind: Type.Literal('health'), health: healthState }, noExtraKeys),
   /** All stored files that could not be read whole, after another one was found. */
-  Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, closed),
+  Type.Object({ kind: Type.Literal('fileProblems'), fileProblems: Type.Array(fileProblem) }, noExtraKeys),
   /**
    * The znodes drawn in the background of the Overview page. Sent to pages that draw them, at most 4 times a second.
    */
-  Type.Object({ kind: Type.Literal('plant'), plant: plantView }, closed),
+  Type.Object({ kind: Type.Literal('plant'), plant: plantView }, noExtraKeys),
   /** Current summary of the tree, for pages that show the overview; sent at most once a second. */
-  Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, closed),
+  Type.Object({ kind: Type.Literal('outline'), outline: outlineView }, noExtraKeys),
   /** Everything that needs attention, most urgent first, for pages that show the overview. */
-  Type.Object({ kind: Type.Literal('attention'), items: Type.Array(attentionItem) }, closed),
+  Type.Object({ kind: Type.Literal('attention'), items: Type.Array(attentionItem) }, noExtraKeys),
   /** All important events of the last week, newest first, for pages that show the overview. */
   Type.Object(
     {
@@ -171,16 +171,16 @@ export const change = Type.Union([
       /** Since when this run of Vivarium has watched for events. */
       watchedFromMs: Type.Optional(wallMs),
     },
-    closed,
+    noExtraKeys,
   ),
   /** Current state of a subscribed recipe. It replaces the earlier state with the same `path` and `as`. */
-  Type.Object({ kind: Type.Literal('recipe'), recipe: recipeView }, closed),
+  Type.Object({ kind: Type.Literal('recipe'), recipe: recipeView }, noExtraKeys),
   /** Current state of the demo actors; at most twice a second. */
-  Type.Object({ kind: Type.Literal('demo'), demo: demoView }, closed),
+  Type.Object({ kind: Type.Literal('demo'), demo: demoView }, noExtraKeys),
   /** The running demo scenario with its events so far. */
-  Type.Object({ kind: Type.Literal('scenario'), run: scenarioView }, closed),
+  Type.Object({ kind: Type.Literal('scenario'), run: scenarioView }, noExtraKeys),
   /** The page may have missed changes, and must refetch everything that it shows. */
-  Type.Object({ kind: Type.Literal('reread') }, closed),
+  Type.Object({ kind: Type.Literal('reread') }, noExtraKeys),
 ]);
 export type Change = Static<typeof change>;
 
@@ -203,7 +203,7 @@ export const resetMessage = Type.Object(
     /** The changes since `servedAt` that need no `look`, if all are known. The page's earlier reads stay valid then. */
     missed: Type.Optional(Type.Array(change)),
   },
-  closed,
+  noExtraKeys,
 );
 export type ResetMessage = Static<typeof resetMessage>;
 
@@ -211,14 +211,14 @@ export const serverMessage = Type.Union([
   resetMessage,
   Type.Object(
     { type: Type.Literal('batch'), seq: Type.Integer(), nowMs: wallMs, changes: Type.Array(change) },
-    closed,
+    noExtraKeys,
   ),
-  Type.Object({ type: Type.Literal('alive'), seq: Type.Integer(), nowMs: wallMs }, closed),
-  Type.Object({ type: Type.Literal('pong'), seq: Type.Integer(), nowMs: wallMs }, closed),
-  Type.Object({ type: Type.Literal('refused'), fault }, closed),
+  Type.Object({ type: Type.Literal('alive'), seq: Type.Integer(), nowMs: wallMs }, noExtraKeys),
+  Type.Object({ type: Type.Literal('pong'), seq: Type.Integer(), nowMs: wallMs }, noExtraKeys),
+  Type.Object({ type: Type.Literal('refused'), fault }, noExtraKeys),
 ]);
 export type ServerMessage = Static<typeof serverMessage>;
 
 /** Ticket for opening a socket: single use, valid for 30 s. */
-export const ticketResult = Type.Object({ ticket: Type.String() }, closed);
+export const ticketResult = Type.Object({ ticket: Type.String() }, noExtraKeys);
 export type TicketResult = Static<typeof ticketResult>;

@@ -4,7 +4,7 @@ import { writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
 import { moment } from './past.ts';
 import { planTicks } from './plan-ticks.ts';
-import { base64Bytes, closed, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
+import { base64Bytes, noExtraKeys, orNull, sessionName, wallMs, znodePath } from './scalars.ts';
 import { createKind } from './write.ts';
 
 /**
@@ -20,7 +20,7 @@ export const exportHead = Type.Object(
     connection: Type.String(),
     atMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type ExportHead = Static<typeof exportHead>;
 
@@ -42,7 +42,7 @@ export const exportedNode = Type.Object(
     ephemeralOwner: orNull(sessionName),
     stat: statView,
   },
-  closed,
+  noExtraKeys,
 );
 export type ExportedNode = Static<typeof exportedNode>;
 
@@ -56,7 +56,7 @@ export const textExportHead = Type.Object(
     connection: Type.String(),
     atMs: wallMs,
   },
-  closed,
+  noExtraKeys,
 );
 export type TextExportHead = Static<typeof textExportHead>;
 
@@ -88,7 +88,7 @@ export const exportTail = Type.Object(
     /** Paths that could not be read, with their error codes. */
     missed: Type.Array(Type.Tuple([Type.String(), Type.String()])),
   },
-  closed,
+  noExtraKeys,
 );
 export type ExportTail = Static<typeof exportTail>;
 
@@ -116,7 +116,7 @@ export const exportBody = Type.Object(
     /** Exports only the znodes of this `cleanupPlan` job, with their ancestors up to `path`. */
     plan: Type.Optional(Type.String({ pattern: '^[a-z0-9-]{1,40}$' })),
   },
-  closed,
+  noExtraKeys,
 );
 export type ExportBody = Static<typeof exportBody>;
 
@@ -172,7 +172,7 @@ export const uploadEncoding = Type.Object(
     /** The decoded text around the first character that is not ASCII, by which a person can check the encoding. */
     sample: Type.String(),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** A problem in a file: something that an import skips, ignores or changes. */
@@ -187,7 +187,7 @@ export const importFinding = Type.Object(
     /** Number of occurrences. */
     times: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type ImportFinding = Static<typeof importFinding>;
 
@@ -217,7 +217,7 @@ export const uploadResult = Type.Object(
      */
     findings: Type.Optional(Type.Array(importFinding)),
   },
-  closed,
+  noExtraKeys,
 );
 export type UploadResult = Static<typeof uploadResult>;
 
@@ -241,7 +241,7 @@ export const importPlanBody = Type.Object(
     /** If true, existing znodes keep their ACL. By default they get the file's, if it has one. */
     keepAcls: Type.Optional(Type.Boolean()),
   },
-  closed,
+  noExtraKeys,
 );
 export type ImportPlanBody = Static<typeof importPlanBody>;
 
@@ -257,6 +257,6 @@ export const importBody = Type.Object(
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type ImportBody = Static<typeof importBody>;

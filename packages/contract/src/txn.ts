@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { base64Bytes, closed, hex64, orNull, version, wallMs, znodePath } from './scalars.ts';
+import { base64Bytes, hex64, noExtraKeys, orNull, version, wallMs, znodePath } from './scalars.ts';
 
 /** A committed transaction. Paths whose ACL denies the dashboard read access are left out. */
 export const txnView = Type.Object(
@@ -17,7 +17,7 @@ export const txnView = Type.Object(
     hiddenPaths: Type.Integer(),
     bytes: Type.Integer(),
   },
-  closed,
+  noExtraKeys,
 );
 export type TxnView = Static<typeof txnView>;
 
@@ -34,7 +34,7 @@ export const txnsQuery = Type.Object(
     /** Only transactions of the session with this alias. */
     session: Type.Optional(Type.String({ maxLength: 64 })),
   },
-  closed,
+  noExtraKeys,
 );
 export type TxnsQuery = Static<typeof txnsQuery>;
 
@@ -47,7 +47,7 @@ export const txnsPage = Type.Object(
     /** Zxid of the oldest transaction in the history; null if the history is empty. */
     keptFrom: orNull(hex64),
   },
-  closed,
+  noExtraKeys,
 );
 export type TxnsPage = Static<typeof txnsPage>;
 
@@ -62,7 +62,7 @@ export const VERSION_BYTES_MAX = 4 * 1_048_576;
 /** Query for a znode's history. `reveal` unmasks masked values, which needs the right `reveal` and is audited. */
 export const historyQuery = Type.Object(
   { path: znodePath, reveal: Type.Optional(Type.Literal('true')) },
-  closed,
+  noExtraKeys,
 );
 
 /** State of a znode after one transaction. */
@@ -92,7 +92,7 @@ export const nodeVersion = Type.Object(
       ]),
     ),
   },
-  closed,
+  noExtraKeys,
 );
 export type NodeVersion = Static<typeof nodeVersion>;
 
@@ -104,6 +104,6 @@ export const nodeHistory = Type.Object(
     more: Type.Boolean(),
     keptFrom: orNull(hex64),
   },
-  closed,
+  noExtraKeys,
 );
 export type NodeHistory = Static<typeof nodeHistory>;

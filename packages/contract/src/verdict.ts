@@ -1,10 +1,10 @@
 import Type, { type Static } from 'typebox';
 import { reasonData } from './reason.ts';
-import { closed, orNull } from './scalars.ts';
+import { noExtraKeys, orNull } from './scalars.ts';
 
 const silentMember = Type.Object(
   { id: Type.Integer(), name: Type.String(), cause: Type.String(), reason: reasonData },
-  closed,
+  noExtraKeys,
 );
 
 const count = {
@@ -44,20 +44,23 @@ const leaderless = {
 
 /** Overall health of the ensemble, as data that the page renders as a sentence. */
 export const verdictView = Type.Union([
-  Type.Object({ kind: Type.Literal('unknown') }, closed),
-  Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, closed),
+  Type.Object({ kind: Type.Literal('unknown') }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('standalone'), id: Type.Integer(), name: Type.String() }, noExtraKeys),
   /** The ensemble has a serving leader. `inStep` is the number of voters in sync, including the leader. */
   Type.Object(
     { kind: Type.Literal('led'), leader: Type.Integer(), leaderName: Type.String(), doubt, ...serving },
-    closed,
+    noExtraKeys,
   ),
   /** Members serve as followers or observers, which proves a leader, but no member is seen to lead. */
-  Type.Object({ kind: Type.Literal('leaderUnseen'), isUncertain, ...serving }, closed),
+  Type.Object({ kind: Type.Literal('leaderUnseen'), isUncertain, ...serving }, noExtraKeys),
   /** The voters are electing a leader, and enough of them answer, or are not observed, to form a quorum. */
-  Type.Object({ kind: Type.Literal('electing'), ...leaderless }, closed),
+  Type.Object({ kind: Type.Literal('electing'), ...leaderless }, noExtraKeys),
   /** Too few voters reach each other to elect a leader. */
-  Type.Object({ kind: Type.Literal('noQuorum'), ...leaderless }, closed),
-  Type.Object({ kind: Type.Literal('unreachable'), silent: Type.Array(silentMember), isUncertain }, closed),
+  Type.Object({ kind: Type.Literal('noQuorum'), ...leaderless }, noExtraKeys),
+  Type.Object(
+    { kind: Type.Literal('unreachable'), silent: Type.Array(silentMember), isUncertain },
+    noExtraKeys,
+  ),
   /** The servers do not form one ensemble: at least one of them runs standalone, or there are several leaders. */
   Type.Object(
     {
@@ -65,7 +68,7 @@ export const verdictView = Type.Union([
       standalone: Type.Array(Type.Integer()),
       leaders: Type.Array(Type.Integer()),
     },
-    closed,
+    noExtraKeys,
   ),
 ]);
 export type VerdictView = Static<typeof verdictView>;

@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { closed, orNull, wallMs, znodePath } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
 import { blindSpot } from './session.ts';
 
 /**
@@ -13,7 +13,7 @@ export const watchQuery = Type.Object(
     /** Only watches on this path. */
     path: Type.Optional(znodePath),
   },
-  closed,
+  noExtraKeys,
 );
 export type WatchQuery = Static<typeof watchQuery>;
 
@@ -22,17 +22,17 @@ export const watchList = Type.Object(
     readAtMs: wallMs,
     /** Watch counts, summed over all members that report them; null if none does. */
     totals: orNull(
-      Type.Object({ sessions: Type.Integer(), paths: Type.Integer(), watches: Type.Integer() }, closed),
+      Type.Object({ sessions: Type.Integer(), paths: Type.Integer(), watches: Type.Integer() }, noExtraKeys),
     ),
     /** Sessions that watch each path. */
-    byPath: Type.Array(Type.Object({ path: znodePath, sessions: Type.Array(Type.String()) }, closed)),
+    byPath: Type.Array(Type.Object({ path: znodePath, sessions: Type.Array(Type.String()) }, noExtraKeys)),
     /** Paths that each session watches. */
-    bySession: Type.Array(Type.Object({ session: Type.String(), paths: Type.Array(znodePath) }, closed)),
+    bySession: Type.Array(Type.Object({ session: Type.String(), paths: Type.Array(znodePath) }, noExtraKeys)),
     /** Whether there are more watches than listed. */
     more: Type.Boolean(),
     blind: Type.Array(blindSpot),
   },
-  closed,
+  noExtraKeys,
 );
 export type WatchList = Static<typeof watchList>;
 
@@ -53,6 +53,6 @@ export const znodeSessions = Type.Object(
     toldOfData: Type.Optional(Type.Array(Type.String())),
     blind: Type.Array(blindSpot),
   },
-  closed,
+  noExtraKeys,
 );
 export type ZnodeSessions = Static<typeof znodeSessions>;

@@ -1,7 +1,7 @@
 import Type, { type Static } from 'typebox';
 import { WORDS } from './limits.ts';
 import { reasonData } from './reason.ts';
-import { closed, orNull, wallMs } from './scalars.ts';
+import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
 export const word = Type.Union(WORDS.map((each) => Type.Literal(each)));
 export type Word = (typeof WORDS)[number];
@@ -9,7 +9,7 @@ export type Word = (typeof WORDS)[number];
 export const wordQuery = Type.Object(
   // TypeBox infers `never` for a union that is built from an array, so state the type.
   { member: Type.String({ pattern: '^[0-9]{1,3}$' }), word: Type.Unsafe<Word>(word) },
-  closed,
+  noExtraKeys,
 );
 
 /** The answer of one member to one four-letter command. */
@@ -36,6 +36,6 @@ export const wordView = Type.Object(
      */
     url: Type.Optional(Type.String()),
   },
-  closed,
+  noExtraKeys,
 );
 export type WordView = Static<typeof wordView>;

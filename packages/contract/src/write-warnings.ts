@@ -1,5 +1,5 @@
 import Type from 'typebox';
-import { closed } from './scalars.ts';
+import { noExtraKeys } from './scalars.ts';
 
 /** The risks of a large write that was made, in the form of errors: LIMIT_UNKNOWN, JAVA_READ_LIMIT. Absent if none. */
 export const writeWarnings = Type.Optional(
@@ -11,7 +11,7 @@ export const writeWarnings = Type.Optional(
         next: Type.String(),
         about: Type.Optional(Type.String()),
       },
-      closed,
+      noExtraKeys,
     ),
   ),
 );

@@ -2,7 +2,7 @@ import Type, { type Static } from 'typebox';
 import { fault } from './fault.ts';
 import { undoOffer, writeGuard } from './guard.ts';
 import { aclView, statView } from './node.ts';
-import { base64Bytes, closed, hex64, version, znodePath } from './scalars.ts';
+import { base64Bytes, hex64, noExtraKeys, version, znodePath } from './scalars.ts';
 import { writeWarnings } from './write-warnings.ts';
 
 export const createKind = Type.Union([
@@ -32,14 +32,14 @@ export const createBody = Type.Object(
     parents: Type.Optional(Type.Boolean()),
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type CreateBody = Static<typeof createBody>;
 
 /** Path of the created node; for a sequential node it includes the number. */
 export const createResult = Type.Object(
   { path: znodePath, undo: Type.Optional(undoOffer), warnings: writeWarnings },
-  closed,
+  noExtraKeys,
 );
 export type CreateResult = Static<typeof createResult>;
 
@@ -54,24 +54,24 @@ export const setBody = Type.Object(
     czxid: hex64,
     guard: Type.Optional(writeGuard),
   },
-  closed,
+  noExtraKeys,
 );
 export type SetBody = Static<typeof setBody>;
 
 export const setResult = Type.Object(
   { stat: statView, undo: Type.Optional(undoOffer), warnings: writeWarnings },
-  closed,
+  noExtraKeys,
 );
 export type SetResult = Static<typeof setResult>;
 
 export const deleteBody = Type.Object(
   { path: znodePath, version, czxid: hex64, guard: Type.Optional(writeGuard) },
-  closed,
+  noExtraKeys,
 );
 export type DeleteBody = Static<typeof deleteBody>;
 
 /** Result of a delete. `undo` is absent for an ephemeral node, which cannot be recreated for its owner's session. */
-export const deleteResult = Type.Object({ path: znodePath, undo: Type.Optional(undoOffer) }, closed);
+export const deleteResult = Type.Object({ path: znodePath, undo: Type.Optional(undoOffer) }, noExtraKeys);
 export type DeleteResult = Static<typeof deleteResult>;
 
 /** A single write with a value of `bytes` bytes. */
@@ -81,8 +81,8 @@ export const sizeCheckQuery = Type.Object(
     path: znodePath,
     bytes: Type.String({ pattern: '^[0-9]{1,9}$' }),
   },
-  closed,
+  noExtraKeys,
 );
 
 /** The warnings that the write would return, or the TOO_LARGE with which it would fail. */
-export const sizeCheck = Type.Object({ warnings: Type.Array(fault) }, closed);
+export const sizeCheck = Type.Object({ warnings: Type.Array(fault) }, noExtraKeys);

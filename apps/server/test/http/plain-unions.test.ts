@@ -5,10 +5,10 @@ import { lazyCompilers } from '../../src/http/lazy-compilers.ts';
 
 const orNull = (schema: TSchema) => Type.Union([schema, Type.Null()]);
 const word = Type.Union([Type.Literal('a'), Type.Literal('b')]);
-const closed = { additionalProperties: false };
+const noExtraKeys = { additionalProperties: false };
 const shape = Type.Union([
-  Type.Object({ kind: word, id: Type.String() }, closed),
-  Type.Object({ kind: Type.Literal('c'), id: Type.Integer(), n: Type.Number() }, closed),
+  Type.Object({ kind: word, id: Type.String() }, noExtraKeys),
+  Type.Object({ kind: Type.Literal('c'), id: Type.Integer(), n: Type.Number() }, noExtraKeys),
 ]);
 const row = Type.Object({
   word: orNull(word),
