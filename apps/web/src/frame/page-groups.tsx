@@ -3,7 +3,7 @@ import { TriangleAlert } from 'lucide-react';
 import { formatCount } from '../shared/i18n/format.ts';
 import { type MessageKey, useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
-import { lastTreePlace } from '../shared/stores/last-tree-place.ts';
+import { lastTreeLocation } from '../shared/stores/last-tree-location.ts';
 import { linkBack } from './link-back.ts';
 import css from './page-tabs.module.css';
 import { type BadgeSource, entryOf, type MenuEntry, type MenuGroup, nameOfEntry, pageAt } from './pages.ts';
@@ -52,7 +52,7 @@ export function PageGroups({
 
 /** Returns the entry of the menu that the address belongs to. */
 export function useCurrentEntry(): MenuEntry | undefined {
-  return useLocation({ select: (place) => entryOf(pageAt(place)) });
+  return useLocation({ select: (location) => entryOf(pageAt(location)) });
 }
 
 interface EntryLinkProps {
@@ -67,10 +67,10 @@ export function EntryLink({ entry, classes, isInBar = false }: EntryLinkProps) {
   const t = useTranslate();
   const name = t(nameOfEntry(entry));
   const [page] = entry.pages;
-  const place = useStore(lastTreePlace, (now) => (page.to === '/c/$conn/tree' ? now : undefined));
+  const location = useStore(lastTreeLocation, (now) => (page.to === '/c/$conn/tree' ? now : undefined));
   return (
     <Link
-      {...linkBack(page, place)}
+      {...linkBack(page, location)}
       className={classes.entry}
       // Match exactly, because the Overview's URL is a prefix of every other page's URL.
       activeOptions={{ includeSearch: false, exact: true }}

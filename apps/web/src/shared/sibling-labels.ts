@@ -31,9 +31,9 @@ export function siblingLabels(names: readonly string[], cells: number): string[]
   });
   for (let round = 0; round < PLACES_MAX; round += 1) {
     for (const group of alike(siblings)) {
-      const place = firstDifference(group);
+      const position = firstDifference(group);
       for (const each of group) {
-        each.places = [...each.places, place].sort((a, b) => a - b);
+        each.places = [...each.places, position].sort((a, b) => a - b);
         each.label = excerpt(each, cells);
       }
     }
@@ -83,10 +83,10 @@ function firstDifference(group: readonly Sibling[]): number {
 /** Shares the width among the places. Each part begins with its word if that is near, as in `version=2`. */
 function excerpt({ chars, places }: Sibling, cells: number): string {
   let [label, end] = ['', 0];
-  for (const [nth, place] of places.entries()) {
+  for (const [nth, position] of places.entries()) {
     const share = Math.floor((cells - cellsOf(label)) / (places.length - nth)) - (nth === 0 ? 1 : 2);
-    let from = Math.max(place, end);
-    const fits = (at: number): boolean => cellsOf(chars.slice(at, place + 1).join('')) <= (share * 3) / 4;
+    let from = Math.max(position, end);
+    const fits = (at: number): boolean => cellsOf(chars.slice(at, position + 1).join('')) <= (share * 3) / 4;
     while (from > end && WORD_CHAR.test(chars[from - 1] ?? '') && fits(from - 1)) from -= 1;
     const part = take(chars.slice(from), share);
     label += (nth > 0 && from > end ? '…' : '') + part.join('');

@@ -73,7 +73,7 @@ function Content() {
 
 function Copies() {
   const t = useFilesFrameTexts();
-  const place = useLocation();
+  const treeParams = useLocation();
   const copies = useQuery(openedCopyQuery(null)).data?.copies ?? [];
   const face = (
     <>
@@ -95,7 +95,7 @@ function Copies() {
         id: name,
         text: name,
         disabled: name === currentEnsemble,
-        run: () => location.assign(samePage(name, place)),
+        run: () => location.assign(samePage(name, treeParams)),
       }))}
     />
   );

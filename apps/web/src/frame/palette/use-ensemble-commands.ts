@@ -10,7 +10,7 @@ import { usePaletteTexts } from './en.ts';
 export function useEnsembleCommands(): readonly PaletteCommand[] {
   const tPalette = usePaletteTexts();
   const t = useTranslate();
-  const place = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
+  const treeParams = useLocation({ select: ({ pathname, search }) => ({ pathname, search }) });
   const { data } = useEnsembles();
   const all = data?.ensembles ?? [];
   const current = isHome ? null : (all.find(({ name }) => name === currentEnsemble) ?? all[0]);
@@ -31,7 +31,7 @@ export function useEnsembleCommands(): readonly PaletteCommand[] {
       id: `ensemble ${card.name}`,
       text: tPalette('go', { page: card.title }),
       note: card.tag ?? undefined,
-      run: () => void openThere(card.name, samePage(card.name, place)),
+      run: () => void openThere(card.name, samePage(card.name, treeParams)),
     })),
     ...(isHome
       ? []

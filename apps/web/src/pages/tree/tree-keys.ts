@@ -1,7 +1,7 @@
 import { ownerKind } from '../../shared/owner-kind.ts';
 import { parentOf, readable } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/loaded-node.ts';
-import type { PopupPlace } from '../../shared/ui/popup.tsx';
+import type { PopupPosition } from '../../shared/ui/popup.tsx';
 
 /** Actions that have the same shortcut in the tree and in tables. */
 export type KeyAction = 'create' | 'delete' | 'copy' | 'rename' | 'undo';
@@ -21,7 +21,7 @@ export type TreeAct =
   | { readonly act: 'go'; readonly path: string; readonly isRange?: true }
   | TickAct
   | { readonly act: TreeCommand; readonly path: string }
-  | { readonly act: 'actions'; readonly path: string; readonly at?: PopupPlace }
+  | { readonly act: 'actions'; readonly path: string; readonly at?: PopupPosition }
   | { readonly act: 'openSiblings'; readonly paths: readonly string[] }
   | { readonly act: 'filter' };
 

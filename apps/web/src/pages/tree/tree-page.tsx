@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { nodeExists } from '../../shared/api/tree.ts';
 import { nameOf, parentOf, readable } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { lastTreePlace } from '../../shared/stores/last-tree-place.ts';
+import { lastTreeLocation } from '../../shared/stores/last-tree-location.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useNode } from '../../shared/stores/use-node.ts';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
@@ -10,7 +10,7 @@ import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
-import { usePlace } from '../../shared/url/use-place.ts';
+import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { asked, type NodeAct } from './actions/pending-action.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
@@ -28,16 +28,16 @@ const NO_COPY = { copy: undefined, source: undefined, target: undefined };
 /** Shows the znode tree and the data of the selected znode, either live or as they were at a past time. */
 export function TreePage() {
   const past = usePastMoment();
-  if (usePlace().search.resume !== undefined) return <Resume />;
+  if (useTreeParams().search.resume !== undefined) return <Resume />;
   return past === null ? <LiveTreePage /> : <PastTreePage moment={past} />;
 }
 
 /** Goes to the znode at which the user left this ensemble, if it still exists. */
 function Resume(): null {
-  const go = useEffectEvent(usePlace().go);
+  const go = useEffectEvent(useTreeParams().go);
   useEffect(() => {
     let isShown = true;
-    const place = lastTreePlace.get();
+    const place = lastTreeLocation.get();
     void nodeExists(place.path ?? '/', null).then(
       (exists) => isShown && void go({ ...(exists && place), resume: undefined }, true),
     );
@@ -50,7 +50,7 @@ function Resume(): null {
 
 function LiveTreePage() {
   const tree = useTree();
-  const { path, search, go } = usePlace();
+  const { path, search, go } = useTreeParams();
   const { data: node } = useNode(path);
   useLiveNode(path);
   const { copy = '', source, target = '' } = search;
@@ -72,7 +72,7 @@ function LiveTreePage() {
   const showsResults =
     !useIsPhone() && Boolean(search.q?.trim()) && (search.pane ? search.pane === 'tree' : path === '/');
   const { tab, sort } = search;
-  useEffect(() => lastTreePlace.set({ path: search.path, tab, sort }), [search.path, tab, sort]);
+  useEffect(() => lastTreeLocation.set({ path: search.path, tab, sort }), [search.path, tab, sort]);
   usePageTitle(readable(nameOf(path)));
   const finish = (selected: string, after: NodeAct): void => {
     setFinished(finished + 1);

@@ -9,7 +9,7 @@ import { useStore } from '../../shared/store.ts';
 import { changes } from '../../shared/stores/changes.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
-import { treePlace } from '../../shared/stores/tree-place.ts';
+import { treeLocation } from '../../shared/stores/tree-location.ts';
 import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { lazyPart } from '../../shared/ui/lazy-part.tsx';
@@ -18,7 +18,7 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { Part } from '../../shared/ui/part.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH, SORTS } from '../../shared/url/tree-search.ts';
-import { usePlace } from '../../shared/url/use-place.ts';
+import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useNodeTexts } from './en.ts';
 import { TreeSearchField } from './search/tree-search-field.tsx';
@@ -37,12 +37,12 @@ const FoundTree = lazyPart(async () => (await import('./search/found-tree.tsx'))
 export function TreePane() {
   const t = useNodeTexts();
   const tree = useTree();
-  const { search } = usePlace();
+  const { search } = useTreeParams();
   useLayoutEffect(() => {
     // The store reads a branch when it comes into view.
-    for (const path of treePlace.get('open') ?? []) tree.model.open(path);
+    for (const path of treeLocation.get('open') ?? []) tree.model.open(path);
     tree.follow('rows');
-    const keep = (): void => treePlace.set('open', tree.model.openPaths().slice(0, KEPT_OPEN_MAX));
+    const keep = (): void => treeLocation.set('open', tree.model.openPaths().slice(0, KEPT_OPEN_MAX));
     const stop = tree.toggles.subscribe(keep);
     return () => {
       stop();
@@ -78,7 +78,7 @@ export function TreePane() {
 function WholeTree() {
   const t = useNodeTexts();
   const tree = useTree();
-  const { path } = usePlace();
+  const { path } = useTreeParams();
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const isUnsorted = useStore(tree.unsorted, (now) => now);
   const act = useTreeActs(rows, (each, isOpen) => (isOpen ? void tree.open(each) : tree.close(each)));
@@ -103,7 +103,7 @@ function WholeTree() {
 function TreeMenu() {
   const tNode = useNodeTexts();
   const tree = useTree();
-  const { search, path, go } = usePlace();
+  const { search, path, go } = useTreeParams();
   const collapse = (): void => {
     tree.close(...tree.model.openPaths().filter((open) => open !== '/'));
     // Move the selection to the ancestor that stays visible, so that the keys have a row to start from.

@@ -3,14 +3,14 @@ import { useTree } from '../../shared/stores/tree-context.ts';
 import type { MenuItem } from '../../shared/ui/menu.tsx';
 import { showToast } from '../../shared/ui/toast.ts';
 import { NO_SEARCH } from '../../shared/url/tree-search.ts';
-import { usePlace } from '../../shared/url/use-place.ts';
+import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from './en.ts';
 
 /** Returns the menu item that expands everything below a znode; none for a znode without children. */
 export function useExpandItems(path: string): MenuItem[] {
   const t = useNodeTexts();
   const tree = useTree();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   if (statOf(tree.model.node(path))?.numChildren === 0) return [];
   const run = async (): Promise<void> => {
     // A search hides the branches, and a row of the table may have none yet.

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react';
 import { isWithin } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
-import { treePlace } from '../../shared/stores/tree-place.ts';
+import { treeLocation } from '../../shared/stores/tree-location.ts';
 import type { RowWindow } from '../../shared/ui/use-row-window.ts';
 
 const SCREEN_ROWS = 100;
@@ -23,7 +23,7 @@ interface KeptTop {
 
 /** Remembers the first row in view, and returns to it if the tree appears again with the same znode open. */
 export function useKeptTop({ isOn, list, rows, cursor, top, startAt, onMore }: KeptTopOptions): KeptTop {
-  const [kept, setKept] = useState(() => (isOn ? treePlace.get('top') : null));
+  const [kept, setKept] = useState(() => (isOn ? treeLocation.get('top') : null));
   const [isReached, setReached] = useState(false);
   // At the very top, the open znode's row may not have been loaded yet when the position was stored.
   if (kept !== null && (kept.cursor !== cursor || kept.at === 0)) setKept(null);
@@ -51,7 +51,7 @@ export function useKeptTop({ isOn, list, rows, cursor, top, startAt, onMore }: K
   }, [list]);
   const path = isOn && awaited === undefined ? rows[top]?.path : undefined;
   useEffect(() => {
-    if (path !== undefined) treePlace.set('top', { path, at: top, cursor });
+    if (path !== undefined) treeLocation.set('top', { path, at: top, cursor });
   }, [path, top, cursor]);
   return { awaited, isRestored: kept !== null && (isReached || at >= 0) };
 }

@@ -4,9 +4,9 @@ import { listingQuery } from '../../shared/api/children.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { readNodeAhead } from '../../shared/stores/node-query.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
-import type { PopupPlace } from '../../shared/ui/popup.tsx';
+import type { PopupPosition } from '../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { usePlace } from '../../shared/url/use-place.ts';
+import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
 import { leaveSelection, selected, setSelection, steppedTo } from './selection/selected.ts';
@@ -23,7 +23,7 @@ export function useTreeActs(
 ): (act: TreeAct) => void {
   const tree = useTree();
   const queries = useQueryClient();
-  const { search, path: cursor, go } = usePlace();
+  const { search, path: cursor, go } = useTreeParams();
   const isPhone = useIsPhone();
   const tick = useTicks(rows, cursor);
   const runKey = useActionKeys(cursor);
@@ -46,7 +46,7 @@ export function useTreeActs(
     steppedTo.set(path === cursor ? null : path);
     void go({ path, ...(isPhone && { pane: 'node' }) });
   };
-  const openMenu = (path: string, pointer: PopupPlace | undefined): void => {
+  const openMenu = (path: string, pointer: PopupPosition | undefined): void => {
     const at = pointer ?? document.getElementById(rowId(path))?.querySelector('[data-name]') ?? document.body;
     const stat = statOf(path);
     const isOfSelection =

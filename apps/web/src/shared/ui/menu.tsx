@@ -3,7 +3,7 @@ import { Fragment, type KeyboardEvent, type MouseEvent, type ReactNode, useRef, 
 import { focusByArrow } from './arrow-keys.ts';
 import { Button } from './button.tsx';
 import css from './menu.module.css';
-import { Popup, type PopupPlace, usePopup } from './popup.tsx';
+import { Popup, type PopupPosition, usePopup } from './popup.tsx';
 
 export interface MenuItem {
   readonly id: string;
@@ -53,7 +53,7 @@ export interface ContextMenuProps {
   /** Says above the items what they act on. */
   readonly heading?: string | undefined;
   readonly items: readonly (MenuItem | Submenu)[];
-  readonly at: PopupPlace;
+  readonly at: PopupPosition;
   readonly onClose: () => void;
   /** Set for a submenu: closes it, and leaves its parent open. */
   readonly onBack?: () => void;

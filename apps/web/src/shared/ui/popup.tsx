@@ -4,10 +4,10 @@ import css from './menu.module.css';
 import { keepPlaced } from './place-popup.ts';
 
 /** A popup opens below an element, or at a point of the viewport. */
-export type PopupPlace = Element | { readonly x: number; readonly y: number };
+export type PopupPosition = Element | { readonly x: number; readonly y: number };
 
 export interface PopupProps extends HTMLAttributes<HTMLDivElement> {
-  readonly at: PopupPlace;
+  readonly at: PopupPosition;
   readonly label: string;
   readonly onClose: () => void;
 }

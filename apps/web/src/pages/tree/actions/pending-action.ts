@@ -1,6 +1,6 @@
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { createStore } from '../../../shared/store.ts';
-import type { PopupPlace } from '../../../shared/ui/popup.tsx';
+import type { PopupPosition } from '../../../shared/ui/popup.tsx';
 import type { CopyDialogProps } from '../node/copy-dialog.tsx';
 import type { Template } from '../node/template.ts';
 import { selected } from '../selection/selected.ts';
@@ -22,7 +22,7 @@ export interface PendingAction extends Pick<CopyDialogProps, 'foreign'> {
 export const asked = createStore<PendingAction | null>(null);
 
 export interface OpenMenu {
-  readonly at: PopupPlace;
+  readonly at: PopupPosition;
   readonly path: string;
   /** Whether the menu acts on the selection instead of `path`. */
   readonly isOfSelection: boolean;

@@ -11,7 +11,7 @@ import { copyText } from '../../../shared/ui/copy.ts';
 import { ContextMenu, type MenuItem, type Submenu } from '../../../shared/ui/menu.tsx';
 import { usePopup } from '../../../shared/ui/popup.tsx';
 import { NO_SEARCH, type TreeSearch } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -141,7 +141,7 @@ function MenuOfOne({
 /** Returns a function that makes the item of a dialog; false if the source has no such action. */
 function useDialogItems(scope: Scope, isMasked: boolean): (what: NodeAct) => MenuItem | false {
   const t = useNodeTexts();
-  const { path: open } = usePlace();
+  const { path: open } = useTreeParams();
   const paths = scope.paths ?? [scope.path];
   const writeDisabled = useWriteDisabledReason('edit', ...paths);
   const hold = useHold('edit', ...paths);
@@ -173,14 +173,14 @@ function useRareItems(
 ): MenuItem[] {
   const t = useNodeTexts();
   const navigate = useNavigate();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const expand = useExpandItems(path);
   const params = { conn: currentEnsemble };
   const isLive = exists && sourceHas('writes');
   const decoded = decodedName(nameOf(path));
   const under = path === '/' ? undefined : path;
   const item = (id: Parameters<typeof t>[0], run: () => unknown): MenuItem => ({ id, text: t(id), run });
-  const open = (place: TreeSearch) => () => go({ path, ...place });
+  const open = (location: TreeSearch) => () => go({ path, ...location });
   const search = async (): Promise<void> => {
     await go({ ...NO_SEARCH, within: under, pane: 'tree' });
     document.getElementById('tree-search')?.focus();

@@ -21,7 +21,7 @@ import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { selected, setSelection, useSelection } from '../selection/selected.ts';
@@ -37,7 +37,7 @@ const CleanupDialog = lazyPart(async () => (await import('./cleanup-dialog.tsx')
 
 /** The children of a znode as a table that the server filters and sorts. */
 export function ChildrenPart({ node }: { readonly node: NodeView }) {
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const { path } = node;
   const [inUse, setInUse] = useState(-1);
   const hasAll = useStore(selected, (now) => now.all !== undefined);
@@ -81,7 +81,7 @@ interface ListedProps {
 
 function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
   const t = useChildrenTexts();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const filter = filterOf(search);
   const query: ListingRowsQuery = { listing: listing.id, ...filter, ...orderOf(search) };
   const isFiltered = Object.keys(filter).length > 0;

@@ -19,7 +19,7 @@ import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, NOTHING, type Selection, withRows } from '../selection/selection.ts';
@@ -76,7 +76,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const { path, query, first, filter, isSettled } = props;
   const t = useChildrenTexts();
   const queries = useQueryClient();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const isPhone = useIsPhone();
   const selection = useSelection();
   const question = path + JSON.stringify({ ...query, listing: null });

@@ -7,7 +7,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { dialogCss } from '../../../shared/ui/dialog.tsx';
 import { Checkbox, Field } from '../../../shared/ui/field.tsx';
 import { Form } from '../../../shared/ui/form.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { DeletePlan } from '../node/delete-plan.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
@@ -56,7 +56,7 @@ interface RuleFormProps {
 
 function RuleForm({ path, rule, onPreview, onEdit }: RuleFormProps) {
   const t = useChildrenTexts();
-  const { search } = usePlace();
+  const { search } = useTreeParams();
   const [first] = useState(rule);
   const [anyChildless, setAnyChildless] = useState(first?.anyChildless ?? false);
   const submit = (form: FormData): void => {

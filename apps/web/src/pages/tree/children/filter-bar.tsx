@@ -5,7 +5,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { SearchField } from '../../../shared/ui/field.tsx';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import type { TreeSearch } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 
@@ -26,7 +26,7 @@ export function filterOf({ has, childless, days, kind }: TreeSearch): ChildFilte
 /** The filters and the further columns of the table, which are kept in the URL. */
 export function FilterBar() {
   const t = useChildrenTexts();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const offers: { key: 'childless' | 'days' | 'kind'; value: string; text: string }[] = [
     { key: 'childless', value: '1', text: t('filter.childless') },
     ...[...new Set([...OFFERED_DAYS, search.days ?? '30'])].map((value) => ({

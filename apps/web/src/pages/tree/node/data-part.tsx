@@ -8,7 +8,7 @@ import { type Draft, drafts, edited } from '../../../shared/stores/drafts.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { bytesOfBase64 } from '../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
@@ -37,7 +37,7 @@ export interface DataPartProps {
 export function DataPart({ node, canWrite, isPast = false, isRevealed = false }: DataPartProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const draft = useStore(edited, () => (isPast ? undefined : drafts.get(node.path)));
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
@@ -118,7 +118,7 @@ export function DataPart({ node, canWrite, isPast = false, isRevealed = false }:
 
 /** Returns the value as its steps decode it (`opened`), and as it is `shown`, which can be the stored bytes instead. */
 function useViews(node: NodeView, draft: Draft | undefined) {
-  const { search } = usePlace();
+  const { search } = useTreeParams();
   const stored = useMemo(() => bytesOfBase64(node.data), [node.data]);
   const chosen = search.as ?? chosenView(node.path);
   const wanted = useMemo(() => openValue(stored, chosen), [stored, chosen]);
@@ -137,7 +137,7 @@ function useViews(node: NodeView, draft: Draft | undefined) {
 /** Turns a file into a draft that stores exactly its bytes. */
 function useLoading(node: NodeView) {
   const t = useValueTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const [loaded, setLoaded] = useState(0);
   const [refused, setRefused] = useState<{ path: string; text: string | null } | null>(null);
   if (refused !== null && refused.path !== node.path) setRefused(null);
@@ -176,7 +176,7 @@ const isJson = ({ format, refusal }: Opened): boolean => format === 'json' && re
 /** Returns the other ways to show a value, with the decoded one first. */
 function useShows(opened: Opened, current: Show): MenuItem[] {
   const t = useValueTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   return (['decoded', 'raw', 'hex'] as const)
     .filter((show) => show !== current && (show !== 'raw' || isJson(opened)))
     .map((show) => ({

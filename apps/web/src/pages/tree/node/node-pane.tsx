@@ -16,7 +16,7 @@ import { AgedNote } from '../../../shared/ui/aged-note.tsx';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsSkimmed } from '../../../shared/ui/use-is-skimmed.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -33,7 +33,7 @@ export interface NodePaneProps {
 
 export function NodePane({ onCreate }: NodePaneProps) {
   const t = useNodeTexts();
-  const { path, search, go } = usePlace();
+  const { path, search, go } = useTreeParams();
   const query = useNode(path);
   const disabledReason = useWriteDisabledReason('edit', path);
   const canWrite = disabledReason === null;

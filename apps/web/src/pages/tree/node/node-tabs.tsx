@@ -5,7 +5,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { ChildrenPart } from '../children/children-part.tsx';
 import { FilterBar } from '../children/filter-bar.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -51,7 +51,7 @@ const SHOWN = TABS.filter((tab) => sourceHas('sessions') || (tab !== 'watches' &
 /** The tabs of a znode, and the content of the chosen one. */
 export function NodeTabs(props: NodeTabProps) {
   const t = useNodeTexts();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const { first, isLeaf, onChoose } = useFirstTab(props.node);
   // The tab stays from one znode to the next, but a leaf does not open on its empty list of children.
   const asked = search.tab === 'children' && isLeaf && search.cleanup === undefined ? 'data' : search.tab;

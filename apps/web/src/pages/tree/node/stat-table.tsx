@@ -8,7 +8,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
 import { Fact, Facts } from '../../../shared/ui/facts.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';
@@ -62,7 +62,7 @@ export function StatTable({ stat }: { readonly stat: StatView }) {
 /** Links an ephemeral node to the Sessions page, which finds the owner by the node's path. */
 function Owner({ owner }: { readonly owner: string }) {
   const t = useNodeTexts();
-  const { path } = usePlace();
+  const { path } = useTreeParams();
   if (!sourceHas('sessions') || ownerKind(owner) !== 'session') return ownerText(owner, t);
   return (
     <Link to="/c/$conn/sessions" params={{ conn: currentEnsemble }} search={{ of: path }}>

@@ -2,7 +2,7 @@ import type { Scope } from '../../../shared/jobs/scope.ts';
 import { isWithin, joinPath, lineageOf, readable } from '../../../shared/path.ts';
 import { useDrafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { saveRequest } from '../save/save-state.ts';
 
@@ -29,7 +29,7 @@ interface UnsavedNoteProps {
 /** Explains that a move would leave unsaved changes behind, and leads to their review. */
 export function UnsavedNote({ paths, onClose }: UnsavedNoteProps) {
   const t = useNodeTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   if (paths[0] === undefined) return null;
   const review = async (): Promise<void> => {
     onClose();

@@ -8,7 +8,7 @@ import { useLoggedSpan } from '../../../shared/past/use-logged-span.ts';
 import { live } from '../../../shared/stores/live.ts';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { usePastTreeTexts } from './en.ts';
 
 /** Menu presets, ms. Each compares the displayed past tree with the tree this much later. */
@@ -16,7 +16,7 @@ const STEPS = { minute: 60_000, tenMinutes: 600_000, hour: 3_600_000, day: 86_40
 
 /** Returns the later moment to compare with, from the URL parameter `with`; null for the present. */
 export function useLater(): PastMoment | null {
-  const { search } = usePlace();
+  const { search } = useTreeParams();
   const later = search.with;
   const { data } = useQuery(momentQuery(later ?? null));
   return later === undefined ? null : momentOf(data);
@@ -36,7 +36,7 @@ export interface MomentPair {
 /** Menu for choosing the later point in time that the past tree is compared with. */
 export function CompareMenu({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const [isAsking, setAsking] = useState(false);
   // Without a recorded history, a backup can only be compared with the present.
   const hasHistory =

@@ -11,7 +11,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { AclTable } from '../node/acl-table.tsx';
@@ -37,7 +37,7 @@ export interface PastPaneProps extends MomentPair {
 export function PastNodePane({ moment, later, onRestore }: PastPaneProps) {
   const t = usePastTreeTexts();
   const tNode = useNodeTexts();
-  const { path, search, go } = usePlace();
+  const { path, search, go } = useTreeParams();
   const { data: then, error } = useQuery(pastNodeQuery(moment.at, path));
   const part = PARTS.find((each) => each === search.tab) ?? 'data';
   const time = momentText(moment);

@@ -7,7 +7,7 @@ import { TreeStore } from '../../../shared/stores/tree-store.ts';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Part } from '../../../shared/ui/part.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useLiveNode } from '../node/use-live-node.ts';
 import { Workbench } from '../workbench/workbench.tsx';
 import { BackupPane } from './backup-pane.tsx';
@@ -21,7 +21,7 @@ import { SincePane } from './since-pane.tsx';
 
 /** The tree at a moment in the past, compared with the present. Nothing can be written except by restoring. */
 export function PastTreePage({ moment }: { readonly moment: PastMoment }) {
-  const { path, search, go } = usePlace();
+  const { path, search, go } = useTreeParams();
   const later = useLater();
   useLiveNode(path);
   const tree = usePastTree(moment.at, later?.at ?? null);

@@ -8,7 +8,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { copyText } from '../../../shared/ui/copy.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import type { TreeAct } from '../tree-keys.ts';
 import paneCss from '../tree-pane.module.css';
@@ -26,7 +26,7 @@ export function PastTreePane({ moment, later, onRestore }: PastPaneProps) {
   const tNode = useNodeTexts();
   const isPhone = useIsPhone();
   const tree = useTree();
-  const { path, search, go } = usePlace();
+  const { path, search, go } = useTreeParams();
   const isShort = search.only !== undefined;
   const all = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const rows = useMemo(() => (isShort ? all.filter(isDifferent) : all), [all, isShort]);

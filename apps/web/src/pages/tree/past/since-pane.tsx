@@ -9,7 +9,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { type ActivitySearch, searchOfTime } from '../../../shared/url/activity-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { type MomentPair, momentText } from './compare-menu.tsx';
 import { type PastTreeTranslate, usePastTreeTexts } from './en.ts';
@@ -21,7 +21,7 @@ const LISTED = 30;
 /** Lists the changes since `moment` in the top-level subtree that contains the selected znode. */
 export function SincePane({ moment, later }: MomentPair) {
   const t = usePastTreeTexts();
-  const { path } = usePlace();
+  const { path } = useTreeParams();
   const top = lineageOf(path)[1] ?? '/';
   const { atMs } = moment;
   const activity: ActivitySearch = {

@@ -1,5 +1,5 @@
 import type { Draft } from '../../../shared/stores/drafts.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { fitsCell } from '../node/draft.ts';
 import { focusAfter } from '../workbench/navigation-focus.ts';
@@ -26,7 +26,7 @@ const ifShort = (text: string): { text: string } => ({ text: text.length <= 10 ?
 /** Lets the user choose between a draft and another client's change. Longer values are merged in the editor. */
 export function ConflictChoice({ path, draft, conflict }: ConflictChoiceProps) {
   const t = useChildrenTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const discard = useDiscard();
   const rebased = rebasedLine(draft, conflict);
   // The two values to choose from need the room more than the original one does.

@@ -9,7 +9,7 @@ import { useStore } from '../../../shared/store.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { IconButton } from '../../../shared/ui/button.tsx';
 import { LineChange } from '../../../shared/ui/line-change.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
 import { AuthButton } from '../node/auth-button.tsx';
@@ -151,7 +151,7 @@ function ChangeProblem({ change: { path, draft, problem, shown, format } }: Pick
   const t = useSaveTexts();
   const tNode = useNodeTexts();
   const tValue = useValueTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const show = (offset: number): void => {
     saveRequest.set(null);
     const editor = openEditor.get();

@@ -10,7 +10,7 @@ import { Button } from '../../../shared/ui/button.tsx';
 import { lazyPart } from '../../../shared/ui/lazy-part.tsx';
 import { Part } from '../../../shared/ui/part.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { useNodeTexts } from '../en.ts';
 import { fitsCell } from '../node/draft.ts';
@@ -119,7 +119,7 @@ function Bar({ all }: { readonly all: DraftMap }) {
 /** Points to the changes outside the search results, or else outside the open znode and its children. */
 function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
   const t = useChildrenTexts();
-  const { path: open, go } = usePlace();
+  const { path: open, go } = useTreeParams();
   const showsResults = useStore(resultsSlot, (slot) => slot !== null);
   const listed = useStore(listedEdits, (now) => now);
   const others = paths.filter((path) =>

@@ -25,13 +25,13 @@ export function foundRows({ text, hits, gone, toggled, whole }: SearchState): Ro
   for (const { path } of hits)
     for (const above of lineageOf(path).slice(0, -1)) counts.set(above, (counts.get(above) ?? 0) + 1);
   const rows: Row[] = [];
-  const add = (path: string, place: Pick<NodeRow, 'depth' | 'position' | 'setSize'>): void => {
+  const add = (path: string, position: Pick<NodeRow, 'depth' | 'position' | 'setSize'>): void => {
     const hit = byPath.get(path);
     const children = [...(childrenOf.get(path) ?? [])].sort((a, b) => compareNames(nameOf(a), nameOf(b)));
     // The table lists the hits, so the folders that hold only hits begin closed.
     const open = toggled.get(path) ?? (path === '/' || children.some((child) => childrenOf.has(child)));
     rows.push({
-      ...{ kind: 'node', path, name: nameOf(path), open, ...place },
+      ...{ kind: 'node', path, name: nameOf(path), open, ...position },
       stat: hit?.stat ?? null,
       loading: hit?.stat === undefined,
       mark: hit && struck.has(hit) ? 'deleted' : null,
@@ -40,9 +40,9 @@ export function foundRows({ text, hits, gone, toggled, whole }: SearchState): Ro
     });
     if (!open) return;
     for (const [at, child] of children.entries())
-      add(child, { depth: place.depth + 1, position: at + 1, setSize: children.length });
+      add(child, { depth: position.depth + 1, position: at + 1, setSize: children.length });
     if (children.length > 0) return;
-    for (const row of whole) if (row.depth > place.depth && isWithin(row.path, path)) rows.push(row);
+    for (const row of whole) if (row.depth > position.depth && isWithin(row.path, path)) rows.push(row);
   };
   if (byPath.size > 0) add('/', { depth: 0, position: 1, setSize: 1 });
   return rows;

@@ -22,7 +22,7 @@ import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSettled } from '../../../shared/ui/use-settled.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useCopyPaths } from '../actions/use-action-keys.ts';
@@ -46,7 +46,7 @@ import { useMatches } from './use-matches.ts';
 
 /** The tree, reduced to the znodes that match a text. */
 export function FoundTree({ text }: { readonly text: string }) {
-  const { values, within } = usePlace().search;
+  const { values, within } = useTreeParams().search;
   const search = searchBodyOf({ ...searchOfFilter(text.slice(0, QUERY_MAX)), under: within });
   return values === undefined ? (
     <ByName search={search} />
@@ -58,7 +58,7 @@ export function FoundTree({ text }: { readonly text: string }) {
 /** The search of names alone, which the server answers from its index while the user types. */
 function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
   const t = useSearchTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const name = query.replace(/^\/+(?=[^/])|(?<=[^/])\/+$/g, '');
   const found = useFoundNodes(name, under);
   const pasted = usePasted(query);
@@ -173,7 +173,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
     search: { within },
     path,
     go,
-  } = usePlace();
+  } = useTreeParams();
   const { hits, mark } = table;
   const [inTable, setInTable] = useState<readonly string[]>([]);
   const [inTree, setInTree] = useState<readonly string[]>([]);
@@ -235,7 +235,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
 
 function HitRows({ mark: query, hits, isSearching, onShow, search: body }: HitTableProps) {
   const tree = useTree();
-  const { path: cursor, search } = usePlace();
+  const { path: cursor, search } = useTreeParams();
   const whole = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());
   // A znode that is opened from the table gets its row.

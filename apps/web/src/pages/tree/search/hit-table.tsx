@@ -8,7 +8,7 @@ import type { Sort } from '../../../shared/ui/table/types.ts';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { hasPath, withRows } from '../selection/selection.ts';
@@ -72,7 +72,7 @@ export function HitTable({
   onShow,
 }: HitTableProps) {
   const t = useSearchTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const selection = useSelection();
   const [sort, setSort] = useState<Sort>({ by: 'path', isDescending: false });
   // A repeated search keeps its rows meanwhile, and with them the focus and the scroll position.

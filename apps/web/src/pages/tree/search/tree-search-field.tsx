@@ -7,7 +7,7 @@ import { SearchField } from '../../../shared/ui/field.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { hasWildcard } from '../../../shared/url/search-search.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import css from '../tree-pane.module.css';
 import { pastedPath, resolvePath } from '../workbench/pasted-path.ts';
@@ -27,7 +27,7 @@ export async function znodeIn(text: string): Promise<string | null> {
 export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
   const t = useNodeTexts();
   const isPhone = useIsPhone();
-  const { search, go } = usePlace();
+  const { search, go } = useTreeParams();
   const { q = '', within } = search;
   // The URL follows with a delay, which would move the caret and end the composition of an input method.
   const [typed, setTyped] = useState<string | null>(null);

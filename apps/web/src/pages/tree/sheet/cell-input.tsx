@@ -2,7 +2,7 @@ import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from
 import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
 import { nameOf, readable } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';
 import { draftOver, keepDraft } from '../save/conflicts.ts';
@@ -40,7 +40,7 @@ interface CellInputProps {
 
 export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
   const t = useChildrenTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const input = useRef<HTMLTextAreaElement>(null);
   const isUntouched = useRef(!cell.isTyped);
   useLayoutEffect(() => {

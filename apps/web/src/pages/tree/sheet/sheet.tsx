@@ -1,6 +1,6 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
-import { treePlace } from '../../../shared/stores/tree-place.ts';
+import { treeLocation } from '../../../shared/stores/tree-location.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
@@ -133,11 +133,11 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
 function keptScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll']> {
   return {
     get first() {
-      return new Map(treePlace.get('tables')).get(table) ?? 0;
+      return new Map(treeLocation.get('tables')).get(table) ?? 0;
     },
     onTop(at) {
-      const others = treePlace.get('tables')?.filter(([each]) => each !== table) ?? [];
-      treePlace.set('tables', [...others.slice(1 - KEPT_TABLES_MAX), [table, at]]);
+      const others = treeLocation.get('tables')?.filter(([each]) => each !== table) ?? [];
+      treeLocation.set('tables', [...others.slice(1 - KEPT_TABLES_MAX), [table, at]]);
     },
   };
 }

@@ -9,14 +9,14 @@ import { ContextMenu, type ContextMenuProps, type MenuItem } from '../../../shar
 import { usePopup } from '../../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { faultOf } from '../../../shared/wire/fault.ts';
 import { useNodeTexts } from '../en.ts';
 import { focusAfter } from './navigation-focus.ts';
 
 /** Returns the function that opens a znode and ends the search, which could hide its row. */
 export function useJump(): (path: string) => Promise<void> {
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const isPhone = useIsPhone();
   return (path) => go({ path, ...NO_SEARCH, ...(isPhone && { pane: 'node' }) });
 }
@@ -31,7 +31,7 @@ export function useBookmarkItem(path: string): MenuItem {
 /** A button that lists the bookmarks of this ensemble. Its star is filled if the open znode has one. */
 export function BookmarkMenu() {
   const { button, popup } = usePopup('menu');
-  const fill = useIsBookmarked(usePlace().path) ? 'currentColor' : 'none';
+  const fill = useIsBookmarked(useTreeParams().path) ? 'currentColor' : 'none';
   return (
     <>
       <Button variant="quiet" title={useNodeTexts()('bookmarks')} {...button}>
@@ -45,7 +45,7 @@ export function BookmarkMenu() {
 /** Checks on opening which znodes still exist. A bookmark outlasts its znode, because clients often create it again. */
 function Bookmarks(popup: Pick<ContextMenuProps, 'at' | 'onClose'>) {
   const t = useNodeTexts();
-  const { path } = usePlace();
+  const { path } = useTreeParams();
   const onGo = useJump();
   const charsMax = useIsPhone() ? 32 : 80;
   const paths = useBookmarks().sort(compareNames);

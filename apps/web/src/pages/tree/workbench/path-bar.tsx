@@ -9,7 +9,7 @@ import { copyText } from '../../../shared/ui/copy.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useSize } from '../../../shared/ui/use-size.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { BookmarkMenu, useJump } from './bookmark-menu.tsx';
 import { pastedPath, resolvePath } from './pasted-path.ts';
@@ -19,7 +19,7 @@ import css from './path-bar.module.css';
 export function PathBar() {
   const t = useTranslate();
   const tNode = useNodeTexts();
-  const { path, go } = usePlace();
+  const { path, go } = useTreeParams();
   const at = usePastMoment()?.at ?? null;
   const isPhone = useIsPhone();
   const [isEditing, setEditing] = useState(false);

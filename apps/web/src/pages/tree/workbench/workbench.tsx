@@ -4,7 +4,7 @@ import { sourceHas } from '../../../shared/source.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import type { Pane } from '../../../shared/url/tree-search.ts';
-import { usePlace } from '../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { isMaximised } from '../maximised.ts';
 import { Divider, liveShare, pastShare } from './divider.tsx';
 import { useNavigationFocus } from './navigation-focus.ts';
@@ -28,7 +28,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   const kept = isPast ? pastShare : liveShare;
   const share = useStore(kept, (now) => now);
   usePaneKey();
-  const { path, search } = usePlace();
+  const { path, search } = useTreeParams();
   useNavigationFocus(JSON.stringify([path, search.pane]));
   const isValueMaximised = useStore(isMaximised, (now) => now);
   return (

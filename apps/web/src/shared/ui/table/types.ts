@@ -1,7 +1,7 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 import type { ManualTopic } from '../manual-link.tsx';
 import type { MenuItem } from '../menu.tsx';
-import type { PopupPlace } from '../popup.tsx';
+import type { PopupPosition } from '../popup.tsx';
 
 export type CellValue = string | number | null | undefined;
 
@@ -108,7 +108,7 @@ export interface CommonProps<Row> {
   readonly onKey?: (event: KeyboardEvent, row: Row) => void;
   readonly menu?: ((row: Row) => readonly MenuItem[]) | undefined;
   /** In place of `menu`, for a page that shows the menu itself. */
-  readonly onMenu?: (row: Row, at: PopupPlace) => void;
+  readonly onMenu?: (row: Row, at: PopupPosition) => void;
   readonly selection?: RowSelection<Row> | undefined;
   /** Follows the last row, such as a button that loads more. */
   readonly end?: ReactNode;

@@ -1,13 +1,13 @@
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { isAltCharacter } from '../is-typing.ts';
-import type { PopupPlace } from '../popup.tsx';
+import type { PopupPosition } from '../popup.tsx';
 import type { CommonProps, Lines } from './types.ts';
 
 /** The menu of a row, at the pointer or at an element. */
 export interface OpenedMenu<Row> {
   readonly row: Row;
-  readonly at: PopupPlace;
+  readonly at: PopupPosition;
 }
 
 export type Cursor<Row> = ReturnType<typeof useCursor<Row>>;

@@ -6,7 +6,7 @@ import { useWriteDisabledReason } from '../../../../shared/stores/disabled-reaso
 import { drafts, useHasDraft } from '../../../../shared/stores/drafts.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../../shared/ui/fault-note.tsx';
-import { usePlace } from '../../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../../shared/url/use-tree-params.ts';
 import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
 import { saveRequest } from '../../save/save-state.ts';
 import { isEdited, replacingDraft } from '../draft.ts';
@@ -25,7 +25,7 @@ interface RestoreButtonProps {
 export function RestoreButton({ node, canWrite, data, children }: RestoreButtonProps) {
   const t = useHistoryTexts();
   const tValue = useValueTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   const { path, isMasked } = node;
   const hasDraft = useHasDraft(path);
   const disabledReason = useWriteDisabledReason('edit', path);

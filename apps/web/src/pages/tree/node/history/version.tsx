@@ -9,7 +9,7 @@ import { sourceHas } from '../../../../shared/source.ts';
 import { useSessionId } from '../../../../shared/stores/session-ids.ts';
 import { Button } from '../../../../shared/ui/button.tsx';
 import { ChangeDiff } from '../../../../shared/undo/change-diff.tsx';
-import { usePlace } from '../../../../shared/url/use-place.ts';
+import { useTreeParams } from '../../../../shared/url/use-tree-params.ts';
 import { DataDiff } from '../../../../shared/values/data-diff.tsx';
 import { bytesOfBase64 } from '../../../../shared/wire/bytes.ts';
 import { useNodeTexts } from '../../en.ts';
@@ -105,7 +105,7 @@ interface ActsProps extends BodyProps {
 function Acts({ node, canWrite, row: { tapped }, before, after }: ActsProps) {
   const t = useNodeTexts();
   const tHistory = useHistoryTexts();
-  const { go } = usePlace();
+  const { go } = useTreeParams();
   return (
     <div className={css.actions}>
       {after && !node.isMasked ? <SaveButton path={node.path} stored={bytesOfBase64(after)} /> : null}

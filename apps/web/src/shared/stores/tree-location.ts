@@ -3,7 +3,7 @@ import type { TreeSearch } from '../url/tree-search.ts';
 import { ensembleKey } from '../wire/address.ts';
 
 /** The parts of the user's place in Tree that are not in the URL. */
-interface TreePlace {
+interface TreeLocation {
   /** The expanded znodes. */
   readonly open: readonly string[];
   /** The first row in view with its index, and the znode that was open. */
@@ -14,12 +14,12 @@ interface TreePlace {
 }
 
 /** Keeps the place for each ensemble and browser tab, so that it survives a reload and a change of ensemble. */
-export const treePlace = {
-  get<K extends keyof TreePlace>(part: K): TreePlace[K] | null {
+export const treeLocation = {
+  get<K extends keyof TreeLocation>(part: K): TreeLocation[K] | null {
     // Trust the type: only `set` writes these entries.
-    return tabStorage.getJson(ensembleKey(`vivarium.tree.${part}`)) as TreePlace[K] | null;
+    return tabStorage.getJson(ensembleKey(`vivarium.tree.${part}`)) as TreeLocation[K] | null;
   },
-  set<K extends keyof TreePlace>(part: K, value: TreePlace[K]): void {
+  set<K extends keyof TreeLocation>(part: K, value: TreeLocation[K]): void {
     tabStorage.set(ensembleKey(`vivarium.tree.${part}`), JSON.stringify(value));
   },
 };

@@ -2,7 +2,7 @@ import { useNavigate, useSearch } from '@tanstack/react-router';
 import { NO_FILTER, type TreeSearch } from './tree-search.ts';
 
 /** Returns the state of the Tree page from the URL, and a function that changes it. */
-export function usePlace() {
+export function useTreeParams() {
   // Do not throw if the route does not match: it may change before this component is unmounted.
   const own = useSearch({ from: '/c/$conn/tree', shouldThrow: false });
   const search = own ?? {};
