@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { Accounts, accountName, PASSWORD_MIN } from '@vivarium/server';
 import { UsageError } from '../usage-error.ts';
 import { askPassword, readLine } from './ask-password.ts';
-import { type LoginPlace, loginPlace, PLACE_OPTIONS, parsed } from './login-place.ts';
+import { type LoginStore, openLoginStore, parsed, STORE_OPTIONS } from './login-store.ts';
 
 const VERBS = ['add', 'password', 'list', 'remove'];
 
@@ -11,15 +11,15 @@ export async function accountCommand(args: readonly string[]): Promise<number> {
   const { positionals, values } = parsed(() =>
     parseArgs({
       args: [...args],
-      options: { ...PLACE_OPTIONS, link: { type: 'boolean' } },
+      options: { ...STORE_OPTIONS, link: { type: 'boolean' } },
       allowPositionals: true,
     }),
   );
   const [verb = '', typed, ...more] = positionals;
   if (!VERBS.includes(verb) || (verb === 'list') !== (typed === undefined) || more.length > 0)
     throw new UsageError('write "vivarium account add NAME", "password NAME", "remove NAME" or "list"');
-  const place = await loginPlace(values);
-  const accounts = new Accounts(place.dataDir, Date.now);
+  const store = await openLoginStore(values);
+  const accounts = new Accounts(store.dataDir, Date.now);
   if (typed === undefined) return list(accounts);
   const name = accountName(typed);
   if (name === null)
@@ -34,7 +34,7 @@ export async function accountCommand(args: readonly string[]): Promise<number> {
   if (verb === 'remove') {
     await accounts.remove(name);
     print(`${name} is removed`);
-  } else await setPassword(accounts, name, place, values.link === true);
+  } else await setPassword(accounts, name, store, values.link === true);
   return 0;
 }
 
@@ -42,7 +42,7 @@ export async function accountCommand(args: readonly string[]): Promise<number> {
 async function setPassword(
   accounts: Accounts,
   name: string,
-  { publicUrl }: LoginPlace,
+  { publicUrl }: LoginStore,
   isLinkAsked: boolean,
 ): Promise<void> {
   const password = isLinkAsked ? '' : await newPassword(name);

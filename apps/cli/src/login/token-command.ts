@@ -2,7 +2,7 @@ import { parseArgs } from 'node:util';
 import { ApiTokens, isTokenName } from '@vivarium/server';
 import { DAY_MS } from '@vivarium/timeline';
 import { UsageError } from '../usage-error.ts';
-import { loginPlace, PLACE_OPTIONS, parsed } from './login-place.ts';
+import { openLoginStore, parsed, STORE_OPTIONS } from './login-store.ts';
 
 const DEFAULT_DAYS = 90;
 const DAYS_MAX = 3_650;
@@ -12,7 +12,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
   const { positionals, values } = parsed(() =>
     parseArgs({
       args: [...args],
-      options: { ...PLACE_OPTIONS, days: { type: 'string' } },
+      options: { ...STORE_OPTIONS, days: { type: 'string' } },
       allowPositionals: true,
     }),
   );
@@ -26,7 +26,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
   const days = values.days ?? String(DEFAULT_DAYS);
   if (!/^[0-9]{1,4}$/.test(days) || Number(days) < 1 || Number(days) > DAYS_MAX)
     throw new UsageError(`--days ${days}: must be a number from 1 to ${DAYS_MAX}`);
-  const { dataDir } = await loginPlace(values);
+  const { dataDir } = await openLoginStore(values);
   const tokens = new ApiTokens(dataDir, Date.now);
   if (name === undefined) {
     for (const each of tokens.list())

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { withFlags } from '@vivarium/config';
 import { hasCode } from '@vivarium/platform';
 import { hasEnded, isServer, removePidFile, runningProcess, writePidFile } from './pid-file.ts';
-import type { ServerPlace } from './server-command.ts';
+import type { ServerPaths } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
 const START_PATIENCE_MS = 10_000;
@@ -20,30 +20,30 @@ const POLL_MS = 20;
 const launcher = fileURLToPath(new URL('../../bin/vivarium.js', import.meta.url));
 
 /** Returns the shell command that `start` runs. */
-export function backgroundCommand(place: ServerPlace, jvmFlags: readonly string[]): string {
-  const words = [process.execPath, launcher, 'server', 'start-foreground', place.config];
+export function backgroundCommand(paths: ServerPaths, jvmFlags: readonly string[]): string {
+  const words = [process.execPath, launcher, 'server', 'start-foreground', paths.config];
   const command = `${words.map((word) => `"${word}"`).join(' ')} ${withFlags('', jvmFlags)}`.trimEnd();
-  return `${command} > "${place.outputFile}" 2>&1 < /dev/null`;
+  return `${command} > "${paths.outputFile}" 2>&1 < /dev/null`;
 }
 
-export async function startInBackground(place: ServerPlace): Promise<number> {
+export async function startInBackground(paths: ServerPaths): Promise<number> {
   process.stdout.write('Starting zookeeper ... ');
-  const running = runningProcess(place.pidFile);
+  const running = runningProcess(paths.pidFile);
   if (running !== null && isServer(running)) {
     process.stdout.write(`already running as process ${running}.\n`);
     return 1;
   }
-  mkdirSync(dirname(place.outputFile), { recursive: true });
-  const output = openSync(place.outputFile, 'w');
-  const child = spawn(process.execPath, [launcher, 'server', 'start-foreground', place.config], {
+  mkdirSync(dirname(paths.outputFile), { recursive: true });
+  const output = openSync(paths.outputFile, 'w');
+  const child = spawn(process.execPath, [launcher, 'server', 'start-foreground', paths.config], {
     detached: true,
     // The child reports over the IPC channel that it is serving. The channel is closed before this process exits.
     stdio: ['ignore', output, output, 'ipc'],
-    env: place.env as NodeJS.ProcessEnv,
+    env: paths.env as NodeJS.ProcessEnv,
   });
   closeSync(output);
   try {
-    if (child.pid !== undefined) writePidFile(place.pidFile, child.pid);
+    if (child.pid !== undefined) writePidFile(paths.pidFile, child.pid);
   } catch (error) {
     // Kill the server that was just started, because `stop` could not find it without a pid file.
     const ended = once(child, 'exit');
@@ -52,7 +52,7 @@ export async function startInBackground(place: ServerPlace): Promise<number> {
     process.stdout.write('FAILED TO WRITE PID\n');
     const { code } = error as NodeJS.ErrnoException;
     process.stderr.write(
-      `The pid file ${place.pidFile} cannot be written: ${code}. No server was started.\n`,
+      `The pid file ${paths.pidFile} cannot be written: ${code}. No server was started.\n`,
     );
     return 1;
   }
@@ -71,15 +71,15 @@ export async function startInBackground(place: ServerPlace): Promise<number> {
     process.stdout.write('STARTED\n');
     return 0;
   }
-  removePidFile(place.pidFile);
+  removePidFile(paths.pidFile);
   process.stdout.write('FAILED TO START\n');
-  process.stderr.write(`See the reason in ${place.outputFile}\n`);
+  process.stderr.write(`See the reason in ${paths.outputFile}\n`);
   return 1;
 }
 
-export async function stopInBackground(place: ServerPlace): Promise<number> {
+export async function stopInBackground(paths: ServerPaths): Promise<number> {
   process.stdout.write('Stopping zookeeper ... ');
-  const { pidFile } = place;
+  const { pidFile } = paths;
   if (!existsSync(pidFile)) return nothingToStop(`could not find file ${pidFile}`);
   const pid = runningProcess(pidFile);
   if (pid === null) {

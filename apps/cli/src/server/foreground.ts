@@ -1,13 +1,13 @@
 import { readZooConfig, startServer, stderrLogger } from '@vivarium/host';
 import { onStopSignal } from '@vivarium/platform';
-import type { ServerPlace } from './server-command.ts';
+import type { ServerPaths } from './server-command.ts';
 
 /**
  * Runs a server until SIGTERM or SIGINT (exit code 0), or until it fails (1).
  *
  * @throws ConfigError if it cannot start
  */
-export async function runInForeground({ config, env }: ServerPlace): Promise<number> {
+export async function runInForeground({ config, env }: ServerPaths): Promise<number> {
   const logger = stderrLogger();
   const zooConfig = readZooConfig(config, env);
   for (const warning of zooConfig.warnings) logger.warn(warning);

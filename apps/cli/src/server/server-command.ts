@@ -10,7 +10,7 @@ import { configPath, type LauncherEnvironment } from './config-path.ts';
 import { parseServerArguments } from './server-arguments.ts';
 
 /** Files and environment that the subcommands of `vivarium server` use. */
-export interface ServerPlace {
+export interface ServerPaths {
   /** Path of zoo.cfg. */
   readonly config: string;
   readonly pidFile: string;
@@ -31,28 +31,28 @@ export async function serverCommand(args: readonly string[]): Promise<number> {
   const env: LauncherEnvironment = { ...process.env, ...folder, SERVER_JVMFLAGS: flags };
   const path = configPath(config, env);
   process.stderr.write(`Using config: ${path}\n`);
-  const place = serverPlace(path, env);
+  const paths = serverPaths(path, env);
   switch (verb) {
     case 'start-foreground':
-      return (await import('./foreground.ts')).runInForeground(place);
+      return (await import('./foreground.ts')).runInForeground(paths);
     case 'start':
-      return start(place);
+      return start(paths);
     case 'stop':
-      return stopInBackground(place);
+      return stopInBackground(paths);
     case 'restart':
-      return (await stopInBackground(place)) === 0 ? start(place) : 1;
+      return (await stopInBackground(paths)) === 0 ? start(paths) : 1;
     case 'print-cmd':
-      process.stdout.write(`${backgroundCommand(place, jvmFlags)}\n`);
+      process.stdout.write(`${backgroundCommand(paths, jvmFlags)}\n`);
       return 0;
     case 'status':
-      return status(place);
+      return status(paths);
   }
 }
 
 /** Starts the server, and prints mistakes in zoo.cfg here too: a comment after `dataDir` even moves the server's log. */
-async function start(place: ServerPlace): Promise<number> {
-  const { config, env } = place;
-  const code = await startInBackground(place);
+async function start(paths: ServerPaths): Promise<number> {
+  const { config, env } = paths;
+  const code = await startInBackground(paths);
   const faults = code === 0 ? [] : faultsOf(config, env);
   const [content, name] = [readConfig(config), basename(config)];
   const comments = trailingComments(content, name)
@@ -65,7 +65,7 @@ async function start(place: ServerPlace): Promise<number> {
 }
 
 /** @throws ConfigError if the file does not exist */
-function serverPlace(config: string, env: LauncherEnvironment): ServerPlace {
+function serverPaths(config: string, env: LauncherEnvironment): ServerPaths {
   const dataDir = resolve(setting(readConfig(config), 'dataDir') ?? '.');
   if (env.ZOO_DATADIR_AUTOCREATE_DISABLE !== undefined && !existsSync(join(dataDir, 'version-2')))
     throw new ConfigError(
@@ -89,7 +89,7 @@ function readConfig(path: string): string {
   }
 }
 
-async function status({ config, env }: ServerPlace): Promise<number> {
+async function status({ config, env }: ServerPaths): Promise<number> {
   const { lines, found } = findClientAddress(readConfig(config));
   for (const line of lines) process.stdout.write(`${line}\n`);
   if (found === null) {

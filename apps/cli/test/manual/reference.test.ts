@@ -14,8 +14,8 @@ const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
   restore: ['restore', 'source-flags'],
   serve: ['team/serve-command'],
   access: ['team/access-command'],
-  account: ['login/account-command', 'login/login-place'],
-  token: ['login/token-command', 'login/login-place'],
+  account: ['login/account-command', 'login/login-store'],
+  token: ['login/token-command', 'login/login-store'],
   cli: ['cli/cli-arguments', 'route-flags', 'kerberos-flags'],
 };
 

@@ -7,22 +7,22 @@ import { UsageError } from '../usage-error.ts';
 const DEFAULT_CONFIG = 'vivarium.yaml';
 
 /** Options that tell `vivarium account` and `vivarium token` where the server's data folder is. */
-export const PLACE_OPTIONS = { config: { type: 'string' }, data: { type: 'string' } } as const;
+export const STORE_OPTIONS = { config: { type: 'string' }, data: { type: 'string' } } as const;
 
-export interface LoginPlace {
+export interface LoginStore {
   readonly dataDir: string;
   /** Public URL of the dashboard; null if only the data folder is known. */
   readonly publicUrl: URL | null;
 }
 
 /** Returns the server's data folder, from `--data` or its configuration. @throws UsageError, ConfigError */
-export async function loginPlace({
+export async function openLoginStore({
   config,
   data,
 }: {
   readonly config?: string | undefined;
   readonly data?: string | undefined;
-}): Promise<LoginPlace> {
+}): Promise<LoginStore> {
   if (data !== undefined && config === undefined) return { dataDir: resolve(data), publicUrl: null };
   if (data !== undefined) throw new UsageError('--data cannot be combined with --config');
   const file = teamSource(config) ?? DEFAULT_CONFIG;
