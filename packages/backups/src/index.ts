@@ -52,7 +52,7 @@ export { Repair } from './repair/repair.ts';
 export { isInOpened, type OpenedFiles, type RepairCommand, repairCommand } from './repair/repair-command.ts';
 export { checkRecipients, encrypt, encryptBytes, loadIdentities } from './store/age.ts';
 export { archiveOf } from './store/archive.ts';
-export { type BackupDraft, type BackupStorage, ignorePlaceError } from './store/backup-storage.ts';
+export { type BackupDraft, type BackupStorage, ignoreStorageError } from './store/backup-storage.ts';
 export {
   type BackupStore,
   ManagedStore,
@@ -60,7 +60,7 @@ export {
   type StoredBackup,
   sha256Of,
 } from './store/backup-store.ts';
-export { folderPlace } from './store/folder-place.ts';
+export { folderStorage } from './store/folder-storage.ts';
 export { loadStored } from './store/open-backup.ts';
 export {
   checkedPiece,
@@ -74,7 +74,7 @@ export {
 } from './store/pieces.ts';
 export { addRecord, removeRecords } from './store/records.ts';
 export { dayOf, lastResorts, planRetention, weekOf } from './store/retention.ts';
-export { S3Place } from './store/s3-place.ts';
+export { S3Storage } from './store/s3-storage.ts';
 export { SpanCache } from './store/span-cache.ts';
 export {
   hasLoss,

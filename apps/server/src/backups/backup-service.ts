@@ -59,7 +59,7 @@ const RETENTION = { who: 'retention', from: 'Vivarium' };
 type BackupAuthor = Pick<Author, 'who' | 'from'>;
 type Failure = NonNullable<BackupsView['lastFailure']>;
 
-export interface BackupServiceDeps extends Omit<BackupDeps, 'place'> {
+export interface BackupServiceDeps extends Omit<BackupDeps, 'storage'> {
   readonly store: ManagedStore;
   readonly declared: DeclaredBackups;
   /** Best first. */
@@ -125,7 +125,7 @@ export class BackupService {
     this.#keep = deps.declared.keep ?? (this.#schedule === null ? null : DEFAULT_KEEP);
     this.#startedAtMs = deps.wallMs();
     const { to, s3 } = deps.declared;
-    if (this.#schedule === null && s3 === null) void this.store.place.sweep();
+    if (this.#schedule === null && s3 === null) void this.store.storage.sweep();
     // Without a schedule, cron may write to the place, and the metrics show how old its backups are.
     if ((this.#schedule ?? to ?? s3) !== null) void this.#follow(this.#schedule);
     this.#copySoon(1_000);
@@ -142,7 +142,7 @@ export class BackupService {
     const failure = this.#listFailure ?? this.#lastFailure();
     return {
       alertAfterMs: this.#schedule.alertAfterMs,
-      store: this.store.place.label,
+      store: this.store.storage.label,
       lastVerifiedAtMs: this.lastVerifiedAtMs,
       failure,
       ...this.#found,
@@ -160,7 +160,7 @@ export class BackupService {
     const leftOut = [...this.#leftOut].map(([why, ids]) => ({ ids, problem: leftOutProblem(why, ids) }));
     return {
       backups,
-      store: this.store.place.label,
+      store: this.store.storage.label,
       storeProblem: this.#listFailure?.problem ?? null,
       ...(leftOut.length > 0 && { leftOut }),
       configuredBy: this.#deps.configuredBy,
@@ -226,7 +226,7 @@ export class BackupService {
     ]);
     const cause = signal.aborted ? 'the time ran out' : copier.problem?.text.en;
     if (cause !== undefined)
-      log(`the last transactions may be missing in ${this.store.place.label}: ${cause}`);
+      log(`the last transactions may be missing in ${this.store.storage.label}: ${cause}`);
   }
 
   async #follow(schedule: Schedule | null): Promise<void> {
@@ -334,7 +334,7 @@ export class BackupService {
     const make = async (): Promise<StoredBackup> => {
       this.#notes.clear();
       const backup = await takeBackup(
-        { ...this.#deps, place: store.place },
+        { ...this.#deps, storage: store.storage },
         {
           ...{ sources: this.#sources(source), trigger, signal },
           onProgress: (progress) => {
@@ -384,7 +384,7 @@ export class BackupService {
       this.#found = findingsIn(this.#past(), this.#spans);
       return viewsOf(listed, this.#keep, wallMs(), this.#spans);
     } catch (error) {
-      this.#listFailure = { atMs: wallMs(), problem: asBackupError(error, this.store.place.label).problem };
+      this.#listFailure = { atMs: wallMs(), problem: asBackupError(error, this.store.storage.label).problem };
       return [];
     }
   }

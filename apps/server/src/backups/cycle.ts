@@ -50,12 +50,12 @@ export async function backUpAndPrune(deps: CycleDeps): Promise<Cycle> {
   const { store, keep, signal } = deps;
   const pruned: PruneResult = { deleted: [], damaged: [], failures: [] };
   const attempt = async (): Promise<Cycle['made']> => {
-    const made = await deps.make().catch((error: unknown) => asBackupError(error, store.place.label));
+    const made = await deps.make().catch((error: unknown) => asBackupError(error, store.storage.label));
     // While backups fail, old ones are all there is. Only a full disk gets better by deleting them.
     const mayDelete = made instanceof BackupError ? made.isDiskFull : stateOf(made).state !== 'damaged';
     if (keep !== null && mayDelete && signal?.aborted !== true)
       await prune(deps, keep, made instanceof BackupError ? null : made.manifest.id, pruned).catch(
-        (error: unknown) => pruned.failures.push(asBackupError(error, store.place.label)),
+        (error: unknown) => pruned.failures.push(asBackupError(error, store.storage.label)),
       );
     return made;
   };
@@ -144,7 +144,7 @@ function reliedOn(
 
 /** Keeps the transactions that lead to any moment since `sinceMs`, and those of the backups that are kept without end. */
 async function pruneTransactions(
-  { place }: ManagedStore,
+  { storage }: ManagedStore,
   staying: readonly StoredBackup[],
   isSpared: (backup: StoredBackup) => boolean,
   sinceMs: number,
@@ -152,19 +152,19 @@ async function pruneTransactions(
 ): Promise<void> {
   const bases = staying.filter((each) => startOf(each) !== null);
   const recorded = bases.filter(({ records = [] }) => records.length > 0).map(({ manifest }) => manifest);
-  const stored = new Set([...(await place.pieces()), ...recorded].map(({ id }) => id));
+  const stored = new Set([...(await storage.pieces()), ...recorded].map(({ id }) => id));
   if (stored.size === 0) return;
   const firstNeeded = bases.findIndex((each) => each.manifest.atMs <= sinceMs && isVerified(each));
   const old = firstNeeded < 0 ? [] : bases.slice(firstNeeded + 1).filter((each) => !isSpared(each));
   // A backup exists before its first piece, so this order of the two lists cannot mistake a new one for an orphan.
-  const entries = new Map((await place.entries()).map((entry) => [entry.id, entry]));
+  const entries = new Map((await storage.entries()).map((entry) => [entry.id, entry]));
   for (const id of stored) {
     const entry = entries.get(id);
     if (entry !== undefined && !old.some(({ manifest }) => manifest.id === id)) continue;
     try {
       // A record without its pieces would mean that they were lost.
-      if (entry !== undefined) await removeRecords(place, entry);
-      await place.removePieces(id);
+      if (entry !== undefined) await removeRecords(storage, entry);
+      await storage.removePieces(id);
     } catch (error) {
       failures.push(notDeleted(`transactions/${id}`, error));
     }

@@ -4,7 +4,7 @@ import {
   checkedPiece,
   type EnsembleMark,
   ensembleLabel,
-  ignorePlaceError,
+  ignoreStorageError,
   isSameEnsemble,
   isVerified,
   keyNeeded,
@@ -65,8 +65,8 @@ export interface BackupList {
  * @throws ConfigError
  */
 export async function listBackups(options: ListOptions): Promise<BackupList> {
-  const { declared, place, ensemble } = await prepare(options);
-  const store = new ManagedStore(place, null, {
+  const { declared, storage, ensemble } = await prepare(options);
+  const store = new ManagedStore(storage, null, {
     identities: await loadIdentities(options.identityFiles ?? []),
   });
   const faults: string[] = [];
@@ -100,27 +100,28 @@ export async function listBackups(options: ListOptions): Promise<BackupList> {
       const label = ensembleLabel(group[0]?.manifest.ensemble as EnsembleMark);
       return viewsOf(group, declared.keep, Date.now(), spans).map((view) => ({ ...view, ensemble: label }));
     });
-    if (checked !== null) faults.push(...stateFaults(own, place.label));
+    if (checked !== null) faults.push(...stateFaults(own, storage.label));
     if (options.maxAgeMs !== undefined)
-      faults.push(...ageFaults(own.length > 0 ? groups : [[]], options.maxAgeMs, place.label));
+      faults.push(...ageFaults(own.length > 0 ? groups : [[]], options.maxAgeMs, storage.label));
     return {
-      store: place.label,
+      store: storage.label,
       backups: groups.flat().sort((a, b) => b.atMs - a.atMs),
       faults: [...new Set(faults)],
     };
   } catch (error) {
     if (error instanceof ConfigError) throw error;
-    if (options.signal?.aborted === true) return { store: place.label, backups: [], faults: ['interrupted'] };
-    const { message } = asBackupError(error, place.label);
+    if (options.signal?.aborted === true)
+      return { store: storage.label, backups: [], faults: ['interrupted'] };
+    const { message } = asBackupError(error, storage.label);
     if (options.verify !== true && options.maxAgeMs === undefined) throw new ConfigError(message);
-    return { store: place.label, backups: [], faults: [message] };
+    return { store: storage.label, backups: [], faults: [message] };
   }
 }
 
 async function accept(store: ManagedStore, id: string): Promise<void> {
   await store.accept(id).catch((error: unknown) => {
     const isUnknown = error instanceof FaultError && error.fault.code === 'NOT_FOUND';
-    throw isUnknown ? new ConfigError(`--accept ${id}: ${store.place.label} has no such backup`) : error;
+    throw isUnknown ? new ConfigError(`--accept ${id}: ${store.storage.label} has no such backup`) : error;
   });
 }
 
@@ -139,7 +140,7 @@ async function verify(
     const { id, encryption } = backup.manifest;
     let hasKey = store.identities.length > 0;
     const notChecked = (error: unknown) =>
-      `${id} is not checked. ${asBackupError(error, store.place.label).message}`;
+      `${id} is not checked. ${asBackupError(error, store.storage.label).message}`;
     await checkListed({ store, wallMs: Date.now, signal }, backup).catch((error: unknown) => {
       signal?.throwIfAborted();
       const lacksKey = error instanceof FaultError && error.fault.code === 'BACKUP_ENCRYPTED';
@@ -152,7 +153,7 @@ async function verify(
       try {
         await (hasKey ? readPiece : checkedPiece)(store, piece, signal);
         if (backup.damagedPieces?.includes(piece.sha256) === true)
-          await store.place.mark(id, `damaged-piece-${piece.sha256}`, false).catch(ignorePlaceError);
+          await store.storage.mark(id, `damaged-piece-${piece.sha256}`, false).catch(ignoreStorageError);
       } catch (error) {
         if (!(error instanceof PieceError)) throw error;
         pieceFaults.set(piece.sha256, error.reason);

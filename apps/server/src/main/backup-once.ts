@@ -2,11 +2,11 @@ import { tmpdir } from 'node:os';
 import {
   BackupError,
   type EnsembleMark,
-  folderPlace,
+  folderStorage,
   MANIFEST_FAULTS,
   ManagedStore,
   type ManifestFault,
-  S3Place,
+  S3Storage,
 } from '@vivarium/backups';
 import { CloseStack } from '@vivarium/base';
 import { ConfigError, type DeclaredBackups } from '@vivarium/config';
@@ -42,9 +42,9 @@ export interface BackupOutcome {
 
 /** Makes one backup, and applies the retention if one is given. @throws ConfigError */
 export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutcome> {
-  const { external, declared, place, ensemble } = await prepare(options, true);
+  const { external, declared, storage, ensemble } = await prepare(options, true);
   if (external === null) throw new ConfigError('name the ensemble with --connect or --connect-config');
-  const store = new ManagedStore(place, ensemble);
+  const store = new ManagedStore(storage, ensemble);
   const { keep } = declared;
   const { made, deleted, damaged, failures } = await backUpAndPrune({
     ...{ store, keep, wallMs: Date.now, signal: options.signal },
@@ -52,7 +52,7 @@ export async function backUpOnce(options: BackupOnceOptions): Promise<BackupOutc
   });
   const errors = [made, ...failures].flatMap((each) => (each instanceof BackupError ? each.message : []));
   for (const id of damaged) errors.push(`The stored backup ${id} is damaged. Check the storage.`);
-  const outcome = { store: place.label, backup: null, deleted, error: errors.join(' ') || null };
+  const outcome = { store: storage.label, backup: null, deleted, error: errors.join(' ') || null };
   if (made instanceof BackupError) return outcome;
   // A key that may only write cannot list. `made` has the paths that the manifest of an encrypted backup leaves out.
   const nameDamaged = (id: string, why: ManifestFault): void => {
@@ -81,9 +81,9 @@ export async function prepare(options: BackupOnceOptions, needsServers = false) 
   const external = await connectedEnsemble(options, warn, warn, () => !needsServers);
   const declared = await withFlags(external?.backups, options.backups);
   const { to, s3 } = declared;
-  const place = s3 !== null ? new S3Place(s3, tmpdir()) : to !== null ? folderPlace(to) : null;
-  if (place === null) throw new ConfigError('say where the backups are with --to DIR or --s3 FILE');
-  return { external, declared, place, ensemble: external && ensembleOf(external) };
+  const storage = s3 !== null ? new S3Storage(s3, tmpdir()) : to !== null ? folderStorage(to) : null;
+  if (storage === null) throw new ConfigError('say where the backups are with --to DIR or --s3 FILE');
+  return { external, declared, storage, ensemble: external && ensembleOf(external) };
 }
 
 function ensembleOf({ clients, name }: ConnectedEnsemble): EnsembleMark {
@@ -93,7 +93,7 @@ function ensembleOf({ clients, name }: ConnectedEnsemble): EnsembleMark {
 async function make(
   external: ConnectedEnsemble,
   { source, encryptTo, isKeyMissing }: DeclaredBackups,
-  { place }: ManagedStore,
+  { storage }: ManagedStore,
   { print, signal = new AbortController().signal }: BackupOnceOptions,
 ) {
   const { clients, watch } = external;
@@ -117,7 +117,7 @@ async function make(
     const isTried = { tap: watch.tap, admin: watch.adminPort !== 0, walk: true };
     const skipped: string[] = [];
     const made = await takeBackup(
-      { place, ensemble: ensembleOf(external), clients, encryptTo, isKeyMissing, wallMs },
+      { storage, ensemble: ensembleOf(external), clients, encryptTo, isKeyMissing, wallMs },
       {
         sources,
         trigger: 'command',

@@ -1,7 +1,13 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { join, resolve } from 'node:path';
-import { checkRecipients, type EnsembleMark, folderPlace, ManagedStore, S3Place } from '@vivarium/backups';
+import {
+  checkRecipients,
+  type EnsembleMark,
+  folderStorage,
+  ManagedStore,
+  S3Storage,
+} from '@vivarium/backups';
 import { formatEndpoint } from '@vivarium/client';
 import { type DeclaredBackups, isLoopback, loadS3, readSecret } from '@vivarium/config';
 import { BackupService } from '../backups/backup-service.ts';
@@ -93,7 +99,7 @@ export async function openBackups(
     ? await embeddedMark(state.dir, isOwn)
     : markOf(clients, backupName ?? null);
   const store = new ManagedStore(
-    s3 === null ? folderPlace(to ?? own) : new S3Place(s3, own),
+    s3 === null ? folderStorage(to ?? own) : new S3Storage(s3, own),
     isOwn ? null : ensemble,
   );
   // The own folder lies beside the history, so a copy there would add nothing.

@@ -4,7 +4,13 @@ import fs, { mkdtempSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type BackupStorage, findPoint, folderPlace, type RestoreSource, S3Place } from '@vivarium/backups';
+import {
+  type BackupStorage,
+  findPoint,
+  folderStorage,
+  type RestoreSource,
+  S3Storage,
+} from '@vivarium/backups';
 import { loadS3 } from '@vivarium/config';
 import { StartError } from '@vivarium/host';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -57,12 +63,12 @@ afterAll(() => rmSync(root, { recursive: true }));
 async function failEachRead(
   seed: number,
   dir: string,
-  place: BackupStorage,
+  storage: BackupStorage,
   from: Partial<RestoreSource>,
 ): Promise<void> {
   Object.assign(reads, { left: Infinity, failed: '' });
   const draw = seeded(seed);
-  const site = new ModelSite(dir, place, Date.UTC(2024, 0, 1));
+  const site = new ModelSite(dir, storage, Date.UTC(2024, 0, 1));
   if (seed % 2 === 0) await site.changeKey();
   site.work();
   const times: number[] = [];
@@ -101,7 +107,7 @@ describe.each(SEEDS)('a restore gives the whole tree or refuses (seed %i)', { ti
   it('whichever read of a folder fails', async () => {
     const dir = mkdtempSync(join(root, 'site-'));
     const source = join(dir, 'the-place');
-    await failEachRead(seed, dir, folderPlace(source), { source });
+    await failEachRead(seed, dir, folderStorage(source), { source });
   });
 
   it('whichever read of a bucket fails', async () => {
@@ -111,6 +117,6 @@ describe.each(SEEDS)('a restore gives the whole tree or refuses (seed %i)', { ti
     s3.pageSize = 8;
     s3.refuse = (method, key) =>
       method === 'GET' && reads.fails(key || `list ${lists++}`) ? [403, 'AccessDenied'] : undefined;
-    await failEachRead(seed, dir, new S3Place(await loadS3(s3.s3File), dir), { s3File: s3.s3File });
+    await failEachRead(seed, dir, new S3Storage(await loadS3(s3.s3File), dir), { s3File: s3.s3File });
   });
 });

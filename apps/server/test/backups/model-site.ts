@@ -23,10 +23,10 @@ export class ModelSite {
   readonly #dir: string;
   #copier: TransactionCopier | null = null;
 
-  constructor(dir: string, place: BackupStorage, nowMs: number) {
+  constructor(dir: string, storage: BackupStorage, nowMs: number) {
     this.#dir = dir;
     this.model = new ModelEnsemble(join(dir, 'history'));
-    this.store = new ManagedStore(place, NO_ENSEMBLE.ensemble);
+    this.store = new ManagedStore(storage, NO_ENSEMBLE.ensemble);
     this.nowMs = nowMs;
   }
 
@@ -36,11 +36,11 @@ export class ModelSite {
     return this.nowMs + 1_000;
   }
 
-  async backUp(source: 'tap' | 'walk', place = this.store.place): Promise<StoredBackup> {
+  async backUp(source: 'tap' | 'walk', storage = this.store.storage): Promise<StoredBackup> {
     this.model.connect(this.#tick());
     const { encryptTo, wallMs } = this;
     const sources = [this.model.source(source)];
-    const made = await takeBackup({ ...NO_ENSEMBLE, place, encryptTo, wallMs }, { ...RUN, sources });
+    const made = await takeBackup({ ...NO_ENSEMBLE, storage, encryptTo, wallMs }, { ...RUN, sources });
     this.#copier?.follow(made);
     this.storedMs = this.nowMs;
     return made;

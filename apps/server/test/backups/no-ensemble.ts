@@ -15,7 +15,7 @@ const client = {
 };
 
 /** The dependencies of a backup whose source needs no ensemble. */
-export const NO_ENSEMBLE: Omit<BackupDeps, 'place'> = {
+export const NO_ENSEMBLE: Omit<BackupDeps, 'storage'> = {
   ensemble: { name: 'test', servers: [], chroot: '' },
   clients: { servers: [], login: {}, open: () => client } as unknown as BackupDeps['clients'],
   wallMs: Date.now,

@@ -2,7 +2,7 @@
 import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { archiveOf, findPoint, folderPlace, type RestoreSource, S3Place } from '@vivarium/backups';
+import { archiveOf, findPoint, folderStorage, type RestoreSource, S3Storage } from '@vivarium/backups';
 import { loadS3, parseBackupKeep } from '@vivarium/config';
 import { HOUR_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -32,7 +32,7 @@ const restored = async (more: Partial<RestoreSource> = {}) =>
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-spans-'));
   to = join(dir, 'place');
-  site = new ModelSite(dir, folderPlace(to), Date.now());
+  site = new ModelSite(dir, folderStorage(to), Date.now());
   vi.spyOn(Date, 'now').mockImplementation(() => site.nowMs);
   site.work();
   id = (await site.backUp('tap')).manifest.id;
@@ -132,8 +132,8 @@ describe('a place of backups', () => {
   it('gathers no records in a bucket that refuses deletes', async () => {
     const s3 = await fakeS3(dir);
     s3.refuse = (method) => (method === 'DELETE' ? [403, 'AccessDenied'] : undefined);
-    const place = new S3Place(await loadS3(s3.s3File), dir);
-    site = new ModelSite(dir, place, site.nowMs);
+    const storage = new S3Storage(await loadS3(s3.s3File), dir);
+    site = new ModelSite(dir, storage, site.nowMs);
     site.work();
     await site.backUp('tap');
     for (let rounds = 0; rounds < 4; rounds++) await site.copy();

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import {
   findPoint,
-  folderPlace,
+  folderStorage,
   historyOf,
   ManagedStore,
   type StoredBackup,
@@ -27,7 +27,7 @@ let to: string;
 let store: ManagedStore;
 beforeEach(async () => {
   to = await mkdtemp(join(tmpdir(), 'vivarium-checks-'));
-  store = new ManagedStore(folderPlace(to), null);
+  store = new ManagedStore(folderStorage(to), null);
 });
 afterEach(() => rm(to, { recursive: true }));
 
@@ -54,7 +54,7 @@ describe('retention on the bad day', () => {
   it('keeps the intact backup if the newer one has changed, also on a disk too full for a marker', async () => {
     const [intact, changed] = [await aged(50 * DAY_MS), await aged(40 * DAY_MS)];
     await change(changed, flip);
-    vi.spyOn(store.place, 'mark').mockRejectedValue(FULL);
+    vi.spyOn(store.storage, 'mark').mockRejectedValue(FULL);
     const { damaged } = await cycle(() => Promise.reject(FULL));
     expect([damaged, await listed()]).toEqual([[changed], [intact]]);
   });
@@ -142,7 +142,7 @@ describe('a snapshot whose table of ACLs lacks the ACL of a znode', () => {
     const capture = { zxid: 1, atMs: Date.now(), chunks: [bytes], isExact: () => false };
     const standing = () => ({ isUsable: true, note: null });
     const made = await takeBackup(
-      { ...NO_ENSEMBLE, place: store.place },
+      { ...NO_ENSEMBLE, storage: store.storage },
       { ...RUN, sources: [{ name: 'admin', standing, read: (_, write) => write(capture) }] },
     );
     expect(stateOf(made).problem?.text.en).toContain('lacks the ACL of 1 znode: /app.');

@@ -13,7 +13,7 @@ import {
 } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { folderPlace, loadIdentities, ManagedStore, S3Place } from '@vivarium/backups';
+import { folderStorage, loadIdentities, ManagedStore, S3Storage } from '@vivarium/backups';
 import { ZooKeeper } from '@vivarium/client';
 import { loadS3 } from '@vivarium/config';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
@@ -180,7 +180,7 @@ describe('an encrypted backup', () => {
     expect(JSON.parse(manifest).version).toBe(2);
     expect(manifest + (await readFile(await snapshotOf(id), 'latin1'))).not.toMatch(/hidden-|lineage|ZKSN/);
     const fetch = (...identities: string[]) =>
-      new ManagedStore(folderPlace(to), null, { identities }).fetch(id);
+      new ManagedStore(folderStorage(to), null, { identities }).fetch(id);
     for (const keys of [[], [other.identity]])
       await expect(fetch(...keys)).rejects.toThrow('BACKUP_ENCRYPTED');
     for (const { identity } of [one, two]) {
@@ -243,7 +243,7 @@ describe('backups in a folder', () => {
     const [pinned, newer, plain] = ids as [string, string, string];
     const others = [(await backUp({}, '/app')).backup!.id, 'notes.txt'];
     await writeFile(join(to, 'notes.txt'), '');
-    await new ManagedStore(folderPlace(to), null).pin(pinned, true);
+    await new ManagedStore(folderStorage(to), null).pin(pinned, true);
     await writeFile(join(to, newer, 'manifest.json'), '{ "version": 3 }');
     const { backup, deleted } = await backUp({ keep: NOTHING });
     expect(deleted).toEqual([plain]);
@@ -277,7 +277,7 @@ describe('backups in a folder', () => {
     const [cut, changed] = [(await backUp()).backup!.id, (await backUp()).backup!.id];
     await truncate(await snapshotOf(cut), 20);
     await writeFile(await snapshotOf(changed), (await readFile(await snapshotOf(changed))).fill(7, 30, 31));
-    const store = new ManagedStore(folderPlace(to), null);
+    const store = new ManagedStore(folderStorage(to), null);
     for (const id of [cut, changed]) await expect(store.fetch(id)).rejects.toThrow('BACKUP_DAMAGED');
     expect(await states()).toEqual(['Wrong checksum', 'File is cut off']);
   });
@@ -318,7 +318,7 @@ describe('backups in a bucket', () => {
     expect(lines).toEqual([`${whole} is left out: its manifest is in an archive class of S3`]);
     expect(faults).toEqual([`${denied} is left out: its manifest cannot be read.`]);
     expect(await states(options)).toEqual(['verified', 'verified', 'Archived']);
-    const store = new ManagedStore(new S3Place(await loadS3(s3.s3File), folder), null);
+    const store = new ManagedStore(new S3Storage(await loadS3(s3.s3File), folder), null);
     for (const id of [whole, cold]) await expect(store.fetch(id)).rejects.toThrow('BACKUP_ARCHIVED');
     s3.archived.set(coldKey, true);
     for (const id of [plain, cold]) await (await store.fetch(id)).release();

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
-  folderPlace,
+  folderStorage,
   fromStore,
   ManagedStore,
   type RestoreMoment,
@@ -74,7 +74,7 @@ function create(letters: string): { zxid: number; timeMs: number } {
 async function backUp(): Promise<StoredBackup> {
   const sources = [tapSource(live, '', join(dir, 'history'))];
   const made = await takeBackup(
-    { ...NO_ENSEMBLE, place: store.place, encryptTo, wallMs },
+    { ...NO_ENSEMBLE, storage: store.storage, encryptTo, wallMs },
     { ...RUN, sources },
   );
   copier.follow(made);
@@ -96,7 +96,7 @@ beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'vivarium-transactions-'));
   [nowMs, encryptTo] = [Date.now() - 100 * HOUR_MS, []];
   entries = newEpoch(1);
-  store = new ManagedStore(folderPlace(join(dir, 'place')), null);
+  store = new ManagedStore(folderStorage(join(dir, 'place')), null);
   await start();
   create('a');
 });
@@ -121,7 +121,7 @@ describe('transactions in the place of the backups', () => {
       expect(await readFile(join(piecesOf(base), name), 'latin1')).toMatch(/^age-encryption(?!.*secret)/s);
     await rm(join(dir, 'history'), { recursive: true });
     await expect(restored(base)).rejects.toThrow(encryptTo[0]);
-    store = new ManagedStore(store.place, null, { identities: [identity] });
+    store = new ManagedStore(store.storage, null, { identities: [identity] });
     expect(await restored(base, { zxid })).toBe('whole ab');
     expect(await restored(base, { timeMs })).toBe('whole ab');
     expect(await restored(base)).toBe('whole abcd');
@@ -153,7 +153,7 @@ describe('transactions in the place of the backups', () => {
     const first = await backUp();
     await copy();
     create('b');
-    const failing = vi.spyOn(store.place, 'putPiece').mockRejectedValue(new Error('no answer'));
+    const failing = vi.spyOn(store.storage, 'putPiece').mockRejectedValue(new Error('no answer'));
     expect([await copy(), copier.problem?.text.en]).toEqual([true, expect.stringContaining('no answer')]);
     failing.mockRestore();
     create('c');
@@ -251,6 +251,6 @@ describe('transactions in the place of the backups', () => {
       await copy();
     }
     expect(await store.list()).toHaveLength(4);
-    expect((await store.place.pieces()).map(({ id }) => id).sort()).toEqual(made.slice(1));
+    expect((await store.storage.pieces()).map(({ id }) => id).sort()).toEqual(made.slice(1));
   });
 });

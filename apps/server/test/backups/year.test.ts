@@ -3,7 +3,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type BackupStorage, folderPlace, historyOf, ManagedStore } from '@vivarium/backups';
+import { type BackupStorage, folderStorage, historyOf, ManagedStore } from '@vivarium/backups';
 import { StartError } from '@vivarium/host';
 import { historyFilesAmong } from '@vivarium/observe';
 import { DAY_MS } from '@vivarium/timeline';
@@ -40,16 +40,16 @@ function faulty<T extends object>(place: T, check: (call: string) => void): T {
 }
 
 /** A killed process makes no further call. */
-function killedAfter(place: BackupStorage, calls: number): BackupStorage {
+function killedAfter(storage: BackupStorage, calls: number): BackupStorage {
   let left = calls;
-  return faulty(place, () => {
+  return faulty(storage, () => {
     if (left-- <= 0) throw Object.assign(new Error('killed'), { errno: -5 });
   });
 }
 
-function full(place: BackupStorage, isFreedByDeleting: boolean): BackupStorage {
+function full(storage: BackupStorage, isFreedByDeleting: boolean): BackupStorage {
   let isFull = true;
-  return faulty(place, (call) => {
+  return faulty(storage, (call) => {
     if (call === 'remove' && isFreedByDeleting) isFull = false;
     if (isFull && ['store', 'commit', 'mark', 'putRecord', 'putPiece'].includes(call))
       throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC', errno: -28 });
@@ -117,7 +117,7 @@ class Year {
     const dir = mkdtempSync(join(root, 'site-'));
     this.#draw = seeded(seed);
     this.#folder = join(dir, 'place');
-    this.#site = new ModelSite(dir, folderPlace(this.#folder), Date.UTC(2024, 0, 1));
+    this.#site = new ModelSite(dir, folderStorage(this.#folder), Date.UTC(2024, 0, 1));
     this.#hasTrueTimes = hasTrueTimes;
   }
 
@@ -154,13 +154,13 @@ class Year {
 
   async #backUp(source: 'tap' | 'walk'): Promise<void> {
     const { wallMs, model, store } = this.#site;
-    const plain = folderPlace(this.#folder);
+    const plain = folderStorage(this.#folder);
     const fate = this.#draw(8);
-    const place =
+    const storage =
       fate === 0 ? killedAfter(plain, this.#draw(14)) : fate === 1 ? full(plain, this.#draw(2) === 0) : plain;
-    const make = () => this.#site.backUp(source, place);
+    const make = () => this.#site.backUp(source, storage);
     const { made, deleted } = await backUpAndPrune({
-      store: new ManagedStore(place, NO_ENSEMBLE.ensemble),
+      store: new ManagedStore(storage, NO_ENSEMBLE.ensemble),
       keep: KEEP,
       wallMs,
       make,

@@ -12,9 +12,9 @@ import { LOST_FILE, type MemberFiles } from '../files/member-files.ts';
 import { loadIdentities } from '../store/age.ts';
 import type { BackupStorage } from '../store/backup-storage.ts';
 import { ManagedStore } from '../store/backup-store.ts';
-import { folderPlace } from '../store/folder-place.ts';
+import { folderStorage } from '../store/folder-storage.ts';
 import { openBackup } from '../store/open-backup.ts';
-import { S3Place } from '../store/s3-place.ts';
+import { S3Storage } from '../store/s3-storage.ts';
 import { isAfter, spanOf } from '../store/spans.ts';
 import { keyNeeded, MANIFEST_FAULTS } from '../verify/problems.ts';
 import { epochsOf, fromBackup } from './from-backup.ts';
@@ -56,9 +56,9 @@ async function readSource(
   { source, s3File, ...choice }: RestoreSource,
   identities: readonly string[],
 ): Promise<RestorePoint> {
-  const storeAt = (place: BackupStorage) => new ManagedStore(place, null, { identities });
+  const storeAt = (storage: BackupStorage) => new ManagedStore(storage, null, { identities });
   if (s3File !== undefined) {
-    const store = storeAt(new S3Place(await loadS3(s3File), tmpdir()));
+    const store = storeAt(new S3Storage(await loadS3(s3File), tmpdir()));
     return fromStore(store, { ...choice, id: source === undefined ? undefined : basename(source) });
   }
   if (source?.startsWith('s3://') === true)
@@ -73,7 +73,7 @@ async function readSource(
     );
   if (names.includes('ensemble.json')) return fromDashboard(path, choice, identities);
   if (names.includes('earlier')) return fromHistory(await recordingsIn(path), choice);
-  if (names.some(isBackupId)) return fromStore(storeAt(folderPlace(resolve(path))), choice);
+  if (names.some(isBackupId)) return fromStore(storeAt(folderStorage(resolve(path))), choice);
   if (names.includes(MANIFEST))
     return fromLoose({ dir: resolve(path), shown: path, isUnpacked: false }, choice, identities);
   const located = await locateFiles(path, { allowsEncrypted: true });
@@ -134,7 +134,7 @@ async function fromLoose(
       `${shown} is of ${timeText(span.from.timeMs)}, zxid ${manifest.zxid}, and holds no earlier moment`,
     );
   // In its place, the other backups show how far the epoch has come, and transactions may lead to a later moment.
-  const store = new ManagedStore(folderPlace(dirname(dir)), manifest.ensemble, { identities });
+  const store = new ManagedStore(folderStorage(dirname(dir)), manifest.ensemble, { identities });
   const warnings: string[] = [];
   const beside = await store.list().catch((error: unknown) => {
     if (!(error instanceof FaultError)) throw error;

@@ -3,7 +3,7 @@ import type { LocalText } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { ensembleLabel } from '../files/manifest.ts';
 import { recipientsOf } from '../store/age.ts';
-import { isPlaceError } from '../store/backup-storage.ts';
+import { isStorageError } from '../store/backup-storage.ts';
 import type { ManagedStore, StoredBackup } from '../store/backup-store.ts';
 import { listPieces, type Piece, PieceError } from '../store/pieces.ts';
 import { covers, type Span, spansOf } from '../store/spans.ts';
@@ -56,7 +56,7 @@ export async function fromStore(store: ManagedStore, choice: BackupChoice): Prom
   const listed = await store.list((each, why) => {
     if ((id ?? each) === each) skipped.set(each, MANIFEST_FAULTS[why]);
   });
-  const all = ofOneEnsemble(listed, store.place.label, choice);
+  const all = ofOneEnsemble(listed, store.storage.label, choice);
   const isAlone = id !== undefined && wanted === null;
   const pieces = isAlone ? [] : await listPieces(store);
   const unlisted =
@@ -82,7 +82,7 @@ export async function fromStore(store: ManagedStore, choice: BackupChoice): Prom
     ...epochsOf(all.map(({ manifest }) => manifest)),
     restores: {
       lastEpoch: Math.max(0, ...all.flatMap(({ restoredEpochs = [] }) => restoredEpochs)),
-      note: (epoch) => store.place.mark(span.backup.manifest.id, `restored-${epoch}`, true),
+      note: (epoch) => store.storage.mark(span.backup.manifest.id, `restored-${epoch}`, true),
     },
     why: whyOf(taken, choice, skipped.size > 0),
     losses: [...unlisted, ...notes.flatMap(({ losses }) => losses)],
@@ -121,7 +121,7 @@ async function readBest(
     candidates.length + faults.size === 0 && oldest !== undefined && choice.id === undefined
       ? `has no backup from before that moment; the oldest is of ${timeText(oldest.from.timeMs)}`
       : `has no usable backup${choice.id === undefined ? '' : ` ${choice.id}`}`;
-  throw new StartError([`${store.place.label} ${why}.`, ...skipTexts(skipped)].join(' '));
+  throw new StartError([`${store.storage.label} ${why}.`, ...skipTexts(skipped)].join(' '));
 }
 
 function ofOneEnsemble(
@@ -154,7 +154,7 @@ async function read(
 ): Promise<BackupPoint | string | PieceError> {
   const { wanted, signal } = choice;
   const { backup, recipients, pieces } = span;
-  const shown = `${store.place.label}/${backup.manifest.id}`;
+  const shown = `${store.storage.label}/${backup.manifest.id}`;
   const keys = await recipientsOf(store.identities);
   const hasKey = recipients.length === 0 || recipients.some((each) => keys.includes(each.toLowerCase()));
   // A named backup is tried anyway, because no checksum protects the keys in its manifest.
@@ -168,7 +168,7 @@ async function read(
     return await fromBackup(manifest, snapshot, shown, choice).finally(release);
   } catch (error) {
     if (error instanceof PieceError) return error;
-    if (isPlaceError(error))
+    if (isStorageError(error))
       throw new StartError(`${shown} cannot be loaded: ${error.message}`, { cause: error });
     if (!(error instanceof FaultError)) throw error;
     const { code, about } = error.fault;

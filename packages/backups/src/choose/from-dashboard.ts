@@ -6,7 +6,7 @@ import { ENSEMBLES, ensembleFolder, SAVED_CONNECTIONS } from '@vivarium/platform
 import { unreadable, VERSION_FOLDER } from '../files/find-folders.ts';
 import { idTime } from '../files/manifest.ts';
 import { ManagedStore } from '../store/backup-store.ts';
-import { folderPlace } from '../store/folder-place.ts';
+import { folderStorage } from '../store/folder-storage.ts';
 import { epochsOf } from './from-backup.ts';
 import { type BackupChoice, fromStore } from './from-backups.ts';
 import { fromHistory, Recording } from './from-history.ts';
@@ -81,7 +81,7 @@ export async function fromDashboard(
 ): Promise<RestorePoint> {
   const { wanted } = choice;
   const recordings = await recordingsIn(join(dir, 'history'));
-  const store = new ManagedStore(folderPlace(join(dir, 'backups')), null, { identities });
+  const store = new ManagedStore(folderStorage(join(dir, 'backups')), null, { identities });
   const unlisted: string[] = [];
   const manifests = (await store.list((id) => unlisted.push(id))).map(({ manifest }) => manifest);
   const [current] = recordings;
@@ -94,7 +94,7 @@ export async function fromDashboard(
   if (current === undefined || isOutdated) return fromStore(store, { ...choice, ensemble: undefined });
   const point = await fromHistory(recordings, choice).catch((error: unknown) => {
     if (!(error instanceof StartError) || newest === undefined) throw error;
-    throw new StartError(`${error.message}. To use a backup instead, name ${store.place.label} as SOURCE`);
+    throw new StartError(`${error.message}. To use a backup instead, name ${store.storage.label} as SOURCE`);
   });
   if (newest === undefined) return point;
   const { lastEpoch, marginFromMs } = epochsOf(manifests);

@@ -27,23 +27,23 @@ export type CheckMarker =
 export type UnreadableReason = 'archived' | 'unreadable';
 
 /** A remote place has refused a request, or has not answered. */
-export class PlaceError extends Error {}
+export class BackupStorageError extends Error {}
 
 /** The object is in an archive class of S3. */
-export class ArchivedError extends PlaceError {}
+export class ArchivedError extends BackupStorageError {}
 
 /** Whether an error comes from the storage, and not from a mistake in this program. */
-export function isPlaceError(error: unknown): error is Error {
+export function isStorageError(error: unknown): error is Error {
   return (
-    error instanceof PlaceError ||
+    error instanceof BackupStorageError ||
     error instanceof ConfigError ||
     (error instanceof Error && 'errno' in error)
   );
 }
 
 /** Handles the failure of a step that a place may refuse without harm, such as cleaning up. */
-export function ignorePlaceError(error: unknown): void {
-  if (!isPlaceError(error)) throw error;
+export function ignoreStorageError(error: unknown): void {
+  if (!isStorageError(error)) throw error;
 }
 
 /** The folder beside the backups that has a folder of transactions for each of them. */

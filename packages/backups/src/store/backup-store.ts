@@ -15,7 +15,7 @@ import {
   type BackupFolder,
   type BackupStorage,
   type CheckMarker,
-  ignorePlaceError,
+  ignoreStorageError,
   type UnreadableReason,
 } from './backup-storage.ts';
 import { decrypted, type FetchedBackup, loadStored, sha256Of } from './open-backup.ts';
@@ -72,7 +72,7 @@ const isAboutReading = (name: CheckMarker): boolean => ['damaged', 'archived', '
 
 /** A store that can also be changed. Its methods throw BACKUP_STORE if the place fails. */
 export class ManagedStore implements BackupStore {
-  readonly place: BackupStorage;
+  readonly storage: BackupStorage;
   /** Secret keys of age. */
   readonly identities: readonly string[];
   readonly #ensemble: EnsembleMark | null;
@@ -82,18 +82,18 @@ export class ManagedStore implements BackupStore {
 
   /** @param ensemble null for the backups of all ensembles */
   constructor(
-    place: BackupStorage,
+    storage: BackupStorage,
     ensemble: EnsembleMark | null,
     { identities = [] }: { readonly identities?: readonly string[] | undefined } = {},
   ) {
-    this.place = place;
+    this.storage = storage;
     this.identities = identities;
     this.#ensemble = ensemble;
   }
 
   /** @param onUnreadable receives the backups that are left out because of their manifest */
   async list(onUnreadable?: OnUnreadable): Promise<StoredBackup[]> {
-    const entries = await this.#ask(() => this.place.entries());
+    const entries = await this.#ask(() => this.storage.entries());
     return entries
       .flatMap((entry) => this.#backupOf(entry, onUnreadable) ?? [])
       .sort((a, b) => b.manifest.atMs - a.manifest.atMs);
@@ -151,23 +151,24 @@ export class ManagedStore implements BackupStore {
   /** @throws NOT_FOUND */
   async pin(id: string, isPinned: boolean): Promise<void> {
     await this.#find(id);
-    await this.#ask(() => this.place.mark(id, 'pinned', isPinned));
+    await this.#ask(() => this.storage.mark(id, 'pinned', isPinned));
   }
 
   /** Accepts the tree of a backup as the right one. @throws NOT_FOUND */
   async accept(id: string): Promise<void> {
     await this.#find(id);
-    await this.#ask(() => this.place.mark(id, 'accepted', true));
+    await this.#ask(() => this.storage.mark(id, 'accepted', true));
   }
 
   /** Deletes a backup with its transactions. @throws NOT_FOUND, BACKUP_PINNED */
   async remove(id: string): Promise<void> {
     const { backup } = await this.#find(id);
-    if (!(await this.#ask(() => this.place.remove(id)))) throw apiError('BACKUP_PINNED');
+    if (!(await this.#ask(() => this.storage.remove(id)))) throw apiError('BACKUP_PINNED');
     this.#unsaved.delete(id);
     for (const listener of this.#onRemove) listener(id);
     // The retention removes whatever is left of them.
-    if (backup.manifest.lastTxnMs !== undefined) await this.place.removePieces(id).catch(ignorePlaceError);
+    if (backup.manifest.lastTxnMs !== undefined)
+      await this.storage.removePieces(id).catch(ignoreStorageError);
   }
 
   onRemove(listener: (id: string) => void): void {
@@ -186,7 +187,7 @@ export class ManagedStore implements BackupStore {
     const others = before.filter((each) => !isAboutReading(each));
     let local: Scratch | undefined;
     try {
-      local = await this.place.local(entry, file.path, signal);
+      local = await this.storage.local(entry, file.path, signal);
       const snapshot = join(local.dir, file.path);
       const hasChanged = (await sha256Of(snapshot)) !== file.sha256;
       await this.#remember(entry, hasChanged ? [...others, 'damaged'] : others);
@@ -216,20 +217,20 @@ export class ManagedStore implements BackupStore {
   async #remember({ id, files }: BackupFolder, found: readonly CheckMarker[]): Promise<void> {
     const stored = [...files.keys()].filter(isFinding);
     try {
-      for (const name of found) if (!stored.includes(name)) await this.place.mark(id, name, true);
-      for (const name of stored) if (!found.includes(name)) await this.place.mark(id, name, false);
+      for (const name of found) if (!stored.includes(name)) await this.storage.mark(id, name, true);
+      for (const name of stored) if (!found.includes(name)) await this.storage.mark(id, name, false);
       this.#unsaved.delete(id);
     } catch (error) {
-      ignorePlaceError(error);
+      ignoreStorageError(error);
       this.#unsaved.set(id, found);
     }
   }
 
   async #find(id: string): Promise<{ entry: BackupFolder; backup: StoredBackup }> {
-    const [entry] = isBackupId(id) ? await this.#ask(() => this.place.entries(id)) : [];
+    const [entry] = isBackupId(id) ? await this.#ask(() => this.storage.entries(id)) : [];
     if (entry?.unavailable === 'archived') throw apiError('BACKUP_ARCHIVED', { about: id });
     if (entry?.unavailable === 'unreadable')
-      throw apiError('BACKUP_STORE', { about: `${this.place.label}/${id}` });
+      throw apiError('BACKUP_STORE', { about: `${this.storage.label}/${id}` });
     const refuseDamaged: OnUnreadable = (_id, why) => {
       if (why === 'damaged') throw apiError('BACKUP_DAMAGED', { about: id });
     };

@@ -3,7 +3,7 @@ import type { LocalText } from '@vivarium/contract';
 import type { Position } from '@vivarium/observe';
 import { localizeBackup } from '../verify/problems.ts';
 import { decryptBytes, encryptBytes, NoIdentityError } from './age.ts';
-import { ignorePlaceError, isPlaceError, type PieceName } from './backup-storage.ts';
+import { ignoreStorageError, isStorageError, type PieceName } from './backup-storage.ts';
 import type { ManagedStore, StoredBackup } from './backup-store.ts';
 
 // The transactions after a backup are stored in pieces, each a log in ZooKeeper's format. A piece's name says all that
@@ -38,11 +38,11 @@ export function startOf({ manifest: { zxid, lastTxnMs } }: StoredBackup): Positi
 }
 
 /** Returns the pieces of all backups or of one, or the error of the place. The snapshots are usable without them. */
-export async function listPieces({ place }: ManagedStore, id?: string): Promise<Piece[] | Error> {
+export async function listPieces({ storage }: ManagedStore, id?: string): Promise<Piece[] | Error> {
   try {
-    return (await place.pieces(id)).flatMap((name) => pieceOf(name) ?? []);
+    return (await storage.pieces(id)).flatMap((name) => pieceOf(name) ?? []);
   } catch (error) {
-    if (isPlaceError(error)) return error;
+    if (isStorageError(error)) return error;
     throw error;
   }
 }
@@ -67,14 +67,14 @@ export function passes(from: Position, until: Position, position: Position): boo
 }
 
 export async function storePiece(
-  { place }: ManagedStore,
+  { storage }: ManagedStore,
   { id, after, last }: Omit<Piece, 'name' | 'sha256'>,
   log: Uint8Array,
   { encryptTo, signal }: { readonly encryptTo: readonly string[]; readonly signal: AbortSignal },
 ): Promise<void> {
   const bytes = encryptTo.length === 0 ? Buffer.from(log) : await encryptBytes(log, encryptTo);
   const parts = [after.toString(16), last.zxid.toString(16), last.timeMs, sha256(bytes)];
-  await place.putPiece(
+  await storage.putPiece(
     { id, name: `log.${parts.join('-')}${encryptTo.length === 0 ? '' : '.age'}` },
     bytes,
     signal,
@@ -83,15 +83,15 @@ export async function storePiece(
 
 /** Returns the stored bytes of a piece. A place that can be written remembers damage. @throws PieceError */
 export async function checkedPiece(
-  { place }: ManagedStore,
+  { storage }: ManagedStore,
   piece: Piece,
   signal?: AbortSignal,
 ): Promise<Buffer> {
-  const bytes = await place.getPiece(piece, signal).catch((error: unknown) => {
-    throw isPlaceError(error) ? new PieceError(piece, (t) => t.pieceUnreadable(error.message)) : error;
+  const bytes = await storage.getPiece(piece, signal).catch((error: unknown) => {
+    throw isStorageError(error) ? new PieceError(piece, (t) => t.pieceUnreadable(error.message)) : error;
   });
   if (sha256(bytes) === piece.sha256) return bytes;
-  await place.mark(piece.id, `damaged-piece-${piece.sha256}`, true).catch(ignorePlaceError);
+  await storage.mark(piece.id, `damaged-piece-${piece.sha256}`, true).catch(ignoreStorageError);
   throw new PieceError(piece, (t) => t.pieceChanged);
 }
 

@@ -3,7 +3,7 @@ import type { Position } from '@vivarium/observe';
 import {
   type BackupFolder,
   type BackupStorage,
-  ignorePlaceError,
+  ignoreStorageError,
   type Marker,
   RECORD,
 } from './backup-storage.ts';
@@ -32,25 +32,25 @@ export function isDamagedRecord({ timeMs }: Position): boolean {
 
 /** Handles a failed read of a record. It counts as damaged, so that the snapshot beside it stays usable. */
 export function unreadableRecord(error: unknown): string {
-  ignorePlaceError(error);
+  ignoreStorageError(error);
   return DAMAGED;
 }
 
 /** Stores a record, unless the backup has one that reaches further. */
 export async function addRecord(
-  place: BackupStorage,
+  storage: BackupStorage,
   entry: BackupFolder,
   { zxid, timeMs }: Position,
 ): Promise<void> {
   const isFurther = (known: Position): boolean =>
     known.zxid === zxid ? known.timeMs >= timeMs : known.zxid > zxid;
   if (recordsIn(entry).some(isFurther)) return;
-  await place.putRecord(entry.id, lineOf(`complete-${zxid.toString(16)}-${timeMs}`));
+  await storage.putRecord(entry.id, lineOf(`complete-${zxid.toString(16)}-${timeMs}`));
 }
 
-export async function removeRecords(place: BackupStorage, { id, files }: BackupFolder): Promise<void> {
+export async function removeRecords(storage: BackupStorage, { id, files }: BackupFolder): Promise<void> {
   for (const name of files.keys())
-    if (name === RECORD || NAME.test(name)) await place.mark(id, name as Marker, false);
+    if (name === RECORD || NAME.test(name)) await storage.mark(id, name as Marker, false);
 }
 
 function nameIn(line: string): string {

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type DeclaredS3, readSecret } from '@vivarium/config';
 import { outgoingFetch } from '@vivarium/platform';
 import { AwsV4Signer } from 'aws4fetch';
-import { ArchivedError, PlaceError } from './backup-storage.ts';
+import { ArchivedError, BackupStorageError } from './backup-storage.ts';
 import { elements, rootOf, textIn } from './s3-xml.ts';
 
 const TRIES = 3;
@@ -40,7 +40,7 @@ export interface S3Object {
 }
 
 /** A refusal by the server; `status` is 0 if it did not answer. The message contains no secret. */
-export class S3Error extends PlaceError {
+export class S3Error extends BackupStorageError {
   readonly status: number;
   readonly s3Code: string | null;
 

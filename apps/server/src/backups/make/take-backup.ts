@@ -8,7 +8,7 @@ import {
   type EnsembleMark,
   encrypt,
   encryptBytes,
-  ignorePlaceError,
+  ignoreStorageError,
   loadStored,
   type Manifest,
   manifestText,
@@ -44,7 +44,7 @@ const SUFFIXES: Readonly<Record<number, string>> = { 31: '.gz', 130: '.snappy' }
 export type BackupProgress = Omit<NonNullable<BackupsView['running']>, 'startedAtMs'>;
 
 export interface BackupDeps {
-  readonly place: BackupStorage;
+  readonly storage: BackupStorage;
   readonly ensemble: EnsembleMark;
   readonly clients: EnsembleClients;
   /** Public keys of age. Without any, the backup is not encrypted. */
@@ -73,7 +73,7 @@ type CaptureSummary = Omit<Manifest, 'id' | 'ensemble' | 'source' | 'trigger' | 
  * @throws BackupError
  */
 export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<StoredBackup> {
-  const { place, ensemble, clients, wallMs } = deps;
+  const { storage, ensemble, clients, wallMs } = deps;
   const { trigger, signal } = run;
   if (deps.isKeyMissing) throw noKey();
   const client = clients.open();
@@ -88,9 +88,9 @@ export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<Stor
         throw noSession(clients.connectString, error.message.replace(/\.$/, ''));
       });
     // A store that allows no deletes must still get its backup.
-    await place.sweep().catch(ignorePlaceError);
+    await storage.sweep().catch(ignoreStorageError);
     const id = newBackupId(wallMs());
-    draft = await place.begin(id, signal);
+    draft = await storage.begin(id, signal);
     const made = await fromBest(deps, run, client, draft);
     const [server, applications] = await Promise.all([serverOf(clients, client), applicationsOf(client)]);
     const manifest = { id, ensemble, ...server, trigger, ...made, applications };
@@ -98,7 +98,7 @@ export async function takeBackup(deps: BackupDeps, run: BackupRun): Promise<Stor
     await draft.commit(manifestText(await withoutPaths(manifest)));
     return { manifest, isPinned: false, storedBytes: manifest.file.bytes };
   } catch (error) {
-    throw asBackupError(error, place.label, draft && dirname(draft.dir));
+    throw asBackupError(error, storage.label, draft && dirname(draft.dir));
   } finally {
     signal.removeEventListener('abort', stop);
     await Promise.all([draft?.release(), client.close()]);

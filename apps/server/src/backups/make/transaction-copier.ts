@@ -100,7 +100,7 @@ export class TransactionCopier {
       } else if (!isCurrent) fail(localizeBackup((t) => t.tapUnconfirmed));
       else [this.copiedAtMs, this.problem, this.#copiedTree] = [startedAtMs, null, tree];
     } catch (error) {
-      fail(asBackupError(error, store.place.label).problem.text);
+      fail(asBackupError(error, store.storage.label).problem.text);
     }
     return true;
   }
@@ -125,10 +125,10 @@ export class TransactionCopier {
 
   /** Records how far the transactions of a backup are stored. Without `completeMs`, more may follow the last at once. */
   async #record({ backup, until }: Base, completeMs?: number): Promise<void> {
-    const { place } = this.#deps.store;
-    const [entry] = await place.entries(backup.manifest.id);
+    const { storage } = this.#deps.store;
+    const [entry] = await storage.entries(backup.manifest.id);
     if (entry === undefined || until === undefined) return;
-    await addRecord(place, entry, { zxid: until.zxid, timeMs: completeMs ?? until.timeMs - 1 });
+    await addRecord(storage, entry, { zxid: until.zxid, timeMs: completeMs ?? until.timeMs - 1 });
   }
 
   /** Copies the transactions after a backup, up to `goal`. Returns true if they lead to the end of today's history. */
@@ -136,7 +136,7 @@ export class TransactionCopier {
     const { store, history, encryptTo } = this.#deps;
     const { id } = base.backup.manifest;
     // Somebody may have deleted the backup, or the whole place.
-    if ((await store.place.entries(id)).length === 0) return false;
+    if ((await store.storage.entries(id)).length === 0) return false;
     if (base.until === undefined) {
       const pieces = await listPieces(store, id);
       if (pieces instanceof Error) throw pieces;

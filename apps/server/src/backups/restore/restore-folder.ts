@@ -2,7 +2,7 @@ import { mkdir, readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import {
   findPoint,
-  ignorePlaceError,
+  ignoreStorageError,
   type RestorePoint,
   type RestoreSource,
   VERSION_FOLDER,
@@ -54,7 +54,7 @@ export async function restoreFolder(options: RestoreOptions): Promise<RestoredFo
   const fresh = makeFresh(state.tree, epoch, options.isPlain === true || isKeeper);
   await publish(folder, (dir) => writeFreshFolder(dir, state.tree, epoch, options.signal));
   // A read-only place must restore too. A chosen epoch is not noted, so that a trial cannot use up the epochs.
-  if (options.epoch === undefined) await restores?.note(epoch).catch(ignorePlaceError);
+  if (options.epoch === undefined) await restores?.note(epoch).catch(ignoreStorageError);
   return { ...point, ...fresh, folder, zxid: state.zxid, lastEpoch, epoch, applications, isKeeper };
 }
 

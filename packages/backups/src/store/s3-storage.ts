@@ -17,7 +17,7 @@ import {
   type BackupDraft,
   type BackupFolder,
   type BackupStorage,
-  ignorePlaceError,
+  ignoreStorageError,
   type Marker,
   type PieceName,
   RECORD,
@@ -39,7 +39,7 @@ type Objects = Map<string, S3Object>;
  * Backups in a bucket. S3 cannot rename, so a backup exists exactly while its manifest does: it is written last and
  * deleted first. Meanwhile an empty object names the process at work, so that others can clean up after it.
  */
-export class S3Place implements BackupStorage {
+export class S3Storage implements BackupStorage {
   readonly label: string;
   readonly #s3: S3Client;
   readonly #prefix: string;
@@ -101,7 +101,7 @@ export class S3Place implements BackupStorage {
         void (await this.#s3.send({ method: 'PUT', key: this.#key(id, MANIFEST), body })),
       async release() {
         await scratch.release();
-        await end().catch(ignorePlaceError);
+        await end().catch(ignoreStorageError);
       },
     };
   }
@@ -139,7 +139,7 @@ export class S3Place implements BackupStorage {
       return true;
     } finally {
       // If the bucket refuses this, the claim stays, and a later sweep tries again.
-      await end().catch(ignorePlaceError);
+      await end().catch(ignoreStorageError);
     }
   }
 
@@ -174,7 +174,7 @@ export class S3Place implements BackupStorage {
     await sweepScratch(this.#spool);
     for (const [id, objects] of await this.#folders())
       for (const [name, { modifiedMs }] of objects)
-        if (await isAbandoned(name, modifiedMs)) await this.#tidy(id, name).catch(ignorePlaceError);
+        if (await isAbandoned(name, modifiedMs)) await this.#tidy(id, name).catch(ignoreStorageError);
   }
 
   /** Marks a backup as being worked on. Returns the function that ends this. */
@@ -185,7 +185,7 @@ export class S3Place implements BackupStorage {
       release();
       throw error;
     });
-    const timer = setInterval(() => void touch().catch(ignorePlaceError), TOUCH_MS).unref();
+    const timer = setInterval(() => void touch().catch(ignoreStorageError), TOUCH_MS).unref();
     return () => {
       clearInterval(timer);
       return this.#tidy(id, name).finally(release);
@@ -197,7 +197,7 @@ export class S3Place implements BackupStorage {
     const objects: Objects = (await this.#folders(id)).get(id) ?? new Map();
     if (!objects.has(MANIFEST)) {
       // A policy may not allow this; the bucket's lifecycle rule then has to.
-      await abortUploads(this.#s3, this.#key(id, '')).catch(ignorePlaceError);
+      await abortUploads(this.#s3, this.#key(id, '')).catch(ignoreStorageError);
       for (const [path, { key }] of objects)
         if (path !== claim) await this.#s3.send({ method: 'DELETE', key });
     }

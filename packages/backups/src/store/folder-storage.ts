@@ -15,7 +15,7 @@ import { isBackupId, MANIFEST } from '../files/manifest.ts';
 import {
   type BackupFolder,
   type BackupStorage,
-  isPlaceError,
+  isStorageError,
   RECORD,
   TRANSACTIONS,
 } from './backup-storage.ts';
@@ -24,7 +24,7 @@ import { unreadableRecord } from './records.ts';
 const IN_FLIGHT = 8;
 
 /** Backups in a folder. Each is made under another name, and appears by one rename. */
-export function folderPlace(folder: string): BackupStorage {
+export function folderStorage(folder: string): BackupStorage {
   const entry = async (id: string): Promise<BackupFolder | null> => {
     const dir = join(folder, id);
     const files = new Map<string, number>();
@@ -47,7 +47,7 @@ export function folderPlace(folder: string): BackupStorage {
         entry(id)
           .catch(nullIf(...MISSING))
           .catch((error: unknown): BackupFolder => {
-            if (!isPlaceError(error)) throw error;
+            if (!isStorageError(error)) throw error;
             return { id, manifest: '', unavailable: 'unreadable', files: new Map() };
           });
       return (await inParallel(names.filter(isBackupId), IN_FLIGHT, read)).filter((each) => each !== null);
