@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { digest } from '../../src/auth/draw.ts';
 import { PageSessions } from '../../src/auth/page-sessions.ts';
-import { placeOf, sessionCookie } from '../../src/http/session/cookie.ts';
+import { cookieScopeOf, sessionCookie } from '../../src/http/session/cookie.ts';
 import { signedIn, TestSettings } from './access/team.ts';
 
 it('a person has five sessions: the sixth ends the one that was unused longest, and no other person’s', () => {
@@ -27,7 +27,7 @@ it('the session cookie belongs to one host over TLS, and to one path below a pat
   const cookieAt = (publicUrl: string): string => {
     const team = new TestSettings([], []);
     team.change({ server: { ...team.current().server, publicUrl: new URL(publicUrl) } });
-    return sessionCookie(placeOf({ team, port: () => 8443 }), 'x');
+    return sessionCookie(cookieScopeOf({ team, port: () => 8443 }), 'x');
   };
   expect(cookieAt('https://zk.example.com/')).toBe(
     '__Host-vivarium=x; Path=/; HttpOnly; SameSite=Strict; Secure',

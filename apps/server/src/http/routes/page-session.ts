@@ -2,7 +2,7 @@ import type { FastifyPluginAsyncTypebox } from '@fastify/type-provider-typebox';
 import Type from 'typebox';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import { endedCookie, placeOf } from '../session/cookie.ts';
+import { cookieScopeOf, endedCookie } from '../session/cookie.ts';
 import { type LeaveDeps, leave } from '../session/leave.ts';
 import { recordSignIn } from '../session/sign-in-log.ts';
 import { ENTERED_SCRIPT, enter } from '../sign-in/entered.ts';
@@ -54,9 +54,9 @@ const apiRoutes = (deps: LeaveDeps): Routes =>
       return { status: 'ok' };
     },
     'POST /api/leave': async (request, reply) => {
-      const place = placeOf(deps);
+      const scope = cookieScopeOf(deps);
       const next = await leave(deps, request);
-      reply.header('set-cookie', endedCookie(place)).header('set-cookie', rememberProvider(place, false));
+      reply.header('set-cookie', endedCookie(scope)).header('set-cookie', rememberProvider(scope, false));
       reply.header('cache-control', 'no-store');
       return next === null ? {} : { next };
     },

@@ -4,7 +4,7 @@ import type { AddressSettings } from '../../auth/public-address.ts';
 import { isApiToken, type Secrets } from '../../auth/secrets.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
-import { cookieOf, placeOf } from './cookie.ts';
+import { cookieOf, cookieScopeOf } from './cookie.ts';
 import { noSession } from './no-session.ts';
 import { isSamePerson, proxyPerson } from './proxy-person.ts';
 
@@ -33,7 +33,7 @@ export function callerOf(deps: CallerDeps, request: FastifyRequest): Caller {
     if (principal === null) throw apiError('BAD_TOKEN');
     return { principal, secret: token };
   }
-  const secret = cookieOf(request.headers.cookie, placeOf(deps).cookie) ?? '';
+  const secret = cookieOf(request.headers.cookie, cookieScopeOf(deps).cookie) ?? '';
   const session = secrets.details(secret);
   if (session === null || !isProven(secrets, request, secret)) throw apiError(noSession(deps));
   const { principal, how } = session;

@@ -22,7 +22,7 @@ export function cookieName(port: number): string {
  * Derives the cookie settings from the public URL. With https and the base path `/`, the session cookie gets the prefix
  * `__Host-`: browsers then accept it from this host alone, over https.
  */
-export function placeOf({ team, port }: AddressSettings): CookieScope {
+export function cookieScopeOf({ team, port }: AddressSettings): CookieScope {
   const url = team?.current().server.publicUrl;
   const [path, isSecure] = [url?.pathname ?? '/', url?.protocol === 'https:'];
   return { path, isSecure, cookie: isSecure && path === '/' ? '__Host-vivarium' : cookieName(port()) };
@@ -42,6 +42,6 @@ export function sessionCookie({ cookie, path, isSecure }: CookieScope, secret: s
 }
 
 /** Returns the header that deletes the cookie of an ended session. */
-export function endedCookie(place: CookieScope): string {
-  return `${sessionCookie(place, '')}; Max-Age=0`;
+export function endedCookie(scope: CookieScope): string {
+  return `${sessionCookie(scope, '')}; Max-Age=0`;
 }

@@ -4,7 +4,7 @@ import type { AddressSettings } from '../../auth/public-address.ts';
 import type { FaultError } from '../../base/faults.ts';
 import { sendOnward } from '../sign-in/entered.ts';
 import { usesProvider } from '../sign-in/return-cookie.ts';
-import { cookieOf, placeOf } from './cookie.ts';
+import { cookieOf, cookieScopeOf } from './cookie.ts';
 import { showRefusal } from './refusal-page.ts';
 
 /** Shows an error as a page, or redirects to sign-in if the error is a missing session. */
@@ -15,7 +15,7 @@ export function refuseVisit(
   error: FaultError,
 ): FastifyReply {
   const { code } = error.fault;
-  const place = placeOf(deps);
+  const place = cookieScopeOf(deps);
   const isWithoutSession =
     code === 'SESSION_ENDED' || (code === 'NO_SESSION' && !request.url.startsWith('/enter'));
   // A browser omits a SameSite=Strict cookie when the user follows a link from another site, such as a chat. Reply with

@@ -2,7 +2,7 @@ import { KEY_STORED } from '@vivarium/contract';
 import type { FastifyReply } from 'fastify';
 import type { SessionSecrets } from '../../auth/page-sessions.ts';
 import type { AddressSettings } from '../../auth/public-address.ts';
-import { placeOf, sessionCookie } from '../session/cookie.ts';
+import { cookieScopeOf, sessionCookie } from '../session/cookie.ts';
 import { inert } from './sign-in-document.ts';
 
 const HEAD = '<!doctype html><html lang="en"><meta charset="utf-8"><title>Vivarium</title>';
@@ -28,7 +28,7 @@ export function enter(
   { secret, key }: SessionSecrets,
   to = '/',
 ): FastifyReply {
-  const place = placeOf(deps);
+  const place = cookieScopeOf(deps);
   const target = place.path + to.slice(1);
   reply.header('set-cookie', sessionCookie(place, secret));
   if (key === null) return sendOnward(reply, target);

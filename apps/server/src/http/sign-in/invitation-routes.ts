@@ -3,7 +3,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import { PASSWORD_MIN } from '../../auth/login/passwords.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import { placeOf } from '../session/cookie.ts';
+import { cookieScopeOf } from '../session/cookie.ts';
 import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import type { SignInText } from './en.ts';
 import { enterAccount } from './enter-account.ts';
@@ -46,7 +46,7 @@ export const invitationRoutes =
         reply,
         problem === null ? 200 : 400,
         `<div><h1>${t('choose')}</h1><p>${t('chooseFor', fill)}</p></div>${noteOf(note, t)}
-<form method="post" action="${placeOf(deps).path}sign-in/new?token=${encodeURIComponent(token)}">
+<form method="post" action="${cookieScopeOf(deps).path}sign-in/new?token=${encodeURIComponent(token)}">
 <input type="hidden" name="name" value="${name}" autocomplete="username">${field('password')}${field('again')}
 <button class="button primary">${t('save')}</button></form>`,
       );

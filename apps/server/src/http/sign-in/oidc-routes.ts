@@ -5,7 +5,7 @@ import { personOf } from '../../auth/login/oidc-person.ts';
 import type { OidcProvider, SignInAttempt } from '../../auth/login/oidc-provider.ts';
 import { addressOf } from '../../auth/public-address.ts';
 import { apiError } from '../../base/faults.ts';
-import { type CookieScope, cookieOf, placeOf } from '../session/cookie.ts';
+import { type CookieScope, cookieOf, cookieScopeOf } from '../session/cookie.ts';
 import { recordSignIn, type SignInDeps } from '../session/sign-in-log.ts';
 import { enter, wantedPath } from './entered.ts';
 import { type Cause, causeOf } from './oidc-cause.ts';
@@ -42,7 +42,7 @@ export const oidcRoutes =
         outcome: text,
       });
       const fill = { title: titleOf(provider), reason };
-      reply.header('set-cookie', rememberProvider(placeOf(deps), false));
+      reply.header('set-cookie', rememberProvider(cookieScopeOf(deps), false));
       return showSignIn(deps, request, reply, {
         status: 401,
         to,
@@ -58,7 +58,7 @@ export const oidcRoutes =
       try {
         const { url, attempt } = await provider.begin(publicUrl('sign-in/callback'), mayTryGroups);
         return reply
-          .header('set-cookie', attemptCookie(placeOf(deps), attempt, to))
+          .header('set-cookie', attemptCookie(cookieScopeOf(deps), attempt, to))
           .header('cache-control', 'no-store')
           .redirect(url.href);
       } catch (error) {
@@ -75,12 +75,12 @@ export const oidcRoutes =
       async (request, reply) => {
         const { declared } = provider;
         if (declared === null) throw apiError('NOT_FOUND');
-        const place = placeOf(deps);
-        const known = attemptIn(request, place, request.query.state ?? '');
+        const scope = cookieScopeOf(deps);
+        const known = attemptIn(request, scope, request.query.state ?? '');
         if (known === null)
           return failed(request, reply, { text: 'oidcLost', reason: 'no sign-in has this state' }, '/');
         const { attempt, to } = known;
-        reply.header('set-cookie', `${attemptName(place, attempt.state)}=; Path=${place.path}; Max-Age=0`);
+        reply.header('set-cookie', `${attemptName(scope, attempt.state)}=; Path=${scope.path}; Max-Age=0`);
         // Decide for this attempt only: anybody can send this error, and must not take the groups from others.
         if (request.query.error === 'invalid_scope' && attempt.triesGroups)
           return begin(request, reply, to, false);
@@ -112,7 +112,7 @@ export const oidcRoutes =
             ...(idToken === null ? {} : { idToken }),
           });
           await recordSignIn(deps, request, { op: 'sign-in', who: person.id, about: 'oidc', outcome: 'ok' });
-          reply.header('set-cookie', rememberProvider(place, true));
+          reply.header('set-cookie', rememberProvider(scope, true));
           return enter(deps, reply, entry, to);
         } catch (error) {
           return failed(request, reply, causeOf(error), to);
@@ -132,24 +132,24 @@ function attemptName({ cookie }: CookieScope, state: string): string {
 
 /** Returns the cookie of a sign-in attempt. It must be SameSite=Lax, because the provider redirects cross-site. */
 function attemptCookie(
-  place: CookieScope,
+  scope: CookieScope,
   { state, nonce, verifier, triesGroups }: SignInAttempt,
   to: string,
 ): string {
   const value = [state, nonce, verifier, Buffer.from(to).toString('base64url'), Number(triesGroups)].join(
     '.',
   );
-  const secure = place.isSecure ? '; Secure' : '';
-  return `${attemptName(place, state)}=${value}; Path=${place.path}; HttpOnly; SameSite=Lax; Max-Age=${ATTEMPT_S}${secure}`;
+  const secure = scope.isSecure ? '; Secure' : '';
+  return `${attemptName(scope, state)}=${value}; Path=${scope.path}; HttpOnly; SameSite=Lax; Max-Age=${ATTEMPT_S}${secure}`;
 }
 
 function attemptIn(
   { headers }: FastifyRequest,
-  place: CookieScope,
+  scope: CookieScope,
   state: string,
 ): { readonly attempt: SignInAttempt; readonly to: string } | null {
   const [known, nonce, verifier, to, triesGroups] =
-    cookieOf(headers.cookie, attemptName(place, state))?.split('.') ?? [];
+    cookieOf(headers.cookie, attemptName(scope, state))?.split('.') ?? [];
   if (known !== state || nonce === undefined || verifier === undefined || to === undefined) return null;
   return {
     attempt: { state, nonce, verifier, triesGroups: triesGroups === '1' },

@@ -8,13 +8,13 @@ const MAX_AGE_S = 30 * 24 * 3_600;
  * `isWanted` is false. After a server restart, a browser with this cookie is redirected straight to the provider, so
  * the user does not have to type anything.
  */
-export function rememberProvider(place: CookieScope, isWanted: boolean): string {
-  const end = `Path=${place.path}; HttpOnly; SameSite=Lax${place.isSecure ? '; Secure' : ''}`;
+export function rememberProvider(scope: CookieScope, isWanted: boolean): string {
+  const end = `Path=${scope.path}; HttpOnly; SameSite=Lax${scope.isSecure ? '; Secure' : ''}`;
   return isWanted
-    ? `${place.cookie}-by=oidc; ${end}; Max-Age=${MAX_AGE_S}`
-    : `${place.cookie}-by=; ${end}; Max-Age=0`;
+    ? `${scope.cookie}-by=oidc; ${end}; Max-Age=${MAX_AGE_S}`
+    : `${scope.cookie}-by=; ${end}; Max-Age=0`;
 }
 
-export function usesProvider({ headers }: FastifyRequest, place: CookieScope): boolean {
-  return cookieOf(headers.cookie, `${place.cookie}-by`) === 'oidc';
+export function usesProvider({ headers }: FastifyRequest, scope: CookieScope): boolean {
+  return cookieOf(headers.cookie, `${scope.cookie}-by`) === 'oidc';
 }

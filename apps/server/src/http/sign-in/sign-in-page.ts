@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { AddressSettings } from '../../auth/public-address.ts';
-import { placeOf } from '../session/cookie.ts';
+import { cookieScopeOf } from '../session/cookie.ts';
 import { contentPolicy } from '../session/policy.ts';
 import { proxyPerson } from '../session/proxy-person.ts';
 import { inert, type SignInTranslator, signInDocument, texts } from './sign-in-document.ts';
@@ -36,7 +36,7 @@ export function showSignIn(
   const { t } = texts(request.headers['accept-language']);
   const { oidc = null, local = false } = deps.team?.current().signIn ?? {};
   const person = proxyPerson(deps, request);
-  const { path } = placeOf(deps);
+  const { path } = cookieScopeOf(deps);
   const host = deps.team?.current().server.publicUrl.host ?? '';
   const to = encodeURIComponent(view.to);
   const note = noteOf(view.note ?? null, t);
@@ -92,7 +92,7 @@ export function sendPage(
   const nonce = randomBytes(16).toString('base64');
   const document = signInDocument(
     texts(request.headers['accept-language']),
-    placeOf(deps).path,
+    cookieScopeOf(deps).path,
     nonce,
     content,
   );

@@ -35,34 +35,34 @@ export async function findOutcomes(
 ): Promise<Map<number, ActionOutcome>> {
   const found = new Map<number, ActionOutcome>();
   const wanted = new Set(places.map(({ seq }) => seq));
-  for (const place of places) {
-    if (!wanted.has(place.seq)) continue;
-    const settled = await follow(files, place, wanted, found);
+  for (const position of places) {
+    if (!wanted.has(position.seq)) continue;
+    const settled = await follow(files, position, wanted, found);
     for (const seq of wanted) if (seq < settled) wanted.delete(seq);
   }
   return found;
 }
 
 /**
- * Searches the audit log for the outcome of the record at `place`. Outcomes of other `wanted` records that it passes
+ * Searches the audit log for the outcome of the record at `position`. Outcomes of other `wanted` records that it passes
  * are also added to `found`.
  *
  * @returns a sequence number. For records before that number, an outcome that has not been found does not exist.
  */
 async function follow(
   files: readonly string[],
-  place: LogPosition,
+  position: LogPosition,
   wanted: Set<number>,
   found: Map<number, ActionOutcome>,
 ): Promise<number> {
-  for (let file = place.file; file < files.length; file += 1) {
-    for await (const { bytes } of readOn(files[file] as string, file === place.file ? place.from : 0)) {
+  for (let file = position.file; file < files.length; file += 1) {
+    for await (const { bytes } of readOn(files[file] as string, file === position.file ? position.from : 0)) {
       for (const [, opening, of, outcome = '', path = 'null'] of bytes.toString('utf8').matchAll(MARKS)) {
-        if (opening !== undefined && Number(opening) > place.seq) return Number(opening);
+        if (opening !== undefined && Number(opening) > position.seq) return Number(opening);
         if (wanted.delete(Number(of)))
           found.set(Number(of), { outcome: JSON.parse(outcome), path: JSON.parse(path) });
       }
-      if (!wanted.has(place.seq)) return place.seq;
+      if (!wanted.has(position.seq)) return position.seq;
     }
   }
   return Number.POSITIVE_INFINITY;
