@@ -30,7 +30,7 @@ export function absolute(path: string): string {
 }
 
 /** Returns a name or a path for reading: URL-encoded names are decoded, and hidden characters are escaped. */
-export function readable(nameOrPath: string): string {
+export function displayPath(nameOrPath: string): string {
   return nameOrPath
     .split('/')
     .map((name) => visibleName(decodedName(name) ?? name))

@@ -1,4 +1,4 @@
-import { readable, visibleName } from './path.ts';
+import { displayPath, visibleName } from './path.ts';
 
 const URL_PARTS = /^([\w+-]+:\/\/)([^/?]+)[/?]./;
 /** A label shows the beginning of its name, and at most this many places in which it differs from others. */
@@ -22,7 +22,7 @@ export function cellsOf(text: string): number {
  * another long name loses its middle. Where that would make labels equal, they show the places in which the names differ.
  */
 export function siblingLabels(names: readonly string[], cells: number): string[] {
-  const decoded = names.map(readable);
+  const decoded = names.map(displayPath);
   // Two stored names can have the same decoded form.
   const texts = new Set(decoded).size === names.length ? decoded : names.map(visibleName);
   const siblings = texts.map((text): Sibling => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { lineageOf, nameOf, parentOf, pathMatcher, readable } from '../../src/shared/path.ts';
+import { displayPath, lineageOf, nameOf, parentOf, pathMatcher } from '../../src/shared/path.ts';
 import { cellsOf, siblingLabels } from '../../src/shared/sibling-labels.ts';
 
 const RECORDED = new URL('../../../../packages/applications/test/', import.meta.url);
@@ -51,7 +51,7 @@ it('gives recorded siblings different labels that fit, and the filter finds each
     for (const cells of [8, 15]) expectDistinct(names, cells);
     const labels = expectDistinct(names, widths[nth] ?? 0);
     for (const [at, name] of names.entries())
-      for (const text of new Set([labels[at] ?? '', readable(name), name]))
+      for (const text of new Set([labels[at] ?? '', displayPath(name), name]))
         expect(filtered(names, text), text).toContain(name);
   }
 });
@@ -102,6 +102,6 @@ it('shows the end of a service, the address of a provider, and what differs at t
 });
 
 it('finds a name by the escapes with which it is shown, and ignores blanks around a pasted text', () => {
-  expect(filtered(['db ', 'db'], readable('db '))).toEqual(['db ']);
+  expect(filtered(['db ', 'db'], displayPath('db '))).toEqual(['db ']);
   expect(filtered(['db', 'other'], ' db ')).toEqual(['db']);
 });

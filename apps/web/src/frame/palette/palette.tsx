@@ -1,7 +1,7 @@
 import { useNavigate } from '@tanstack/react-router';
 import { type KeyboardEvent, useState } from 'react';
 import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
-import { readable } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import { useBookmarks } from '../../shared/stores/bookmarks.ts';
 import { Dialog } from '../../shared/ui/dialog.tsx';
 import { useCombobox } from '../../shared/ui/use-combobox.ts';
@@ -35,7 +35,7 @@ export function Palette({ early, onClose, onHelp }: PaletteProps) {
   const navigate = useNavigate();
   const bookmarks = useBookmarks().map((path) => ({
     id: path,
-    text: readable(path),
+    text: displayPath(path),
     note: t('bookmark'),
     run: () =>
       void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } })),

@@ -3,7 +3,7 @@ import { isPublicSearch } from '@vivarium/contract';
 import { useSessionPage } from '../../pages/sessions/use-session-page.ts';
 import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { readable } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
@@ -54,7 +54,7 @@ export function useFoundRows(typed: string): FoundRows {
     void focusAfter(navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search }));
   const nodes = paths
     .slice(0, NODES_MAX)
-    .map((path) => ({ id: path, text: readable(path), run: open({ path }) }));
+    .map((path) => ({ id: path, text: displayPath(path), run: open({ path }) }));
   const inTree = [
     ...(nodes.length > 1 ? [{ id: 'matches', text: t('inTree'), run: open({ q: name }) }] : []),
     { id: 'search', text: t('search', { text: name }), run: open({ q: name, values: '1' }) },

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { focusAfter } from '../../pages/tree/workbench/navigation-focus.ts';
 import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.ts';
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
-import { joinPath, nameMatcher, nameOf, parentOf, readable } from '../../shared/path.ts';
+import { displayPath, joinPath, nameMatcher, nameOf, parentOf } from '../../shared/path.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import type { PaletteCommand } from './commands.ts';
 
@@ -38,7 +38,7 @@ export function usePathRows(typed: string): readonly PaletteCommand[] {
     navigate({ to: '/c/$conn/tree', params: { conn: currentEnsemble }, search: { path } });
   const open = (path: string): PaletteCommand => ({
     id: path,
-    text: readable(path),
+    text: displayPath(path),
     run: () => void focusAfter(go(path)),
   });
   const pasted = /^>/.test(typed) || !/[/／]/.test(typed) ? null : pastedPath(typed);

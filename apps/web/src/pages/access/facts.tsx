@@ -1,7 +1,7 @@
 import type { AccessPage } from '@vivarium/contract';
 import { formatStamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { escapeInvisible, readable } from '../../shared/path.ts';
+import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -93,7 +93,7 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
             fit: 'wrap',
             cell: ({ op, path, outcome }) => (
               <>
-                <strong>{op}</strong> <span className="mono">{path === null ? '' : readable(path)}</span>
+                <strong>{op}</strong> <span className="mono">{path === null ? '' : displayPath(path)}</span>
                 {outcome === 'ok' || outcome === null ? null : <span className={css.unmet}> {outcome}</span>}
               </>
             ),

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
 import { useActivityTexts } from '../../shared/activity/en.ts';
 import { deletedBelowQuery } from '../../shared/api/activity.ts';
-import { readable } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import css from './details.module.css';
 
 const SHOWN_MAX = 20;
@@ -20,7 +20,7 @@ export function DeletedBelow({ write }: { readonly write: ActivityWrite }) {
       <ul className={css.below}>
         {below.slice(0, SHOWN_MAX).map((each) => (
           <li key={each.position} className="mono">
-            {readable(each.path?.slice(path.length + 1) ?? '')}
+            {displayPath(each.path?.slice(path.length + 1) ?? '')}
           </li>
         ))}
         {removed > SHOWN_MAX ? <li>{t('othersBelow', { n: removed - SHOWN_MAX })}</li> : null}

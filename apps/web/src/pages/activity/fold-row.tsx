@@ -6,7 +6,7 @@ import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
 import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
-import { readable } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
@@ -61,7 +61,7 @@ export function FoldGroups({ rows }: { readonly rows: Rows }) {
     return button(
       group,
       <span>
-        <span className="mono">{readable(group.path)}</span> {verb}
+        <span className="mono">{displayPath(group.path)}</span> {verb}
       </span>,
     );
   };

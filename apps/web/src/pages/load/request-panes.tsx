@@ -3,7 +3,7 @@ import { hostOf, type LoadView } from '@vivarium/contract';
 import { BlindList } from '../../shared/four-letter/blind-list.tsx';
 import { useIsWithheld } from '../../shared/four-letter/use-blocked.ts';
 import { count } from '../../shared/i18n/plural.ts';
-import { escapeInvisible, readable } from '../../shared/path.ts';
+import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { useLive } from '../../shared/stores/live.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import type { Column } from '../../shared/ui/table/table.tsx';
@@ -154,7 +154,7 @@ export function PathsPane({ view, period }: RequestPaneProps) {
       none={t('paths.none')}
       keyOf={({ path }) => path}
       columns={[
-        codeColumn<RowOf<'paths'>>(t('path'), ({ path }) => readable(path)),
+        codeColumn<RowOf<'paths'>>(t('path'), ({ path }) => displayPath(path)),
         reads.curve(period),
         reads.figure(t('reads')),
         writes.curve(period),

@@ -1,7 +1,7 @@
 import type { SessionView } from '@vivarium/contract';
 import { hostOf } from '@vivarium/contract';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
-import { escapeInvisible, parentOf, readable, shortPath } from '../../shared/path.ts';
+import { displayPath, escapeInvisible, parentOf, shortPath } from '../../shared/path.ts';
 
 const PATH_CHARS = 30;
 /**
@@ -29,7 +29,7 @@ export function clientName(
   if (role !== undefined) return { text: role.text, whole: role.text, isCode: false };
   if (holds !== undefined) {
     const path = NUMBERED.test(holds) ? parentOf(holds) : holds;
-    return { text: shortPath(readable(path), PATH_CHARS), whole: escapeInvisible(path), isCode: true };
+    return { text: shortPath(displayPath(path), PATH_CHARS), whole: escapeInvisible(path), isCode: true };
   }
   return address === null ? null : { text: hostOf(address), whole: address, isCode: true };
 }

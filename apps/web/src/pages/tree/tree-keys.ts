@@ -1,5 +1,5 @@
 import { ownerKind } from '../../shared/owner-kind.ts';
-import { parentOf, readable } from '../../shared/path.ts';
+import { displayPath, parentOf } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/loaded-node.ts';
 import type { PopupPosition } from '../../shared/ui/popup.tsx';
 
@@ -134,7 +134,7 @@ function jumpAct(nodes: readonly NodeRow[], at: number, press: KeyPress): TreeAc
   const from = press.typed.length === 1 ? at + 1 : at;
   for (let step = 0; step < nodes.length; step += 1) {
     const node = nodes[(from + step) % nodes.length];
-    if (node && readable(node.name).toLowerCase().startsWith(text)) return { act: 'go', path: node.path };
+    if (node && displayPath(node.name).toLowerCase().startsWith(text)) return { act: 'go', path: node.path };
   }
   return null;
 }

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { nodeExists } from '../../shared/api/tree.ts';
-import { nameOf, parentOf, readable } from '../../shared/path.ts';
+import { displayPath, nameOf, parentOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { lastTreeLocation } from '../../shared/stores/last-tree-location.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
@@ -73,7 +73,7 @@ function LiveTreePage() {
     !useIsPhone() && Boolean(search.q?.trim()) && (search.pane ? search.pane === 'tree' : path === '/');
   const { tab, sort } = search;
   useEffect(() => lastTreeLocation.set({ path: search.path, tab, sort }), [search.path, tab, sort]);
-  usePageTitle(readable(nameOf(path)));
+  usePageTitle(displayPath(nameOf(path)));
   const finish = (selected: string, after: NodeAct): void => {
     setFinished(finished + 1);
     // Reveal the znode explicitly. Its path may have been selected already, in which case navigating to it changes

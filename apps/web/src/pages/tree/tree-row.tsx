@@ -3,7 +3,7 @@ import { createContext, type MouseEvent, memo, useContext } from 'react';
 import { formatBytes, formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { ownerKind } from '../../shared/owner-kind.ts';
-import { nameOf, parentOf, readable } from '../../shared/path.ts';
+import { displayPath, nameOf, parentOf } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import { useIsBookmarked } from '../../shared/stores/bookmarks.ts';
 import { useHasDraft } from '../../shared/stores/drafts.ts';
@@ -153,7 +153,7 @@ export function StickyParent({
         <ChevronRight size={14} />
       </span>
       <Bud isEphemeral={false} isParent />
-      <span className={`mono cut ${css.name}`}>{readable(nameOf(path))}</span>
+      <span className={`mono cut ${css.name}`}>{displayPath(nameOf(path))}</span>
     </div>
   );
 }

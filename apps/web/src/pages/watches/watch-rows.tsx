@@ -1,7 +1,7 @@
 import type { WatchList } from '@vivarium/contract';
 import { TriangleAlert } from 'lucide-react';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
-import { readable } from '../../shared/path.ts';
+import { displayPath } from '../../shared/path.ts';
 import { PathLink, SessionName } from '../../shared/ui/links.tsx';
 import { LongTable } from '../../shared/ui/table/long-table.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
@@ -27,7 +27,7 @@ export function WatchRows({ list, by }: { readonly list: WatchList; readonly by:
   const lines: readonly Line[] = isByPath
     ? byCrowd(list.byPath).map(({ path, sessions }) => ({ key: path, names: sessions }))
     : list.bySession.map(({ session, paths }) => ({ key: session, names: paths }));
-  const wordsOf = (name: string): string => `${name} ${roles.get(name)?.text ?? readable(name)}`;
+  const wordsOf = (name: string): string => `${name} ${roles.get(name)?.text ?? displayPath(name)}`;
   const link = (name: string, isPath: boolean) =>
     isPath ? <PathLink key={name} path={name} /> : <Watcher key={name} session={name} />;
   return (
@@ -96,7 +96,7 @@ function ThunderingHerds({ list }: { readonly list: WatchList }) {
         <li key={path}>
           <TriangleAlert size={15} />
           <span>
-            {t('thunderingHerd', { n: sessions.length, path: readable(path) })} {t('thunderingHerdAdvice')}
+            {t('thunderingHerd', { n: sessions.length, path: displayPath(path) })} {t('thunderingHerdAdvice')}
           </span>
         </li>
       ))}

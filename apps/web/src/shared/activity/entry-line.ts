@@ -22,7 +22,7 @@ import { capital } from '../i18n/capital.ts';
 import { formatTime, formatTook } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanText } from '../i18n/span-text.ts';
-import { escapeInvisible, readable, shortPath } from '../path.ts';
+import { displayPath, escapeInvisible, shortPath } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
 import { sourceHas } from '../source.ts';
 import type { ActivityTranslate } from './en.ts';
@@ -78,7 +78,7 @@ export function writeLine(entry: WriteEntry, texts: EntryTexts): EntryLine {
     ? clientName(client, texts)
     : path === null
       ? at('hiddenPath')
-      : readable(quota?.[1] ?? path);
+      : displayPath(quota?.[1] ?? path);
   const details = [
     ...(op === 'closeSession' && removed > 0 ? [at('removed', { n: removed })] : []),
     ...(op === 'setData' && write.version !== null ? [at('version', { n: write.version })] : []),
@@ -170,7 +170,7 @@ function treeLine(
   if (facts.what === 'configured') return line(t('op.setData'), t('version', { n: facts.version }));
   if (facts.what === 'subtreeDeleted') return line(t('subtreeDeleted', { n: facts.descendants }));
   // Kafka's broker ids are bare numbers.
-  const name = `${facts.path.endsWith('/brokers/ids') ? 'Kafka broker ' : ''}${shortPath(readable(facts.name), NAME_CHARS)}`;
+  const name = `${facts.path.endsWith('/brokers/ids') ? 'Kafka broker ' : ''}${shortPath(displayPath(facts.name), NAME_CHARS)}`;
   if (facts.what === 'joined') return line(t('joined', { name }));
   if (facts.what === 'roleTaken')
     return line(
@@ -181,7 +181,7 @@ function treeLine(
   return line(t('left', { name }), details.join(' · '));
 }
 
-const shortened = (path: string): string => shortPath(readable(path), PATH_CHARS);
+const shortened = (path: string): string => shortPath(displayPath(path), PATH_CHARS);
 
 function withShortNames(line: EntryLine, { shorten }: EntryTexts): EntryLine {
   if (line.variant === 'path') return line;
@@ -271,7 +271,7 @@ export function eventLine({ facts, who, job, writes }: EventEntry, texts: EntryT
     case 'written': {
       const text = actionSentence(facts, actions, job !== null);
       const detail = writes === null ? '' : at('event.writes', { n: writes });
-      return { text, name: readable(facts.path), variant: 'path', detail, ...done };
+      return { text, name: displayPath(facts.path), variant: 'path', detail, ...done };
     }
     case 'controlled': {
       const text = actionSentence(facts, actions);

@@ -2,7 +2,7 @@ import type { Fault, JobView, UndoOffer, WriteGuard } from '@vivarium/contract';
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { readUndo, sendUndo } from '../api/undo.ts';
 import { useFaultText } from '../i18n/language.ts';
-import { readable } from '../path.ts';
+import { displayPath } from '../path.ts';
 import { showErrorToast, showToast } from '../ui/toast.ts';
 import { faultOf } from '../wire/fault.ts';
 import { useGuardTexts } from './en.ts';
@@ -20,8 +20,8 @@ export function useOfferUndo() {
   const showRejection = (path: string, fault: Fault, code: string = fault.code): void =>
     showErrorToast(
       CONFLICT_CODES.includes(code)
-        ? t('undo.conflict', { path: readable(path) })
-        : t('undo.rejected', { path: readable(path), code, meaning: faultText(fault).meaning }),
+        ? t('undo.conflict', { path: displayPath(path) })
+        : t('undo.rejected', { path: displayPath(path), code, meaning: faultText(fault).meaning }),
       path,
     );
   const showOutcome = async (job: JobView | null): Promise<void> => {

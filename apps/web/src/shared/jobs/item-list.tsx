@@ -1,7 +1,7 @@
 import type { JobItem, JobView } from '@vivarium/contract';
 import { formatBytes, formatCount } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { escapeInvisible, readable } from '../path.ts';
+import { displayPath, escapeInvisible } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
 import { Marked } from '../ui/marked.tsx';
@@ -79,7 +79,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
           cell: ({ path, what, detail }) =>
             path === '/' && detail?.startsWith('BAD_UPLOAD') ? null : (
               <ZnodeLink path={path} title={escapeInvisible(path)}>
-                {what === 'name' ? <Marked text={readable(path)} mark={mark} /> : <Name of={path} />}
+                {what === 'name' ? <Marked text={displayPath(path)} mark={mark} /> : <Name of={path} />}
               </ZnodeLink>
             ),
         },

@@ -3,7 +3,7 @@ import { LockOpen, TriangleAlert } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
 import { formatBytes, formatSpan } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { escapeInvisible, readable } from '../path.ts';
+import { displayPath, escapeInvisible } from '../path.ts';
 import { aclText } from '../perms.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { useTransferTexts } from '../transfer/en.ts';
@@ -56,7 +56,7 @@ export function Step({ row, top, isKept }: StepProps) {
         <div data-op={op} data-path={path}>
           <span className="mono">
             {op === 'change' || op === 'delete' ? (
-              <ZnodeLink path={path} aria-label={readable(path)}>
+              <ZnodeLink path={path} aria-label={displayPath(path)}>
                 {name}
               </ZnodeLink>
             ) : isUnnamed ? null : (

@@ -1,6 +1,6 @@
 import type { CleanupPlanBody } from '@vivarium/contract';
 import { commonAncestor, topmostPaths } from '@vivarium/jute';
-import { readable, shortPath } from '../path.ts';
+import { displayPath, shortPath } from '../path.ts';
 
 const TITLE_CHARS = 100;
 
@@ -20,5 +20,5 @@ export function isSelection({ paths, selection }: Scope): boolean {
 
 /** Returns a path as the title of a plan shows it. The paths of its rows are relative to it. */
 export function titlePath(path: string): string {
-  return shortPath(readable(path), TITLE_CHARS);
+  return shortPath(displayPath(path), TITLE_CHARS);
 }

@@ -1,7 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import { Fragment, type ReactNode } from 'react';
 import { useSessionRoles } from '../applications/session-roles.ts';
-import { escapeInvisible, readable, shortPath } from '../path.ts';
+import { displayPath, escapeInvisible, shortPath } from '../path.ts';
 import { sourceHas } from '../source.ts';
 import { useSessionId } from '../stores/session-ids.ts';
 import { currentEnsemble } from '../wire/address.ts';
@@ -19,7 +19,7 @@ export function PathLink({ path }: { readonly path: string }) {
 
 /** A path that is shortened in the middle to `charsMax` characters, and wraps after a slash. */
 export function WrappingPath({ path, charsMax }: { readonly path: string; readonly charsMax: number }) {
-  return shortPath(readable(path), charsMax)
+  return shortPath(displayPath(path), charsMax)
     .split(/(?<=.\/)/)
     .map((part, at) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: the parts of a path have no other identity.

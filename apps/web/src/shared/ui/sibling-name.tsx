@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { decodedName, readable } from '../path.ts';
+import { decodedName, displayPath } from '../path.ts';
 import { cellsOf, siblingLabels } from '../sibling-labels.ts';
 import { Marked } from './marked.tsx';
 import css from './name.module.css';
@@ -22,7 +22,7 @@ interface SiblingNameProps {
 
 /** Shows a name in a monospace box of limited width, shortened so that it still differs from its siblings. */
 export function SiblingName({ name, siblings, mark = '' }: SiblingNameProps) {
-  const whole = readable(name);
+  const whole = displayPath(name);
   const isDecoded = decodedName(name) !== null;
   const ruler = useRef<HTMLSpanElement>(null);
   const [cells, setCells] = useState(UNLIMITED);

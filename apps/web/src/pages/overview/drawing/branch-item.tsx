@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { readable } from '../../../shared/path.ts';
+import { displayPath } from '../../../shared/path.ts';
 import { useOverviewTexts } from '../en.ts';
 import type { TreeProblem } from '../tree-problem.ts';
 import { BranchLabel, CardLabel, isSameCard, looksAlike } from './branch-label.tsx';
@@ -35,7 +35,7 @@ export const BranchItem = memo(function BranchItem(props: BranchItemProps) {
       aria-expanded={canOpen(branch) ? branch.isOpen : undefined}
       aria-selected={props.isSelected}
       tabIndex={props.isTabStop ? 0 : -1}
-      title={readable(branch.path) + (branch.isEphemeral ? `\n${t('key.ephemeral')}` : '')}
+      title={displayPath(branch.path) + (branch.isEphemeral ? `\n${t('key.ephemeral')}` : '')}
       className={card === undefined ? css.label : css.card}
       style={{ left, top, width, maxWidth }}
       data-id={branch.id}

@@ -1,11 +1,11 @@
 import { ownerKind } from '../../../shared/owner-kind.ts';
 import {
   decodedName,
+  displayPath,
   joinPath,
   lineageOf,
   nameOf,
   parentOf,
-  readable,
   shortPath,
 } from '../../../shared/path.ts';
 import { recipeName } from '../../../shared/recipes/recipe-name.ts';
@@ -61,7 +61,7 @@ export function treeOf(source: BranchSource, from = '/', until?: string): Branch
     if (top.rows > 1 || second !== undefined || only?.kind !== 'znode' || only.count === 0) break;
     top = only;
   }
-  return { ...top, label: readable(top.path) };
+  return { ...top, label: displayPath(top.path) };
 }
 
 function branchOf(path: string, source: BranchSource, label = labelOf(nameOf(path))): Branch {
@@ -125,15 +125,15 @@ export const groupIdOf = remembered((path) => `${parentOf(path)}//group/${patter
 
 /** Returns a znode's name with `*` for its numbers and UUIDs, or for all but the scheme of a URL. */
 const patternOf = remembered((path) =>
-  readable(nameOf(path))
+  displayPath(nameOf(path))
     .replace(/:\/\/.*/, '://*')
     .replace(NUMBERS, '*'),
 );
 
 /** Returns a decoded name. A URL is reduced to its address, and a sequential name loses its UUID. */
 const labelOf = remembered((name) => {
-  if (decodedName(name) !== null) return readable(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
-  return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : readable(name);
+  if (decodedName(name) !== null) return displayPath(name).replace(/^[\w+-]+:\/\/([^/?]+)[/?].+/, '$1…');
+  return /[-_]0{6}\d{4}$/.test(name) ? recipeName(name) : displayPath(name);
 });
 
 const shortLabelOf = remembered((name) => shortPath(labelOf(name), CHARS_MAX));

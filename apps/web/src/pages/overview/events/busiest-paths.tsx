@@ -1,5 +1,5 @@
 import type { OutlineView } from '@vivarium/contract';
-import { readable } from '../../../shared/path.ts';
+import { displayPath } from '../../../shared/path.ts';
 import { Table } from '../../../shared/ui/table/table.tsx';
 import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useEventTexts } from './en.ts';
@@ -24,7 +24,7 @@ export function BusiestPaths({ busiest, writes }: BusiestPathsProps) {
           head: t('routine'),
           variant: 'mono',
           fit: 'wrap',
-          cell: ({ path }) => <ZnodeLink path={path}>{readable(path)}</ZnodeLink>,
+          cell: ({ path }) => <ZnodeLink path={path}>{displayPath(path)}</ZnodeLink>,
         },
         {
           head: total,

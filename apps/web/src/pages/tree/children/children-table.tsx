@@ -9,7 +9,7 @@ import {
 } from '@vivarium/contract';
 import { type ReactNode, useCallback, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
-import { joinPath, nameOf, parentOf, readable } from '../../../shared/path.ts';
+import { displayPath, joinPath, nameOf, parentOf } from '../../../shared/path.ts';
 import { registrationInName } from '../../../shared/registration.ts';
 import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { useStore } from '../../../shared/store.ts';
@@ -131,7 +131,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
         head: t('column.name'),
         variant: 'mono',
         width: isPhone ? 150 : nameWidthOf(all),
-        title: (row) => readable(nameOf(row.path)),
+        title: (row) => displayPath(nameOf(row.path)),
         cell: (row) => (
           <button type="button" className={css.name} {...cellControl(() => void open(row))}>
             <SiblingName name={nameOf(row.path)} siblings={names} />
@@ -155,7 +155,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       picking={{
         isAll: first !== undefined && isAllTicked(selection, path, first),
         allLabel: t('selectAll'),
-        label: (row) => t('select', { name: readable(nameOf(row.path)) }),
+        label: (row) => t('select', { name: displayPath(nameOf(row.path)) }),
         read,
         withAll,
       }}

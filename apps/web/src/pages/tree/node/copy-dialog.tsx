@@ -9,7 +9,7 @@ import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { type Preview, TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
 import { useNameGuard } from '../../../shared/meaning/use-meaning.ts';
-import { joinPath, nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
+import { displayPath, joinPath, nameOf, parentOf, shortPath } from '../../../shared/path.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Field } from '../../../shared/ui/field.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -60,7 +60,7 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
     paths: kind === 'move' ? [target, path] : [target],
     doneText(job) {
       if (job.isSubset) return tJob(`done.${kind}`, places);
-      return t(`${way}.done`, { ...places, name: shortPath(readable(name), RENAMED_CHARS) });
+      return t(`${way}.done`, { ...places, name: shortPath(displayPath(name), RENAMED_CHARS) });
     },
     onDone: () => onDone(target),
   });

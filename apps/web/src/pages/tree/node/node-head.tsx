@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { formatAge } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { ownerKind } from '../../../shared/owner-kind.ts';
-import { nameOf, readable, visibleName } from '../../../shared/path.ts';
+import { displayPath, nameOf, visibleName } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useLive } from '../../../shared/stores/live.ts';
@@ -28,7 +28,7 @@ export interface NodeHeadProps {
 /** Header of the node pane: the path and, if that shortens the znode's name, all of it. A URL shows its parameters. */
 export function NodeHead({ path, caption, children }: NodeHeadProps) {
   const name = nameOf(path);
-  const parts = readable(name).split(/(?=[?&])/);
+  const parts = displayPath(name).split(/(?=[?&])/);
   return (
     <>
       <header className={css.head}>

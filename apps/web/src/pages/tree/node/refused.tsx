@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { Fault } from '@vivarium/contract';
 import { nearestAncestorQuery, nodeAccessQuery } from '../../../shared/api/tree.ts';
-import { nameOf, parentOf, readable, shortPath } from '../../../shared/path.ts';
+import { displayPath, nameOf, parentOf, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { Button, buttonClass } from '../../../shared/ui/button.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
@@ -70,7 +70,7 @@ function OpenAncestor({ path, onGo }: Pick<RefusedProps, 'path' | 'onGo'>) {
     <Button onClick={() => onGo(ancestor)}>
       {ancestor === parentOf(path)
         ? t('missing.parent')
-        : t('missing.ancestor', { path: shortPath(readable(ancestor), PATH_CHARS) })}
+        : t('missing.ancestor', { path: shortPath(displayPath(ancestor), PATH_CHARS) })}
     </Button>
   );
 }

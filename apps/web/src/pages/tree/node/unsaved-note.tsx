@@ -1,5 +1,5 @@
 import type { Scope } from '../../../shared/jobs/scope.ts';
-import { isWithin, joinPath, lineageOf, readable } from '../../../shared/path.ts';
+import { displayPath, isWithin, joinPath, lineageOf } from '../../../shared/path.ts';
 import { useDrafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -40,7 +40,7 @@ export function UnsavedNote({ paths, onClose }: UnsavedNoteProps) {
   return (
     <>
       <p role="alert" className="caution">
-        {t('move.unsaved', { path: readable(paths[0]), n: paths.length - 1 })}
+        {t('move.unsaved', { path: displayPath(paths[0]), n: paths.length - 1 })}
       </p>
       <div>
         <Button onClick={() => void review()}>{t('move.review')}</Button>

@@ -4,7 +4,7 @@ import { nodeAccessQuery } from '../../../shared/api/tree.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { reasonText } from '../../../shared/jobs/reason-text.ts';
 import { SizeWarnings } from '../../../shared/large-write/size-warnings.tsx';
-import { readable } from '../../../shared/path.ts';
+import { displayPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { IconButton } from '../../../shared/ui/button.tsx';
@@ -73,18 +73,18 @@ export function ReviewRow({
     <li data-change={path} data-path={path} data-included={isIncluded}>
       <div className={css.heading}>
         {onInclude === null ? (
-          <span className="mono">{readable(path)}</span>
+          <span className="mono">{displayPath(path)}</span>
         ) : (
           <>
             <label className="mono">
               <input
                 type="checkbox"
-                aria-label={t('include', { path: readable(path) })}
+                aria-label={t('include', { path: displayPath(path) })}
                 checked={isIncluded}
                 disabled={isSending}
                 onChange={({ target }) => onInclude(target.checked)}
               />
-              {readable(path)}
+              {displayPath(path)}
             </label>
             {isLine && line}
             <IconButton

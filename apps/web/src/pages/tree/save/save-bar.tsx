@@ -1,7 +1,7 @@
 import { Check, Pencil } from 'lucide-react';
 import { type MouseEvent, useEffect, useEffectEvent, useRef } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
-import { nameOf, parentOf, readable } from '../../../shared/path.ts';
+import { displayPath, nameOf, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, drafts, edited, useDrafts } from '../../../shared/stores/drafts.ts';
 import { useZnodeView } from '../../../shared/stores/znode-view.ts';
@@ -136,13 +136,13 @@ function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
     <button
       type="button"
       className={css.elsewhere}
-      title={[...folders].map(readable).join('\n')}
+      title={[...folders].map(displayPath).join('\n')}
       onClick={show}
     >
       {t('edit.elsewhere', {
         n: others.length,
         folders: folders.size,
-        name: readable(nameOf(folder)) || '/',
+        name: displayPath(nameOf(folder)) || '/',
       })}
     </button>
   );

@@ -6,7 +6,7 @@ import { Approve } from '../../../shared/jobs/approve.tsx';
 import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { MeaningField, MeaningNote } from '../../../shared/meaning/meaning.tsx';
-import { nameOf, readable } from '../../../shared/path.ts';
+import { displayPath, nameOf } from '../../../shared/path.ts';
 import { useLabel } from '../../../shared/stores/use-label.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
@@ -120,14 +120,14 @@ function Status({ flow }: { readonly flow: SaveFlow }) {
   );
   const names = flagged
     .slice(0, NAMES_MAX)
-    .map(({ path }) => readable(nameOf(path)))
+    .map(({ path }) => displayPath(nameOf(path)))
     .join(', ');
   return (
     <>
       {failure && failure.fault?.code !== 'WRITE_CANCELED' && (
         <p role="alert" className="caution" data-testid="save-failure">
           <strong>{t(failure.outcome)}</strong>{' '}
-          {culprit && isSeveral && t('culprit', { path: readable(culprit.path) })}
+          {culprit && isSeveral && t('culprit', { path: displayPath(culprit.path) })}
         </p>
       )}
       <FaultNote fault={(isExplained ? null : failure?.fault) ?? check.fault} />

@@ -1,5 +1,5 @@
 import { UNDO_OFFER_MS } from '@vivarium/contract';
-import { nameOf, readable } from '../../../shared/path.ts';
+import { displayPath, nameOf } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
@@ -14,7 +14,7 @@ export function useDiscard(): (...paths: readonly string[]) => void {
       for (const [path, draft] of discarded) if (drafts.get(path) === undefined) drafts.set(path, draft);
     };
     showToast(
-      t('editor.discarded', { n: paths.length, name: readable(nameOf(paths[0] ?? '/')) || '/' }),
+      t('editor.discarded', { n: paths.length, name: displayPath(nameOf(paths[0] ?? '/')) || '/' }),
       { text: t('editor.restore'), run: restore, isKept: true },
       UNDO_OFFER_MS,
     );

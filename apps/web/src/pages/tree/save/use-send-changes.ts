@@ -8,7 +8,7 @@ import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from '../../../s
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { isComplete } from '../../../shared/jobs/outcome.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { nameOf, readable } from '../../../shared/path.ts';
+import { displayPath, nameOf } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { setDataMutation } from '../../../shared/stores/node-query.ts';
 import { useNodeTexts } from '../en.ts';
@@ -54,7 +54,7 @@ export function useSendChanges(): ChangeSender {
         onSuccess({ stat, undo }) {
           failure = null;
           offerUndo(
-            t('editor.saved', { name: readable(nameOf(path)), version: stat.version }),
+            t('editor.saved', { name: displayPath(nameOf(path)), version: stat.version }),
             undo,
             guard,
             path,

@@ -7,7 +7,7 @@ import { cancelJob, searchMutation } from '../../../shared/api/jobs.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
-import { lineageOf, parentOf, readable } from '../../../shared/path.ts';
+import { displayPath, lineageOf, parentOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { useLive } from '../../../shared/stores/live.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
@@ -199,7 +199,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
       <header className={css.head}>
         <p>
           {count}
-          <span className="soft">{t('below', { path: readable(table.folder) })}</span>
+          <span className="soft">{t('below', { path: displayPath(table.folder) })}</span>
         </p>
         {action}
         <Menu variant="quiet" label={t('menu')} face={<Ellipsis size={15} />} items={items} />
@@ -225,7 +225,7 @@ function Results({ status, action, children, onShow, ...table }: ResultsProps) {
             checked={within !== undefined}
             onCheck={(isOn) => void go({ within: isOn ? folder : undefined }, true)}
           >
-            {t('onlyIn', { path: readable(folder) })}
+            {t('onlyIn', { path: displayPath(folder) })}
           </Checkbox>
         )}
       </div>

@@ -1,7 +1,7 @@
 import type { SearchBody } from '@vivarium/contract';
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { fetchMatches } from '../../../shared/api/tree.ts';
-import { compareNames, nameOf, readable } from '../../../shared/path.ts';
+import { compareNames, displayPath, nameOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { Marked } from '../../../shared/ui/marked.tsx';
 import type { Sort } from '../../../shared/ui/table/types.ts';
@@ -112,11 +112,11 @@ export function HitTable({
         head: t('path'),
         variant: 'mono',
         width: useIsPhone() ? 170 : 330,
-        title: ({ path }) => readable(path),
+        title: ({ path }) => displayPath(path),
         cell: (row) => (
           <ZnodeLink
             path={row.path}
-            aria-label={readable(row.path)}
+            aria-label={displayPath(row.path)}
             className={sheetCss.name}
             {...cellControl(() => void open(row).then(focusTreeIfUnfocused))}
           >
@@ -150,7 +150,7 @@ export function HitTable({
       picking={{
         isAll: latest.every((row) => hasPath(selection, row.path) || (isLocked(row) && !row.isUnread)),
         allLabel: t('selectAll'),
-        label: ({ path }) => t('select', { path: readable(path) }),
+        label: ({ path }) => t('select', { path: displayPath(path) }),
         read,
         withAll: async (base) => withRows(base, await read(0, rows.length), true),
       }}
@@ -167,10 +167,10 @@ function HitPath({ path, folder, mark }: Readonly<Record<'path' | 'folder' | 'ma
   const from = path.startsWith(`${folder}/`) ? folder.length + 1 : 0;
   return (
     <span className={css.path}>
-      <span className="unseen">{readable(path.slice(0, from))}</span>
-      <span className="soft cut">{readable(path.slice(from, -nameOf(path).length))}</span>
+      <span className="unseen">{displayPath(path.slice(0, from))}</span>
+      <span className="soft cut">{displayPath(path.slice(from, -nameOf(path).length))}</span>
       <span className="cut">
-        <Marked text={readable(nameOf(path))} mark={mark} />
+        <Marked text={displayPath(nameOf(path))} mark={mark} />
       </span>
     </span>
   );

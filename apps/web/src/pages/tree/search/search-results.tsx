@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { isCount } from '../../../shared/jobs/plan-counts.ts';
-import { readable } from '../../../shared/path.ts';
+import { displayPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
@@ -54,7 +54,7 @@ export function SearchResults({ job, search, wasFollowed, mayReplace, onAgain }:
         isLoaded &&
         t('listed', { n: hits.length }) +
           t('edited', { n: rows.length - hits.length }) +
-          t('below', { path: readable(folder) })
+          t('below', { path: displayPath(folder) })
       }
       end={acts}
       className={css.result}

@@ -2,7 +2,7 @@ import { isPublicSearch } from '@vivarium/contract';
 import { Search } from 'lucide-react';
 import { type KeyboardEvent, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
-import { readable } from '../../../shared/path.ts';
+import { displayPath } from '../../../shared/path.ts';
 import { SearchField } from '../../../shared/ui/field.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { hasWildcard } from '../../../shared/url/search-search.ts';
@@ -61,7 +61,9 @@ export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
       <SearchField
         id="tree-search"
         label={t('tree.search')}
-        placeholder={within === undefined ? t('tree.search') : t('tree.searchIn', { path: readable(within) })}
+        placeholder={
+          within === undefined ? t('tree.search') : t('tree.searchIn', { path: displayPath(within) })
+        }
         title={t('tree.searchHint')}
         autoCapitalize="off"
         value={typed ?? q}

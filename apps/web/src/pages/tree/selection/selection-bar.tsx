@@ -2,7 +2,7 @@ import { Download, Trash2, X } from 'lucide-react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { readable, shortPath } from '../../../shared/path.ts';
+import { displayPath, shortPath } from '../../../shared/path.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import { asked } from '../actions/pending-action.ts';
@@ -23,7 +23,7 @@ export function SelectionBar() {
   if (selection === NOTHING) return null;
   const scope = scopeOfSelection(selection);
   const bytes = bytesOf(selection);
-  const place = tNode('events.under', { path: shortPath(readable(scope.path), 24) });
+  const place = tNode('events.under', { path: shortPath(displayPath(scope.path), 24) });
   const detail = selection.isLeft ? place : inherited === 0 && bytes > 0 && formatBytes(bytes, t);
   return (
     <div className={css.bar} data-testid="selection">

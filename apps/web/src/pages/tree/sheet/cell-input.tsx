@@ -1,6 +1,6 @@
 import { type ClipboardEvent, type KeyboardEvent, useLayoutEffect, useRef } from 'react';
 import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
-import { nameOf, readable } from '../../../shared/path.ts';
+import { displayPath, nameOf } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
@@ -96,7 +96,7 @@ export function CellInput({ row, cell, onChange, onStep }: CellInputProps) {
       ref={input}
       rows={1}
       className={`mono ${css.input}`}
-      aria-label={t('cell.label', { name: readable(nameOf(row.path)) })}
+      aria-label={t('cell.label', { name: displayPath(nameOf(row.path)) })}
       value={cell.text}
       spellCheck={false}
       autoComplete="off"
