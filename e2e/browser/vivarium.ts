@@ -70,7 +70,7 @@ export { expect };
 
 /** Deletes everything below a path except ZooKeeper's own nodes. */
 async function uprootBelow(client: ZooKeeper, path: string): Promise<void> {
-  const { children } = await patiently(() => client.getChildren(path));
+  const { children } = await withRetry(() => client.getChildren(path));
   const paths = children
     .map((name) => `${path === '/' ? '' : path}/${name}`)
     .filter((child) => child !== '/zookeeper');
@@ -88,7 +88,7 @@ async function uproot(client: ZooKeeper, path: string): Promise<void> {
 
 /** Gives a node the open ACL, so that its children can be deleted. Returns false if the ACL cannot be changed. */
 async function openedToAll(client: ZooKeeper, path: string): Promise<boolean> {
-  return patiently(() => client.setACL(path, OPEN_ACL)).then(
+  return withRetry(() => client.setACL(path, OPEN_ACL)).then(
     () => true,
     () => false,
   );
@@ -97,7 +97,7 @@ async function openedToAll(client: ZooKeeper, path: string): Promise<boolean> {
 /** Deletes a node; returns the code of its error, or null. */
 async function tryToDelete(client: ZooKeeper, path: string): Promise<string | null> {
   try {
-    await patiently(() => client.delete(path));
+    await withRetry(() => client.delete(path));
     return null;
   } catch (error) {
     return error instanceof ZooKeeperError ? error.codeName : String(error);
@@ -105,7 +105,7 @@ async function tryToDelete(client: ZooKeeper, path: string): Promise<string | nu
 }
 
 /** Retries a request on connection loss, which can follow a test that stopped members. */
-async function patiently<T>(request: () => Promise<T>): Promise<T> {
+async function withRetry<T>(request: () => Promise<T>): Promise<T> {
   for (;;) {
     try {
       return await request();

@@ -10,11 +10,11 @@ import { hasEnded, isServer, removePidFile, runningProcess, writePidFile } from 
 import type { ServerPaths } from './server-command.ts';
 
 /** A server that is still recovering after this long counts as started, ms. */
-const START_PATIENCE_MS = 10_000;
+const START_TIMEOUT_MS = 10_000;
 /** A server that is still running this long after it was asked to stop is killed, ms. */
-const STOP_PATIENCE_MS = 30_000;
+const STOP_TIMEOUT_MS = 30_000;
 /** Longest wait for a killed server, which a hanging disk can keep alive, ms. */
-const KILL_PATIENCE_MS = 10_000;
+const KILL_TIMEOUT_MS = 10_000;
 const POLL_MS = 20;
 
 const launcher = fileURLToPath(new URL('../../bin/vivarium.js', import.meta.url));
@@ -62,7 +62,7 @@ export async function startInBackground(paths: ServerPaths): Promise<number> {
     child.once('error', () => resolve(false));
   });
   const patience = new AbortController();
-  const late = delay(START_PATIENCE_MS, true, { signal: patience.signal }).catch(() => true);
+  const late = delay(START_TIMEOUT_MS, true, { signal: patience.signal }).catch(() => true);
   const started = await Promise.race([serving, late]);
   patience.abort();
   if (child.connected) child.disconnect();
@@ -106,8 +106,8 @@ function nothingToStop(reason: string): number {
 /** Ends a process. Returns null once it has ended, and otherwise the reason. */
 async function end(pid: number): Promise<string | null> {
   try {
-    if (await endsBy(pid, 'SIGTERM', STOP_PATIENCE_MS)) return null;
-    return (await endsBy(pid, 'SIGKILL', KILL_PATIENCE_MS)) ? null : 'is still running after SIGKILL';
+    if (await endsBy(pid, 'SIGTERM', STOP_TIMEOUT_MS)) return null;
+    return (await endsBy(pid, 'SIGKILL', KILL_TIMEOUT_MS)) ? null : 'is still running after SIGKILL';
   } catch (error) {
     if (hasCode(error, 'ESRCH')) return null;
     if (hasCode(error, 'EPERM')) return 'belongs to another user: run this command as that user';

@@ -9,7 +9,7 @@ import { preferReplica } from '../tree/replica-tree.ts';
 import type { TreeReader } from '../tree/tree-reader.ts';
 import type { EnsembleContext } from './context.ts';
 
-const PATIENCE_MS = 1_000;
+const MAX_WAIT_MS = 1_000;
 
 /** Creates the index of a running ensemble's tree, which the tap or the recursive watch keeps current. */
 export function openIndex({ stack, hub, source, masks, audit, wallMs }: EnsembleContext): TreeIndex {
@@ -30,7 +30,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
     zxid: () => (replica() === null ? zxidOf(writer) : null),
     readsFromMemory: () => replica() !== null,
     readsInBackground: source.readsInBackground ?? true,
-    patienceMs: PATIENCE_MS,
+    patienceMs: MAX_WAIT_MS,
     wallMs,
   });
   const noteWatch = (): void => {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { enter, startTestDashboard } from '../dashboard.ts';
 
 /** Time limit for the shutdown. It must be below 30 s, after which the server closes an unresponsive socket anyway. */
-const PATIENCE_MS = 20_000;
+const MAX_WAIT_MS = 20_000;
 
 it('the server stops without waiting for a page that does not answer', async () => {
   const page = await startTestDashboard();
@@ -27,6 +27,6 @@ it('the server stops without waiting for a page that does not answer', async () 
   expect(String(answer)).toMatch(/^HTTP\/1.1 101 /);
   const fromMs = performance.now();
   await page.close();
-  expect(performance.now() - fromMs).toBeLessThan(PATIENCE_MS);
+  expect(performance.now() - fromMs).toBeLessThan(MAX_WAIT_MS);
   asleep.destroy();
 });

@@ -46,7 +46,7 @@ export function walkSource(chroot: string): CaptureSource {
       const unread = { count: 0, paths: [] as string[] };
       let bytes = 0;
       const options: WalkOptions = {
-        attempt: (round, path) => patiently(path, signal, round),
+        attempt: (round, path) => withRetry(path, signal, round),
         sizeOf: (path) => valueBytes(tree, path),
       };
       for await (const { found } of walk(['/'], (path) => readNode(tree, path), options)) {
@@ -95,7 +95,7 @@ async function readNode(tree: TreeReader, path: string): ReturnType<Visit<Read>>
 }
 
 /** Repeats a read over an election. @throws SourceError */
-async function patiently<T>(path: string, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
+async function withRetry<T>(path: string, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {
       return await read();

@@ -18,7 +18,7 @@ import { clientsOf, listOf } from './views/list.ts';
 
 const REST_MAX_MS = 1_000;
 /** A request waits this long for an update, and is then answered from the previous one, ms. */
-const PATIENCE_MS = 200;
+const MAX_WAIT_MS = 200;
 /** A request counts as somebody waiting for this long, ms. */
 const WATCHED_MS = 10_000;
 const MEANINGS_KEPT_MS = 30_000;
@@ -206,7 +206,7 @@ export class ApplicationRegistry {
 
   async #updateBriefly(): Promise<void> {
     const updating = this.update(true);
-    if (this.#last !== null) await Promise.race([updating, delay(PATIENCE_MS, undefined, { ref: false })]);
+    if (this.#last !== null) await Promise.race([updating, delay(MAX_WAIT_MS, undefined, { ref: false })]);
     else await updating;
     // An update that was overtaken by a change of the masks has no result.
     if (this.#last === null) await this.update(true);

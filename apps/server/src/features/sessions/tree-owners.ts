@@ -16,7 +16,7 @@ const READS_IN_FLIGHT = 256;
 const KEPT_MS = 120_000;
 const DEMAND = { priority: 'user', pauseMs: 4_000 } as const;
 /** Longest wait for the tree, ms. A longer search goes on, and a later request gets its result. */
-const PATIENCE_MS = 2_000;
+const MAX_WAIT_MS = 2_000;
 
 /** An ephemeral znode and the unsigned id of its session. */
 type OwnedZnode = readonly [path: string, session: bigint];
@@ -52,7 +52,7 @@ export class TreeOwners {
 
   async read(): Promise<EphemeralOwners> {
     const { registered, isConnected, wallMs } = this.#deps;
-    const late = delay(PATIENCE_MS, null, { ref: false });
+    const late = delay(MAX_WAIT_MS, null, { ref: false });
     const known = (await Promise.race([this.#view.read(DEMAND), late])) ?? this.#view.latest;
     if (!('value' in known))
       return { search: { state: 'unread', readAtMs: wallMs(), isPartial: true }, paths: new Map() };

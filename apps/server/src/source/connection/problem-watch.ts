@@ -5,7 +5,7 @@ import { CheckSteps, checkServer } from './server-check.ts';
 import { checkSession, readRoot } from './session-check.ts';
 
 /** Delay before diagnosing a lost connection, so that the client can first fail over to another member. */
-const PATIENCE_MS = 500;
+const MAX_WAIT_MS = 500;
 /** Interval between checks while a problem lasts. A check may connect to as many as `SERVERS_MAX` servers. */
 const AGAIN_MS = 10_000;
 const SERVERS_MAX = 5;
@@ -43,14 +43,14 @@ export class ProblemWatch {
       if (this.#isChecking) this.#isOutdated = true;
       else this.#plan(0);
     });
-    this.#plan(PATIENCE_MS);
+    this.#plan(MAX_WAIT_MS);
   }
 
   /** Handles a state change of the dashboard's own ZooKeeper client by scheduling a connection check. */
   update({ name }: ClientState): void {
     if (this.#isChecking) this.#isOutdated = true;
     else if (name === 'connected' || name === 'read-only' || name === 'auth-failed') this.#plan(0);
-    else if (this.#timer === undefined) this.#plan(PATIENCE_MS);
+    else if (this.#timer === undefined) this.#plan(MAX_WAIT_MS);
   }
 
   close(): void {
@@ -79,7 +79,7 @@ export class ProblemWatch {
     this.#isChecking = false;
     if (this.#isClosed) return;
     if (problem === undefined || (!wasConnected && this.#isConnected)) {
-      this.#plan(PATIENCE_MS);
+      this.#plan(MAX_WAIT_MS);
       return;
     }
     const text = JSON.stringify(problem);
@@ -89,7 +89,7 @@ export class ProblemWatch {
       this.#options.onProblem(problem);
     }
     if (isStruggling) this.#plan(STRUGGLING_MS);
-    else if (this.#isOutdated) this.#plan(PATIENCE_MS);
+    else if (this.#isOutdated) this.#plan(MAX_WAIT_MS);
     else if (!wasConnected || problem !== null) this.#plan(AGAIN_MS);
   }
 

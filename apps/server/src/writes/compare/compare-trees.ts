@@ -49,7 +49,7 @@ export async function compareTrees(job: Job<'compare'>, sides: Sides): Promise<v
     };
   };
   const options: WalkOptions = {
-    attempt: (round) => job.patiently(round),
+    attempt: (round) => job.withRetry(round),
     async sizeOf(path) {
       const [a, b] = await Promise.all([valueBytes(ours.tree, path), valueBytes(theirs.tree, toOther(path))]);
       return a + b;

@@ -235,7 +235,7 @@ export class Job<Kind extends JobKind = JobKind> {
    * Retries `read` after a lost connection or quorum until it succeeds or the job is cancelled. Meanwhile the job
    * reports why it waits.
    */
-  async patiently<T>(read: () => Promise<T>): Promise<T> {
+  async withRetry<T>(read: () => Promise<T>): Promise<T> {
     for (;;) {
       this.signal.throwIfAborted();
       try {

@@ -130,7 +130,7 @@ export async function* readSubtree(
     return { found: read.node, next: children.filter(isWanted), bytes: read.node.data?.length };
   };
   const options: WalkOptions = {
-    attempt: (round) => job.patiently(round),
+    attempt: (round) => job.withRetry(round),
     sizeOf: wants.data ? (path) => valueBytes(reading.tree, path) : undefined,
   };
   for await (const { found, queued } of walk([...(wants.tops ?? [top])], visit, options)) {
@@ -144,7 +144,7 @@ export async function* readSubtree(
  * any client before the job started. If there is no quorum, the job waits and reports that it is waiting.
  */
 export async function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Promise<void> {
-  if (client !== undefined) await job.patiently(() => client().sync('/'));
+  if (client !== undefined) await job.withRetry(() => client().sync('/'));
 }
 
 /**
@@ -153,7 +153,7 @@ export async function catchUp(job: Job, { client }: Pick<Sources, 'client'>): Pr
  */
 export async function upToDate(job: Job, { client, replica }: Sources, top: string): Promise<Replica | null> {
   if (client === undefined || replica() === null) return replica();
-  const newest = await job.patiently(async () => {
+  const newest = await job.withRetry(async () => {
     const session = client();
     await session.sync('/');
     const stat = await session.exists(top);

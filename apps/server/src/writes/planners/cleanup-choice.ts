@@ -72,10 +72,10 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, tools: JobContext):
 /** Returns a reader that waits through a lost connection, as the job's other reads do. */
 function patient(job: Job<'cleanupPlan'>, tree: TreeReader): TreeReader {
   return {
-    stat: (path) => job.patiently(() => tree.stat(path)),
-    data: (path) => job.patiently(() => tree.data(path)),
-    children: (path) => job.patiently(() => tree.children(path)),
-    acl: (path) => job.patiently(() => tree.acl(path)),
+    stat: (path) => job.withRetry(() => tree.stat(path)),
+    data: (path) => job.withRetry(() => tree.data(path)),
+    children: (path) => job.withRetry(() => tree.children(path)),
+    acl: (path) => job.withRetry(() => tree.acl(path)),
   };
 }
 
@@ -139,10 +139,10 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
 /** Reads stats from the top levels of the whole tree. */
 async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promise<Stat[]> {
   const visit: Visit<Stat> = async (path) => {
-    const stat = orNull(await job.patiently(() => tree.stat(path)));
+    const stat = orNull(await job.withRetry(() => tree.stat(path)));
     if (stat === null) return null;
     const isListed = stat.numChildren > 0 && stat.numChildren <= SAMPLE_NODES;
-    const listed = isListed ? orNull(await job.patiently(() => tree.children(path))) : null;
+    const listed = isListed ? orNull(await job.withRetry(() => tree.children(path))) : null;
     return { found: stat, next: (listed?.children ?? []).map((name) => joinPath(path, name)) };
   };
   return (await collect(visit, 16, (level, { visits }) => level.slice(0, SAMPLE_NODES - visits))).found;

@@ -72,7 +72,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   await planner.finish();
   if (kind !== 'move') return;
   if (report.counted('failed') > 0) return;
-  for (const { at } of await job.patiently(() => tools.quotas.around(from)))
+  for (const { at } of await job.withRetry(() => tools.quotas.around(from)))
     if (at !== null && tops.some((top) => isWithin(at, top))) report.add('quotasLeft');
   // A child that came and went has advanced the sequence counter beyond that of the copy.
   await planDeletes(planning, checks, [source.reverse()], everythingOf);

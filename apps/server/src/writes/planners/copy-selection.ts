@@ -29,7 +29,7 @@ export async function placeSelection(
     inParallel(
       paths,
       IN_FLIGHT,
-      async (path) => (await job.patiently(() => tools.tree.stat(path))) !== 'NONODE',
+      async (path) => (await job.withRetry(() => tools.tree.stat(path))) !== 'NONODE',
     );
   const [areThere, areTaken] = [await exist(selected), await exist(selected.map(placeOf))];
   const free: string[] = [];

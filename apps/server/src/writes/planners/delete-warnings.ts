@@ -57,7 +57,7 @@ export async function judgeDeletes(
   const deleted = new Set(all.map(({ path }) => path));
   const above = await emptiedAncestors(deleted, async (path) => {
     if (target !== null && isWithin(target, path)) return null;
-    const stat = orNull(await job.patiently(() => sources.tree.stat(path)));
+    const stat = orNull(await job.withRetry(() => sources.tree.stat(path)));
     return stat && { path, stat, made: await sources.kindOf(path, stat) };
   });
   const removed: NodeToDelete[] = [...all, ...above.values()];
@@ -65,7 +65,7 @@ export async function judgeDeletes(
   const hidden = new Set<string>();
   const doubtful = removed.filter(({ path }) => !isSurelyShown(aclOf(path), checks));
   await inParallel(doubtful, IN_FLIGHT, async ({ path }) => {
-    if (await job.patiently(() => isHidden(sources.tree, path))) hidden.add(path);
+    if (await job.withRetry(() => isHidden(sources.tree, path))) hidden.add(path);
   });
   for (const { path, stat } of all) {
     if (stat === null || checks.denies(Perms.delete, aclOf(parentOf(path)))) deleted.delete(path);
@@ -137,7 +137,7 @@ async function readAcls(job: Retrier, sources: Sources, nodes: readonly NodeToDe
   const paths = [...unread];
   for (let from = 0; from < paths.length; from += PAUSE_EVERY) {
     await inParallel(paths.slice(from, from + PAUSE_EVERY), IN_FLIGHT, async (path) => {
-      note(path, orNull(await job.patiently(() => tree.acl(path)))?.acl ?? null);
+      note(path, orNull(await job.withRetry(() => tree.acl(path)))?.acl ?? null);
     });
     await pause();
   }

@@ -58,7 +58,7 @@ export async function readSelection(
       const known = listed?.[at]?.stat;
       return [
         path,
-        known === null ? 'NOAUTH' : await job.patiently(() => cheapStat(tree, path, known?.dataLength)),
+        known === null ? 'NOAUTH' : await job.withRetry(() => cheapStat(tree, path, known?.dataLength)),
       ] as const;
     }),
   );

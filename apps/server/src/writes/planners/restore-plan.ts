@@ -51,7 +51,7 @@ export async function planRestore({
     past,
     path,
     below,
-    read: replica === null ? liveReaderOf(job, tools) : (each) => job.patiently(() => present(each)),
+    read: replica === null ? liveReaderOf(job, tools) : (each) => job.withRetry(() => present(each)),
     hides: (each) => tools.hides(job.author, each),
   };
   const checks = await StepChecks.open(job, tools, path);

@@ -8,7 +8,7 @@ import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { judgeDeletes } from './delete-warnings.ts';
 
 /** A request is answered at once, so its reads are not repeated. */
-const ONCE: Retrier = { patiently: (read) => read() };
+const ONCE: Retrier = { withRetry: (read) => read() };
 
 export type SingleWrite = { readonly path: string } & (
   | { readonly op: 'create'; readonly acl: readonly AclView[] | null }

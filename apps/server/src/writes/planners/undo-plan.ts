@@ -30,7 +30,7 @@ export async function planUndo({ job, tools, draft }: PlannerContext<'undo'>): P
     (await rebased(tools.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
   );
   const ancestors = storedParents(stored);
-  const all = lost === 0 ? stored : await job.patiently(() => withLostParents(stored, ancestors, tools.tree));
+  const all = lost === 0 ? stored : await job.withRetry(() => withLostParents(stored, ancestors, tools.tree));
   const { report } = draft;
   report.names('create', 'change', 'delete');
   const parents = parentsIn(all);

@@ -81,7 +81,7 @@ export function liveReaderOf(
   { tree, kindOf }: Sources,
 ): (path: string) => Promise<CurrentNodeResult> {
   const sources = { tree: inBulk(tree, job.reading()), kindOf };
-  return (path) => job.patiently(() => readLive(sources, path));
+  return (path) => job.withRetry(() => readLive(sources, path));
 }
 
 /** Reads the replica itself, because a `TreeReader` would mask the digest ids that a plan compares. */
@@ -105,7 +105,7 @@ export function isSameData(a: Uint8Array | null, b: Uint8Array | null): boolean 
 export function lookUpIn(job: Job, { client, kindOf }: Pick<Required<Sources>, 'client' | 'kindOf'>): LookUp {
   const tree = clientTree(client);
   return async (path) => {
-    const stat = orNull(await job.patiently(() => tree.stat(path)));
+    const stat = orNull(await job.withRetry(() => tree.stat(path)));
     return stat === null ? null : { stat, made: await kindOf(path, stat) };
   };
 }

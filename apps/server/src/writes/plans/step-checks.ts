@@ -51,7 +51,7 @@ export interface UndoNeeds {
 export type CheckTools = Pick<JobContext, 'client' | 'writes' | 'identity' | 'quotas'>;
 
 /** Runs a read. A job repeats it until the ensemble answers. */
-export type Retrier = Pick<Job, 'patiently'>;
+export type Retrier = Pick<Job, 'withRetry'>;
 
 /**
  * Predicts which steps the servers will refuse. A refusal that depends on their settings, such as `skipACL` and
@@ -77,14 +77,14 @@ export class StepChecks {
     this.#writes = writes;
     this.#us = us;
     this.#quotas = new QuotaForecast(quotas);
-    this.fits = (bytes) => job.patiently(() => fitsRequest(client(), bytes));
+    this.fits = (bytes) => job.withRetry(() => fitsRequest(client(), bytes));
     this.#roots = roots;
     this.#schemes = new Set([...BUILT_IN, ...(us.identities ?? []).map(({ scheme }) => scheme)]);
   }
 
   /** @param roots the subtrees that the plan writes to */
   static async open(job: Retrier, tools: CheckTools, ...roots: [string, ...string[]]): Promise<StepChecks> {
-    const [us, ...quotas] = await job.patiently(() =>
+    const [us, ...quotas] = await job.withRetry(() =>
       Promise.all([tools.identity.standing(), ...roots.map((root) => tools.quotas.around(root))]),
     );
     return new StepChecks(job, tools, us, quotas.flat(), roots);

@@ -48,7 +48,7 @@ export async function withSizeWarnings(
   const large = sizes.add(steps);
   const uncheckedSizes = new Set<number | undefined>();
   for (const bytes of new Set(large.values())) {
-    const { uncheckedMembers } = await job.patiently(() => checkRequest(tools.client(), bytes));
+    const { uncheckedMembers } = await job.withRetry(() => checkRequest(tools.client(), bytes));
     job.addUnchecked(uncheckedMembers);
     if (uncheckedMembers.length > 0) uncheckedSizes.add(bytes);
   }

@@ -78,7 +78,7 @@ export async function writeAll<T>(
   );
   // A server answers a request that is too large by closing the connection, so repeating it would never end.
   const refuseOversized = (isSuspect: boolean): Promise<void> =>
-    job.patiently(async () => {
+    job.withRetry(async () => {
       const check = (bytes: number) => checkRequest(client(), bytes, isSuspect);
       const ofTransaction = planned[0]?.atomic && (await check(atomicBytes));
       for (const write of tracker.pending) {
@@ -94,7 +94,7 @@ export async function writeAll<T>(
   const mayJoin =
     tracker.pending.length > WRITES_AT_ONCE &&
     tracker.pending.every(({ operation }) => fitsMulti(operation)) &&
-    (await job.patiently(() => fitsRequest(client(), largestMulti(planned.length, chroot))));
+    (await job.withRetry(() => fitsRequest(client(), largestMulti(planned.length, chroot))));
   // Wait for a connection first, so that no audit records are stored for writes that cannot be sent.
   let connected = await connectionOf(job, client);
   const { lastZxid } = connected;
@@ -107,7 +107,7 @@ export async function writeAll<T>(
       const batch = parts.length > 0 ? asTransaction(connected, checked, parts) : checked;
       const outage = tracker.record(await writes.batch(batch, job.author));
       const doubtful = planned.filter((write) => tracker.isInDoubt(write));
-      if (doubtful.length > 0) await job.patiently(() => confirm(client(), doubtful, tracker));
+      if (doubtful.length > 0) await job.withRetry(() => confirm(client(), doubtful, tracker));
       // After a refused multi, even a cancelled job finishes its batch, whose other writes would go uncounted.
       if (outage === null || tracker.pending.length === 0) continue;
       await job.hold(outage);
@@ -133,7 +133,7 @@ export async function writeAll<T>(
 }
 
 async function connectionOf(job: Job<WritingJob>, client: () => ZooKeeper): Promise<ZooKeeper> {
-  const connected = await job.patiently(async () => client());
+  const connected = await job.withRetry(async () => client());
   job.signal.throwIfAborted();
   return connected;
 }

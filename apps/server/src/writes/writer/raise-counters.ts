@@ -55,7 +55,7 @@ export async function raiseCounters(
   while (left.length > 0) {
     const round = takeRound(left, bytesMax, tools.chroot);
     const largest = Math.max(0, ...round.map(({ steps, bytes }) => (steps > 1 ? bytes : 0)));
-    if (!(await job.patiently(() => fitsRequest(tools.client(), largest)))) {
+    if (!(await job.withRetry(() => fitsRequest(tools.client(), largest)))) {
       bytesMax = largest / 4;
       left.push(...round.reverse());
       continue;

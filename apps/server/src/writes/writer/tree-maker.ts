@@ -89,7 +89,7 @@ export class TreeMaker {
    */
   identify(): Promise<boolean> {
     this.#identified ??= this.#job
-      .patiently(() => this.#open())
+      .withRetry(() => this.#open())
       .then((session) => {
         this.#session = session;
         return session !== null;
@@ -105,13 +105,13 @@ export class TreeMaker {
   /** Reads what the scheme `auth` stands for, if a step has it. */
   async learnIdentities(steps: readonly WriteStep[]): Promise<void> {
     if (steps.some((step) => hasAuth(comparedEntries(step))))
-      this.#us ??= await this.#job.patiently(() => this.#tools.identity.standing());
+      this.#us ??= await this.#job.withRetry(() => this.#tools.identity.standing());
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
   read(step: WriteStep): Promise<CurrentNodeResult> {
     if (step.op === 'delete')
-      return this.#job.patiently(() =>
+      return this.#job.withRetry(() =>
         readBeforeDelete({ tree: this.#tree, kindOf: this.#tools.kindOf }, step),
       );
     return this.#readTarget(step);
@@ -130,12 +130,12 @@ export class TreeMaker {
 
   /** @param bytes the size that the znode's value is expected to have */
   stat(path: string, bytes?: number): Promise<Stat | Refusal> {
-    return this.#job.patiently(() => cheapStat(this.#tree, path, bytes));
+    return this.#job.withRetry(() => cheapStat(this.#tree, path, bytes));
   }
 
   /** Returns the names of a znode's children; none if it is missing or unreadable. */
   async children(path: string): Promise<readonly string[]> {
-    return orNull(await this.#job.patiently(() => namesOf(this.#tree, path))) ?? [];
+    return orNull(await this.#job.withRetry(() => namesOf(this.#tree, path))) ?? [];
   }
 
   readonly lookUp: LookUp = (path) =>
@@ -224,7 +224,7 @@ export class TreeMaker {
   }
 
   #read(path: string, withData: boolean): Promise<CurrentNodeResult> {
-    return this.#job.patiently(() =>
+    return this.#job.withRetry(() =>
       readLive({ tree: this.#tree, kindOf: this.#tools.kindOf }, path, withData),
     );
   }

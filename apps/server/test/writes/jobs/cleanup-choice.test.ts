@@ -52,7 +52,7 @@ async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, t
   const job = {
     spec: { path: body.path, body },
     signal: new AbortController().signal,
-    patiently: <T>(read: () => Promise<T>) => read(),
+    withRetry: <T>(read: () => Promise<T>) => read(),
     add(name: string, by = 1) {
       counts[name] = (counts[name] ?? 0) + by;
     },
