@@ -22,7 +22,7 @@ import { LargestNodesList } from '../tree/largest-nodes.ts';
 import { Listings } from '../tree/listing/listings.ts';
 import { NameFinder } from '../tree/name-finder.ts';
 import { replicaTree } from '../tree/replica-tree.ts';
-import { fixedTools } from '../writes/jobs/job-moment.ts';
+import { fixedJobContext } from '../writes/jobs/job-moment.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import { readingWorks } from '../writes/works/all-works.ts';
 import type { SharedServices } from './shared.ts';
@@ -58,7 +58,7 @@ export async function assembleCopy(
     groups: async (query) => (await index.get()).groups(query),
     writes: async (query) => (await index.get()).writes(query),
   };
-  const tools = {
+  const jobContext = {
     listings,
     aliasOf,
     wallMs,
@@ -69,7 +69,7 @@ export async function assembleCopy(
   };
   const jobs = await JobRunner.open({
     dir: join(dir, 'jobs'),
-    works: (jobs) => readingWorks(async () => fixedTools({ ...tools, jobs }, await copy.present())),
+    works: (jobs) => readingWorks(async () => fixedJobContext({ ...jobContext, jobs }, await copy.present())),
     audit,
     connection: name,
     undoOf: async () => null,

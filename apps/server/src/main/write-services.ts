@@ -163,7 +163,7 @@ export async function openJobs(
     missing('uploads', id, 'BAD_UPLOAD'),
   );
   const unfinished = await UnfinishedMark.open(join(state.dir, 'unfinished.key'));
-  const toolsOf = (runner: JobRunner): JobContext => ({
+  const jobContextOf = (runner: JobRunner): JobContext => ({
     ...reading,
     chroot: source.writer.clients.chroot,
     writes,
@@ -191,7 +191,7 @@ export async function openJobs(
     may,
     audit,
     connection,
-    effectOf: async (job) => effectOf(await planFor(job, toolsOf(jobs)), past.treeAt),
+    effectOf: async (job) => effectOf(await planFor(job, jobContextOf(jobs)), past.treeAt),
     wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
@@ -205,11 +205,11 @@ export async function openJobs(
     approvals,
     sides,
     pastAt: past.treeAt,
-    uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(toolsOf(jobs), spec, resumedId),
+    uncheckedMembersOf: (spec, resumedId) => uncheckedMembersOf(jobContextOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
-    works: (runner) => allWorks(toolsOf(runner)),
+    works: (runner) => allWorks(jobContextOf(runner)),
     checks,
     missing: (id) => missing('jobs', id, 'NOT_FOUND'),
     audit,

@@ -48,7 +48,7 @@ export interface JobContext extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadingTools = Partial<Pick<JobContext, 'client' | 'writes' | 'hidesPast'>> &
+export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'hidesPast'>> &
   Pick<
     JobContext,
     | 'tree'

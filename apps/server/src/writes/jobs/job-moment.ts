@@ -5,7 +5,7 @@ import type { MayHere, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
 import type { Job } from './job.ts';
-import type { ReadingTools } from './job-context.ts';
+import type { ReadJobContext } from './job-context.ts';
 import { type JobSpec, momentOf } from './job-spec.ts';
 
 /**
@@ -24,18 +24,18 @@ export function readsPast(spec: JobSpec): boolean {
 }
 
 /** Returns the tools with which a job reads the moment `at` of its request; without `at`, the live tree. */
-export async function toolsAt(job: Job, tools: ReadingTools): Promise<ReadingTools> {
+export async function jobContextAt(job: Job, context: ReadJobContext): Promise<ReadJobContext> {
   const at = momentOf(job.spec);
-  if (at === undefined) return tools;
-  return fixedTools({ ...tools, hides: tools.hidesPast ?? tools.hides }, await tools.pastAt(at));
+  if (at === undefined) return context;
+  return fixedJobContext({ ...context, hides: context.hidesPast ?? context.hides }, await context.pastAt(at));
 }
 
 /** Returns the tools with which a job reads a tree that never changes. */
-export function fixedTools(
-  { client: _, ...tools }: Omit<ReadingTools, 'tree' | 'replica' | 'kindOf'>,
+export function fixedJobContext(
+  { client: _, ...context }: Omit<ReadJobContext, 'tree' | 'replica' | 'kindOf'>,
   { reader, timeMs }: PastTree,
-): ReadingTools {
+): ReadJobContext {
   const replica = () => reader;
-  const wallMs = () => timeMs ?? tools.wallMs();
-  return { ...tools, replica, tree: replicaTree(replica), kindOf: kindsOf(replica), wallMs };
+  const wallMs = () => timeMs ?? context.wallMs();
+  return { ...context, replica, tree: replicaTree(replica), kindOf: kindsOf(replica), wallMs };
 }

@@ -7,13 +7,13 @@ import { StepChecks, warned } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
 
 /** Plans setting the same ACL on every node of a subtree, because ACLs are not inherited. */
-export async function planAcls({ job, tools, draft }: PlannerContext<'aclPlan' | 'acl'>): Promise<void> {
+export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan' | 'acl'>): Promise<void> {
   const { path: top, acl: after, aversion, setsEqual } = job.spec.body;
   const { report } = draft;
   report.names('change', 'same', 'failed');
-  const checks = await StepChecks.open(job, tools, top);
+  const checks = await StepChecks.open(job, context, top);
   const refusal = checks.refusalOf(after);
-  for await (const chunk of readSubtree(job, tools, top, { data: false, acl: true })) {
+  for await (const chunk of readSubtree(job, context, top, { data: false, acl: true })) {
     for (const { acl } of chunk) checks.see(acl ?? null);
     for (const { path, stat, hasStat, acl: before = null, fault } of chunk) {
       // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.

@@ -28,7 +28,7 @@ export type CleanupCandidate = Pick<SubtreeNode, 'path' | 'stat' | 'made'>;
 /** The common part of the two ways to choose znodes. */
 interface Survey {
   readonly job: Job<'cleanupPlan'>;
-  readonly tools: JobContext;
+  readonly context: JobContext;
   readonly owners: OwnerLookup;
   readonly notes: CleanupNotes;
   readonly isProtected: (path: string) => boolean;
@@ -44,20 +44,20 @@ export interface CleanupChoice {
 }
 
 /** Chooses the znodes that a clean-up will delete, and counts those that stay. */
-export async function chooseCleanup(job: Job<'cleanupPlan'>, tools: JobContext): Promise<CleanupChoice> {
+export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext): Promise<CleanupChoice> {
   const { path: top, rule, applicationsToo = false } = job.spec.body;
-  const replica = await upToDate(job, tools, top);
-  const tree = replica === null ? patient(job, tools.tree) : replicaTree(() => replica);
+  const replica = await upToDate(job, context, top);
+  const tree = replica === null ? patient(job, context.tree) : replicaTree(() => replica);
   const kept: [string, string][] = [];
-  const system = tools.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
+  const system = context.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
   // A request confirms only the protected prefix that contains its path.
-  const prefixes = [ALWAYS_PROTECTED, ...system, ...tools.writes.safeMode.view.prefixes].filter(
+  const prefixes = [ALWAYS_PROTECTED, ...system, ...context.writes.safeMode.view.prefixes].filter(
     (prefix) => !isWithin(top, prefix),
   );
   const survey: Survey = {
     job,
-    tools,
-    owners: tools.ownersIn(tree),
+    context,
+    owners: context.ownersIn(tree),
     notes: new CleanupNotes(job),
     isProtected: (path) => prefixes.some((prefix) => isWithin(path, prefix)),
     keep(why, path) {
@@ -96,11 +96,11 @@ async function ownersOf(
 }
 
 async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandidate[][]> {
-  const { job, tools, keep } = survey;
+  const { job, context, keep } = survey;
   const { anyDepth, withoutData } = rule;
   const top = job.spec.path;
   const times = new ChangeTimes();
-  const judge = new UnusedJudge(rule, times, tools.wallMs());
+  const judge = new UnusedJudge(rule, times, context.wallMs());
   const leaves: CleanupCandidate[] = [];
   const see = ({ path, stat, made, fault, hasStat }: SubtreeNode): void => {
     if (hasStat) times.see(stat);
@@ -114,7 +114,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
     else leaves.push({ path, stat, made });
   };
   let seen = 0;
-  for await (const chunk of readSubtree(job, tools, top, STATS_ONLY)) {
+  for await (const chunk of readSubtree(job, context, top, STATS_ONLY)) {
     const wanted = chunk.filter(({ path }) => anyDepth === true || path === top || parentOf(path) === top);
     for (const node of wanted) see(node);
     seen += wanted.length;
@@ -125,7 +125,7 @@ async function byRule(survey: Survey, rule: CleanupRule): Promise<CleanupCandida
   const owners = await ownersOf(survey, leaves);
   const verdictAt = (leaf: CleanupCandidate, at: number) => judge.verdictOf(leaf, owners[at] ?? null);
   if (leaves.some((leaf, at) => verdictAt(leaf, at) === 'undated'))
-    for (const stat of await sampleStats(job, tools)) times.see(stat);
+    for (const stat of await sampleStats(job, context)) times.see(stat);
   const unused = leaves.filter((leaf, at) => {
     const verdict = verdictAt(leaf, at);
     if (verdict === 'undated') keep(verdict, leaf.path);
@@ -150,12 +150,12 @@ async function sampleStats(job: Job<'cleanupPlan'>, { tree }: JobContext): Promi
 
 /** Returns the tops of the selected subtrees with their current stats. */
 async function selectedStats(
-  { job, tools }: Survey,
+  { job, context }: Survey,
   { stats, isTicked }: CurrentSelection,
 ): Promise<(readonly [string, Stat | Refusal])[]> {
-  const tops = (await selectedTops(tools.listings, job.spec.body)) ?? [job.spec.path];
-  await catchUp(job, tools);
-  const { stat } = patient(job, tools.tree);
+  const tops = (await selectedTops(context.listings, job.spec.body)) ?? [job.spec.path];
+  await catchUp(job, context);
+  const { stat } = patient(job, context.tree);
   const withTicks = tops.filter((path) => isTicked({ op: 'create', path }));
   return inParallel(
     withTicks,
@@ -166,7 +166,7 @@ async function selectedStats(
 
 async function bySelection(survey: Survey, applicationsToo: boolean): Promise<CleanupCandidate[][]> {
   const { job, owners, notes, keep } = survey;
-  const selection = await readSelection(job, survey.tools, job.spec.body, { deletes: true });
+  const selection = await readSelection(job, survey.context, job.spec.body, { deletes: true });
   for (const [why, path] of selection.kept) keep(why, path);
   const children = await selectedStats(survey, selection);
   job.expect(children.length);
@@ -209,14 +209,14 @@ async function subtreeOf(
   top: string,
   listed: Stat,
 ): Promise<CleanupCandidate[] | CountName<'cleanupPlan'>> {
-  const { job, tools, isProtected } = survey;
+  const { job, context, isProtected } = survey;
   if (isProtected(top)) return 'protected';
   if (listed.numChildren === 0 && isTicked({ op: 'delete', path: top }))
-    return [{ path: top, stat: listed, made: await tools.kindOf(top, listed) }];
+    return [{ path: top, stat: listed, made: await context.kindOf(top, listed) }];
   const found: CleanupCandidate[] = [];
   let why: CountName<'cleanupPlan'> | null = null;
   try {
-    for await (const chunk of readSubtree(job, tools, top, STATS_ONLY)) {
+    for await (const chunk of readSubtree(job, context, top, STATS_ONLY)) {
       for (const { path, stat, made, fault } of chunk) {
         if (!isTicked({ op: 'delete', path })) continue;
         if (fault !== null) why ??= 'hidden';

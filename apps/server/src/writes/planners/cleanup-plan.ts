@@ -11,19 +11,19 @@ import { planDeletes } from './delete-steps.ts';
 
 /** Plans a clean-up. A znode stays if it is used in any way before its turn, even by a child that comes and goes. */
 export async function planCleanup(planning: PlannerContext<'cleanupPlan' | 'cleanup'>): Promise<void> {
-  const { job, tools, draft } = planning;
+  const { job, context, draft } = planning;
   if (job.spec.kind === 'cleanup') {
     const { plan } = job.spec.body;
-    for (const step of await releasedCleanupSteps(tools.jobs, plan)) draft.add(step);
-    for (const [name, count] of countsOf<PlanCount>(tools.jobs.view(plan)))
+    for (const step of await releasedCleanupSteps(context.jobs, plan)) draft.add(step);
+    for (const [name, count] of countsOf<PlanCount>(context.jobs.view(plan)))
       if (name !== 'undoable') draft.report.add(name, count);
   }
   if (!job.is('cleanupPlan')) return;
   job.names('delete', 'withData', 'ephemeral', 'bytes');
-  const { groups, kept } = await chooseCleanup(job, tools);
+  const { groups, kept } = await chooseCleanup(job, context);
   tally(job, groups.flat());
   for (const [why, path] of kept) job.item(why, path);
-  await planDeletes(planning, await StepChecks.open(job, tools, job.spec.path), groups, everythingOf);
+  await planDeletes(planning, await StepChecks.open(job, context, job.spec.path), groups, everythingOf);
 }
 
 /** Counts and lists the znodes to delete. */

@@ -26,28 +26,28 @@ import { TargetPlanner } from './target-planner.ts';
  * The source of a copy may be in another ensemble.
  */
 export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'move'>): Promise<void> {
-  const { job, tools, draft } = planning;
+  const { job, context, draft } = planning;
   const body = job.spec.body;
   const { path: from, target, kind = 'copy' } = body;
   const { report } = draft;
   report.names('nodes', 'kindUnknown');
   if (target === undefined) return examineSource(planning);
   report.names('create', 'skipped', 'failed');
-  const hides = (path: string): boolean => tools.hides(job.author, path);
-  const checks = await StepChecks.open(job, tools, target, ...(kind === 'move' ? [from] : []));
-  const read = liveReaderOf(job, tools);
-  const side = tools.sides.sourceOf(job.spec);
-  const isForeign = side !== tools.sides.here;
+  const hides = (path: string): boolean => context.hides(job.author, path);
+  const checks = await StepChecks.open(job, context, target, ...(kind === 'move' ? [from] : []));
+  const read = liveReaderOf(job, context);
+  const side = context.sides.sourceOf(job.spec);
+  const isForeign = side !== context.sides.here;
   const planner = new TargetPlanner(draft, { kind: 'copy', read, hides, checks, isExact: false, isForeign });
   const containers = new LikelyContainers();
   const except = [systemPathOf(side), ...(isForeign ? [] : [target])];
   const compared = body.selection && !body.selection.asListed ? { path: from } : body;
-  const { kept, isTicked, hasChanged } = await readSelection(job, tools, compared, {
+  const { kept, isTicked, hasChanged } = await readSelection(job, context, compared, {
     deletes: kind === 'move',
   });
   for (const [why, path] of kept) draft.leaveOut('kept', path, why);
   const only = (path: string): boolean => isTicked({ op: 'create', path });
-  const selected = (await selectedTops(tools.listings, body))?.filter(only);
+  const selected = (await selectedTops(context.listings, body))?.filter(only);
   const tops =
     selected === undefined ? [from].filter(only) : await placeSelection(planning, planner, selected, target);
   const source: NodeToDelete[] = [];
@@ -64,7 +64,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
       if (made.kind === 'ephemeral') throw apiError('EPHEMERALS_INSIDE');
       source.push({ path, stat, made });
     }
-    const aliasOf = isForeign ? null : tools.aliasOf;
+    const aliasOf = isForeign ? null : context.aliasOf;
     await planner.add(chunk.map((node) => copyOf(node, movedPath(node.path, from, target), aliasOf)));
     report.add('nodes', chunk.length);
     job.advance(chunk.length);
@@ -72,7 +72,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   await planner.finish();
   if (kind !== 'move') return;
   if (report.counted('failed') > 0) return;
-  for (const { at } of await job.withRetry(() => tools.quotas.around(from)))
+  for (const { at } of await job.withRetry(() => context.quotas.around(from)))
     if (at !== null && tops.some((top) => isWithin(at, top))) report.add('quotasLeft');
   // A child that came and went has advanced the sequence counter beyond that of the copy.
   await planDeletes(planning, checks, [source.reverse()], everythingOf);
@@ -101,9 +101,9 @@ function copyOf(node: SubtreeNode, path: string, aliasOf: JobContext['aliasOf'] 
 }
 
 /** Finds what a copy to any target would not keep: unknown kinds, and sequence counters that are too high. */
-async function examineSource({ job, tools, draft }: PlannerContext): Promise<void> {
+async function examineSource({ job, context, draft }: PlannerContext): Promise<void> {
   const counters = new SequenceCounters();
-  for await (const chunk of readSubtree(job, tools, job.spec.path, STATS_ONLY)) {
+  for await (const chunk of readSubtree(job, context, job.spec.path, STATS_ONLY)) {
     for (const node of chunk.filter(({ fault }) => fault === null)) {
       if (!node.made.isKnown) draft.report.add('kindUnknown');
       counters.see(sourceNodeOf(node), node.made.kind !== 'ephemeral');

@@ -16,7 +16,7 @@ const IN_FLIGHT = 32;
  * @throws TARGET_INSIDE
  */
 export async function placeSelection(
-  { job, tools, draft }: PlannerContext,
+  { job, context, draft }: PlannerContext,
   planner: TargetPlanner,
   selected: readonly string[],
   target: string,
@@ -24,17 +24,17 @@ export async function placeSelection(
   const placeOf = (path: string): string => movedPath(path, job.spec.path, target);
   const sources = new Set(selected);
   if (selected.some((path) => isWithinAny(placeOf(path), sources))) throw apiError('TARGET_INSIDE');
-  await catchUp(job, tools);
+  await catchUp(job, context);
   const exist = (paths: readonly string[]): Promise<boolean[]> =>
     inParallel(
       paths,
       IN_FLIGHT,
-      async (path) => (await job.withRetry(() => tools.tree.stat(path))) !== 'NONODE',
+      async (path) => (await job.withRetry(() => context.tree.stat(path))) !== 'NONODE',
     );
   const [areThere, areTaken] = [await exist(selected), await exist(selected.map(placeOf))];
   const free: string[] = [];
   for (const [at, path] of selected.entries()) {
-    if (isWithin(path, systemPathOf(tools.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
+    if (isWithin(path, systemPathOf(context.sides.here))) draft.leaveOut('failed', path, 'PROTECTED');
     else if (!areThere[at]) draft.leaveOut('failed', path, 'NONODE');
     else if (areTaken[at]) draft.leaveOut('failed', placeOf(path), 'NODEEXISTS');
     else free.push(path);

@@ -14,7 +14,7 @@ import { LikelyContainers } from './likely-containers.ts';
 
 /** Plans deleting a subtree, children first. Nothing is deleted if any of its znodes has changed since. */
 export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete'>): Promise<void> {
-  const { job, tools, draft } = planning;
+  const { job, context, draft } = planning;
   const { report } = draft;
   report.names('persistent', 'ephemeral', 'owners', 'bytes', 'hidden');
   const digest = createHash('sha256');
@@ -22,7 +22,7 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
   const nodes: NodeToDelete[] = [];
   const counters = new SequenceCounters();
   const containers = new LikelyContainers();
-  for await (const chunk of readSubtree(job, tools, job.spec.path, { ...STATS_ONLY, aclFirst: true })) {
+  for await (const chunk of readSubtree(job, context, job.spec.path, { ...STATS_ONLY, aclFirst: true })) {
     for (const node of chunk) {
       const { kind } = node.made;
       report.add(kind);
@@ -32,7 +32,7 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
       if (containers.see(node)) report.add('likelyContainers');
       if (kind === 'ephemeral') owners.add(node.stat.ephemeralOwner);
       else counters.see(sourceNodeOf(node), true);
-      const detail = kind === 'ephemeral' ? tools.aliasOf(node.stat.ephemeralOwner) : node.fault;
+      const detail = kind === 'ephemeral' ? context.aliasOf(node.stat.ephemeralOwner) : node.fault;
       report.item(kind, node.path, { detail, bytes: sizeOf(node) });
       digestNode(digest, node);
       const { path, made, storedAcl } = node;
@@ -43,13 +43,13 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
   report.add('owners', owners.size);
   const lost = (await counters.planned()).filter(isTooFar).length;
   if (lost > 0) report.add('countersLost', lost);
-  const watches = await tools.watchesOn(nodes.map(({ path }) => path));
+  const watches = await context.watchesOn(nodes.map(({ path }) => path));
   if (watches !== null) report.add('watches', watches);
   const found = digest.digest('hex');
   // A preview of an earlier release stored no steps, only this digest.
   if (job.spec.kind !== 'delete') job.digest(found);
   else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
-  const checks = await StepChecks.open(job, tools, job.spec.path);
+  const checks = await StepChecks.open(job, context, job.spec.path);
   const { isUnseen = false } = job.spec.body;
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>
     isUnseen ? { czxid: stat.czxid } : { numChildren: stat.numChildren, ...contentOf(stat) },

@@ -12,15 +12,15 @@ const CHUNK = 1_024;
  * is still as `expectedOf` describes.
  */
 export async function planDeletes(
-  { job, tools, draft }: PlannerContext,
+  { job, context, draft }: PlannerContext,
   checks: StepChecks,
   groups: readonly (readonly NodeToDelete[])[],
   expectedOf: (stat: Stat) => ExpectedStat,
 ): Promise<void> {
   const all = groups.flat();
-  const { aclOf, warnings, lost } = await judgeDeletes(job, tools, checks, all, {
+  const { aclOf, warnings, lost } = await judgeDeletes(job, context, checks, all, {
     target: job.spec.target,
-    mayEdit: (path) => tools.writes.mayEdit(path, job.author),
+    mayEdit: (path) => context.writes.mayEdit(path, job.author),
   });
   const sizes = new Map(groups.filter(({ length }) => length > 1).map((group) => [group[0], group.length]));
   for (let from = 0; from < all.length; from += CHUNK) {
@@ -36,7 +36,7 @@ export async function planDeletes(
           bytes: stat?.dataLength,
           openAversion: isOpenAcl(node.storedAcl ?? []) ? stat?.aversion : undefined,
           ...(made.kind !== 'persistent' && { kind: made.kind }),
-          ...(made.kind === 'ephemeral' && stat !== null && { owner: tools.aliasOf(stat.ephemeralOwner) }),
+          ...(made.kind === 'ephemeral' && stat !== null && { owner: context.aliasOf(stat.ephemeralOwner) }),
           ...(subtree === undefined ? {} : { subtree }),
           ...(checks.denies(Perms.create, aclOf(parentOf(path))) &&
             made.kind !== 'ephemeral' && { isCreateDenied: true }),

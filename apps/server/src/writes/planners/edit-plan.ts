@@ -14,15 +14,15 @@ import { breaksJson } from './replace-plan.ts';
 const CHUNK = 32;
 
 /** Plans new values that are written in one transaction. @throws TOO_LARGE if they or their undo exceed one request */
-export async function planEdit({ job, tools, draft }: PlannerContext<'editPlan' | 'edit'>): Promise<void> {
+export async function planEdit({ job, context, draft }: PlannerContext<'editPlan' | 'edit'>): Promise<void> {
   // Only the preview knows the values.
   if (!job.is('editPlan')) throw apiError('PLAN_NOT_READY');
   const { edits } = job.spec.body;
   draft.report.names('change', 'failed');
-  await catchUp(job, tools);
-  const checks = await StepChecks.open(job, tools, job.spec.path);
-  const read = liveReaderOf(job, tools);
-  const { hides } = tools.sides.here.rules();
+  await catchUp(job, context);
+  const checks = await StepChecks.open(job, context, job.spec.path);
+  const read = liveReaderOf(job, context);
+  const { hides } = context.sides.here.rules();
   const requests: number[] = [];
   for (let from = 0; from < edits.length; from += CHUNK) {
     const chunk = edits.slice(from, from + CHUNK);
@@ -40,7 +40,7 @@ export async function planEdit({ job, tools, draft }: PlannerContext<'editPlan' 
       draft.report.add('change');
       draft.report.item('change', path, { detail: 'data' });
     }
-    await checks.requireTransaction(requests, tools.chroot);
+    await checks.requireTransaction(requests, context.chroot);
     job.advance(chunk.length);
   }
 }

@@ -14,23 +14,23 @@ const CHUNK = 128;
 /** Plans creating the znodes of an upload that are missing, and overwriting those that differ. */
 export async function planImport({
   job,
-  tools,
+  context,
   draft,
 }: PlannerContext<'importPlan' | 'import'>): Promise<void> {
   // An import plans for itself only if an earlier release made its preview, which stored no steps.
-  const preview = job.spec.kind === 'import' ? tools.jobs.view(job.spec.body.plan) : null;
-  const body = preview === null ? job.spec.body : tools.jobs.body(preview.id, 'importPlan');
+  const preview = job.spec.kind === 'import' ? context.jobs.view(job.spec.body.plan) : null;
+  const body = preview === null ? job.spec.body : context.jobs.body(preview.id, 'importPlan');
   if (!fits(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
-  const { root, source } = await tools.uploads.head(body.upload);
+  const { root, source } = await context.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;
-  await catchUp(job, tools);
+  await catchUp(job, context);
   const planner = new TargetPlanner(draft, {
     kind: 'import',
     isForeign: true,
-    read: liveReaderOf(job, tools),
-    hides: (path) => tools.hides(job.author, path),
-    checks: await StepChecks.open(job, tools, target),
+    read: liveReaderOf(job, context),
+    hides: (path) => context.hides(job.author, path),
+    checks: await StepChecks.open(job, context, target),
     // Only Vivarium's own export format distinguishes null data from empty data.
     isExact: source === 'vivarium',
     keepsAcls: body.keepAcls === true,
@@ -43,7 +43,7 @@ export async function planImport({
     isFromFolder && failure.about !== null
       ? { ...failure, about: movedPath(failure.about, root, target) }
       : failure;
-  for await (const lines of tools.uploads.nodes(body.upload, CHUNK)) {
+  for await (const lines of context.uploads.nodes(body.upload, CHUNK)) {
     const nodes: WantedNode[] = [];
     for (const line of lines) {
       if ('failure' in line) leaveOutLine(draft, placed(line.failure));

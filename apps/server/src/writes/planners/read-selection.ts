@@ -29,11 +29,11 @@ interface SelectionOptions {
 /** Compares the ticked znodes of a request with the versions that the user saw: those of its marks, or of its listing. */
 export async function readSelection(
   job: Job,
-  tools: JobContext,
+  context: JobContext,
   { path: top, selection, marks: given }: Pick<CleanupPlanBody, 'path' | 'selection' | 'marks'>,
   { deletes }: SelectionOptions,
 ): Promise<CurrentSelection> {
-  const listed = selection && (await tools.listings.get(selection.listing, top).selected(selection));
+  const listed = selection && (await context.listings.get(selection.listing, top).selected(selection));
   const marks: SelectionMarks | undefined =
     listed?.map(({ name, stat }) => ({
       path: joinPath(top, name),
@@ -51,8 +51,8 @@ export async function readSelection(
     );
   };
   const ticked = marks?.filter(({ isTicked }) => isTicked) ?? [];
-  if (ticked.length > 0) await catchUp(job, tools);
-  const tree = inBulk(tools.tree, job.reading());
+  if (ticked.length > 0) await catchUp(job, context);
+  const tree = inBulk(context.tree, job.reading());
   const stats = new Map(
     await inParallel([...ticked.entries()], IN_FLIGHT, async ([at, { path }]) => {
       const known = listed?.[at]?.stat;

@@ -19,25 +19,25 @@ const AROUND = 30;
 
 /** Plans replacing a text in the current values of the znodes that a search has found. */
 export async function planReplace(planning: PlannerContext<'replacePlan' | 'replace'>): Promise<void> {
-  const { job, tools, draft } = planning;
+  const { job, context, draft } = planning;
   // Only the preview knows the texts, so a job whose preview has lost its steps cannot plan for itself.
   if (!job.is('replacePlan')) throw apiError('PLAN_NOT_READY');
   draft.report.names('change', 'replacements', 'same', 'masked', 'skipped', 'failed');
   const { kept, isTicked, hasChanged } = await readSelection(
     job,
-    tools,
+    context,
     { ...job.spec.body, path: job.spec.path },
     { deletes: false },
   );
   for (const [why, path] of kept) draft.leaveOut('kept', path, why);
   const paths = job.spec.body.paths.filter((path) => isTicked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
-  const { hides } = tools.sides.here.rules();
+  const { hides } = context.sides.here.rules();
   const open = paths.filter((path) => !hides(path));
   draft.report.add('masked', paths.length - open.length);
-  await catchUp(job, tools);
-  const checks = await StepChecks.open(job, tools, job.spec.path);
-  const read = liveReaderOf(job, tools);
+  await catchUp(job, context);
+  const checks = await StepChecks.open(job, context, job.spec.path);
+  const read = liveReaderOf(job, context);
   job.expect(open.length);
   for (let from = 0; from < open.length; from += CHUNK) {
     const chunk = open.slice(from, from + CHUNK);
@@ -46,7 +46,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
       const node = nodes[at] ?? null;
       if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat))
         throw apiError('SUBTREE_CHANGED');
-      const refusal = await planValue({ job, tools, draft }, checks, path, node);
+      const refusal = await planValue({ job, context, draft }, checks, path, node);
       if (refusal !== null) draft.leaveOut('failed', path, refusal);
     }
     await draft.flush();
@@ -56,17 +56,17 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
 
 /** Adds the step for one value, or returns why the value cannot be changed. */
 async function planValue(
-  { job, tools, draft }: PlannerContext<'replacePlan'>,
+  { job, context, draft }: PlannerContext<'replacePlan'>,
   checks: StepChecks,
   path: string,
   node: CurrentNodeResult,
 ): Promise<string | null> {
   const wanted = job.spec.body;
-  if (isWithin(path, systemPathOf(tools.sides.here))) return 'PROTECTED';
+  if (isWithin(path, systemPathOf(context.sides.here))) return 'PROTECTED';
   if (node === null) return 'NONODE';
   if (node === 'NOAUTH' || node.data === undefined) return 'NOAUTH';
   if (node.made.kind === 'ephemeral') {
-    draft.leaveOut('skipped', path, tools.aliasOf(node.stat.ephemeralOwner));
+    draft.leaveOut('skipped', path, context.aliasOf(node.stat.ephemeralOwner));
     return null;
   }
   const old = (node.data ?? new Uint8Array()) as Bytes;

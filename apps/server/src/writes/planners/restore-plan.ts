@@ -39,22 +39,22 @@ export function presentOf(
 /** Plans resetting znodes to an earlier state. Ephemeral nodes are skipped, and znodes created since then stay. */
 export async function planRestore({
   job,
-  tools,
+  context,
   draft,
 }: PlannerContext<'restorePlan' | 'restore'>): Promise<void> {
   const { path, at, below } = job.spec.body;
-  const past = await tools.pastAt(at);
-  const replica = await upToDate(job, tools, '/');
-  const present = presentOf(replica, tools);
-  await catchUp(job, tools);
+  const past = await context.pastAt(at);
+  const replica = await upToDate(job, context, '/');
+  const present = presentOf(replica, context);
+  await catchUp(job, context);
   const restore: Restore = {
     past,
     path,
     below,
-    read: replica === null ? liveReaderOf(job, tools) : (each) => job.withRetry(() => present(each)),
-    hides: (each) => tools.hides(job.author, each),
+    read: replica === null ? liveReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
+    hides: (each) => context.hides(job.author, each),
   };
-  const checks = await StepChecks.open(job, tools, path);
+  const checks = await StepChecks.open(job, context, path);
   const found = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
   if (job.spec.kind !== 'restore') job.digest(found);
   else if (found !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');

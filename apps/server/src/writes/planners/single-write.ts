@@ -3,7 +3,7 @@ import { Perms, parentOf } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
 import { readLive } from '../plans/live-node.ts';
-import { type CheckTools, type Retrier, StepChecks } from '../plans/step-checks.ts';
+import { type JobCheckContext, type Retrier, StepChecks } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
 import { judgeDeletes } from './delete-warnings.ts';
 
@@ -18,21 +18,21 @@ export type SingleWrite = { readonly path: string } & (
 
 /** Checks a write that has no plan, as a plan would. */
 export async function singleWriteWarnings(
-  tools: Sources & CheckTools,
+  context: Sources & JobCheckContext,
   write: SingleWrite,
   author: Author,
 ): Promise<PlanWarning[]> {
   const { path } = write;
   const [checks, now] = await Promise.all([
-    StepChecks.open(ONCE, tools, path),
-    readLive(tools, write.op === 'create' ? parentOf(path) : path, false),
+    StepChecks.open(ONCE, context, path),
+    readLive(context, write.op === 'create' ? parentOf(path) : path, false),
   ]);
   if (now === null || now === 'NOAUTH') return [];
   const { stat, made, acl } = now;
   if (write.op === 'delete') {
-    const { warnings } = await judgeDeletes(ONCE, tools, checks, [{ path, stat, made }], {
+    const { warnings } = await judgeDeletes(ONCE, context, checks, [{ path, stat, made }], {
       target: null,
-      mayEdit: (each) => tools.writes.mayEdit(each, author),
+      mayEdit: (each) => context.writes.mayEdit(each, author),
     });
     return [...(warnings.get(path) ?? [])];
   }

@@ -22,20 +22,21 @@ const IN_FLIGHT = 32;
 const PATHS_LISTED = 10;
 
 /** Plans an undo from its record. A step applies only if the znode is still as the undone write left it. */
-export async function planUndo({ job, tools, draft }: PlannerContext<'undo'>): Promise<void> {
+export async function planUndo({ job, context, draft }: PlannerContext<'undo'>): Promise<void> {
   const { id } = job.spec.body;
-  const { steps, lost } = await tools.undo.record(id);
+  const { steps, lost } = await context.undo.record(id);
   // Jobs never set quotas, so this filter only narrows the type.
   const stored = parentsFirst(
-    (await rebased(tools.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
+    (await rebased(context.undo, id, steps)).filter((step) => step.op !== 'setQuota'),
   );
   const ancestors = storedParents(stored);
-  const all = lost === 0 ? stored : await job.withRetry(() => withLostParents(stored, ancestors, tools.tree));
+  const all =
+    lost === 0 ? stored : await job.withRetry(() => withLostParents(stored, ancestors, context.tree));
   const { report } = draft;
   report.names('create', 'change', 'delete');
   const parents = parentsIn(all);
   const created = new Set(all.flatMap(({ op, path }) => (op === 'create' ? path : [])));
-  const lookUp = lookUpIn(job, tools);
+  const lookUp = lookUpIn(job, context);
   const emptied = await emptiedSince(ancestors, lookUp);
   // An emptied parent may be removed at any moment, so its counter is planned as if it were. If not, that is a no-op.
   const shortfalls = await countersOf([...emptied.values(), ...all]).planned(async (path) => {

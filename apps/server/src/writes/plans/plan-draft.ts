@@ -11,7 +11,7 @@ const LARGE_FROM = 2_000;
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface PlannerContext<Kind extends JobKind = JobKind> {
   readonly job: Job<Kind>;
-  readonly tools: JobContext;
+  readonly context: JobContext;
   readonly draft: PlanDraft;
 }
 

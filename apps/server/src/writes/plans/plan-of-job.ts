@@ -22,16 +22,16 @@ export interface JobSteps {
 }
 
 /** Runs a planner, and stores its plan in the job's folder. A preview job also shows the plan's counts and items. */
-export async function makePlan(job: Job, tools: JobContext, planner: Planner): Promise<StoredPlan> {
-  const { jobs } = tools;
+export async function makePlan(job: Job, context: JobContext, planner: Planner): Promise<StoredPlan> {
+  const { jobs } = context;
   const report = isReadOnlyJob(job.spec.kind) ? job : new PlanTally();
   const writer = await PlanWriter.open(jobs.folder(job.id));
   try {
-    const sizes = new StepSizes(tools.chroot);
+    const sizes = new StepSizes(context.chroot);
     const draft = new PlanDraft(report, async (steps) =>
-      writer.append(await withSizeWarnings({ job, tools, report, sizes }, steps)),
+      writer.append(await withSizeWarnings({ job, context, report, sizes }, steps)),
     );
-    await planner({ job, tools, draft });
+    await planner({ job, context, draft });
     await draft.finish();
     // A refusal that is only predicted stops no script: the record is whole, and the servers may not check at all.
     const lacksRecord = report.counted('noUndo') > 0 || isTooLargeToUndo(report.counts);
@@ -71,10 +71,10 @@ const known = new WeakMap<Job, Promise<JobSteps>>();
  * Returns the plan of a job that writes: that of its earlier run, or the ticked rows of its preview. Without either, `planner`
  * makes one. Each call for a run returns the same plan, so what was approved is what is carried out.
  */
-export function planOfJob(job: Job, tools: JobContext, planner: Planner): Promise<JobSteps> {
+export function planOfJob(job: Job, context: JobContext, planner: Planner): Promise<JobSteps> {
   const find = async (): Promise<JobSteps> => {
     const { spec } = job;
-    const dir = tools.jobs.folder(job.id);
+    const dir = context.jobs.folder(job.id);
     // The undo record is the stored list of an undo, and shrinks to the steps that remain.
     const earlier = spec.kind === 'undo' ? null : await StoredPlan.open(dir);
     if (earlier !== null) return { plan: earlier, spec, isResumed: true };
@@ -82,10 +82,10 @@ export function planOfJob(job: Job, tools: JobContext, planner: Planner): Promis
     const ticks = ticksOf(spec);
     if (ticks !== undefined) {
       if (preview === undefined) throw apiError('PLAN_NOT_READY');
-      return { plan: await storeTicked(tools.jobs, preview, ticks, dir), spec, isResumed: false };
+      return { plan: await storeTicked(context.jobs, preview, ticks, dir), spec, isResumed: false };
     }
-    const shown = preview === undefined ? null : await StoredPlan.open(tools.jobs.folder(preview));
-    return { plan: await (shown?.shareWith(dir) ?? makePlan(job, tools, planner)), spec, isResumed: false };
+    const shown = preview === undefined ? null : await StoredPlan.open(context.jobs.folder(preview));
+    return { plan: await (shown?.shareWith(dir) ?? makePlan(job, context, planner)), spec, isResumed: false };
   };
   const found = known.get(job) ?? find();
   known.set(job, found);

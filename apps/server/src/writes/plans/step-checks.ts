@@ -48,7 +48,7 @@ export interface UndoNeeds {
   readonly raisesCounter?: boolean;
 }
 
-export type CheckTools = Pick<JobContext, 'client' | 'writes' | 'identity' | 'quotas'>;
+export type JobCheckContext = Pick<JobContext, 'client' | 'writes' | 'identity' | 'quotas'>;
 
 /** Runs a read. A job repeats it until the ensemble answers. */
 export type Retrier = Pick<Job, 'withRetry'>;
@@ -69,7 +69,7 @@ export class StepChecks {
 
   private constructor(
     job: Retrier,
-    { writes, client }: CheckTools,
+    { writes, client }: JobCheckContext,
     us: SessionIdentities,
     quotas: QuotaView[],
     roots: readonly string[],
@@ -83,11 +83,15 @@ export class StepChecks {
   }
 
   /** @param roots the subtrees that the plan writes to */
-  static async open(job: Retrier, tools: CheckTools, ...roots: [string, ...string[]]): Promise<StepChecks> {
+  static async open(
+    job: Retrier,
+    context: JobCheckContext,
+    ...roots: [string, ...string[]]
+  ): Promise<StepChecks> {
     const [us, ...quotas] = await job.withRetry(() =>
-      Promise.all([tools.identity.standing(), ...roots.map((root) => tools.quotas.around(root))]),
+      Promise.all([context.identity.standing(), ...roots.map((root) => context.quotas.around(root))]),
     );
-    return new StepChecks(job, tools, us, quotas.flat(), roots);
+    return new StepChecks(job, context, us, quotas.flat(), roots);
   }
 
   /** @throws TOO_LARGE unless these requests fit one transaction. It says whether saving fewer of them would help. */

@@ -35,20 +35,20 @@ export class StepSizes {
 
 interface SizeContext {
   readonly job: Job;
-  readonly tools: Pick<JobContext, 'client'>;
+  readonly context: Pick<JobContext, 'client'>;
   readonly report: PlanReporter;
   readonly sizes: StepSizes;
 }
 
 /** Adds and counts the size warnings of the next steps, and gives the job the names of the unchecked members. */
 export async function withSizeWarnings(
-  { job, tools, report, sizes }: SizeContext,
+  { job, context, report, sizes }: SizeContext,
   steps: readonly PlannedStep[],
 ): Promise<PlannedStep[]> {
   const large = sizes.add(steps);
   const uncheckedSizes = new Set<number | undefined>();
   for (const bytes of new Set(large.values())) {
-    const { uncheckedMembers } = await job.withRetry(() => checkRequest(tools.client(), bytes));
+    const { uncheckedMembers } = await job.withRetry(() => checkRequest(context.client(), bytes));
     job.addUnchecked(uncheckedMembers);
     if (uncheckedMembers.length > 0) uncheckedSizes.add(bytes);
   }

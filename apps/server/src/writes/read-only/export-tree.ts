@@ -17,7 +17,7 @@ import type { NodeKind } from '../../tree/node-kind.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 import { base64 } from '../plans/step.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
@@ -31,7 +31,7 @@ type ExportLine = ExportHead | TextExportHead | ExportedNode | TextExportedNode 
  * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
  * line.
  */
-export async function exportTree(job: Job<'export'>, tools: ReadingTools): Promise<void> {
+export async function exportTree(job: Job<'export'>, context: ReadJobContext): Promise<void> {
   const { path: root, body } = job.spec;
   const version = body.version ?? 2;
   job.names('nodes', 'bytes', 'missed');
@@ -41,8 +41,8 @@ export async function exportTree(job: Job<'export'>, tools: ReadingTools): Promi
     job.item('missed', path, { detail: code });
     if (missed.length < MISSED_MAX) missed.push([path, code]);
   };
-  const chunks = await exportedNodes(job, tools, (path) => miss(path, 'PROTECTED'));
-  const file = await open(join(tools.jobs.folder(job.id), exportFileOf(job.spec)), 'w', 0o600);
+  const chunks = await exportedNodes(job, context, (path) => miss(path, 'PROTECTED'));
+  const file = await open(join(context.jobs.folder(job.id), exportFileOf(job.spec)), 'w', 0o600);
   let written = 0;
   const write = async (lines: readonly ExportLine[]): Promise<void> => {
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
@@ -51,14 +51,14 @@ export async function exportTree(job: Job<'export'>, tools: ReadingTools): Promi
     job.file(written);
   };
   try {
-    const { connection } = tools;
-    await write([{ format: 'vivarium-znodes', version, root, connection, atMs: tools.wallMs() }]);
+    const { connection } = context;
+    await write([{ format: 'vivarium-znodes', version, root, connection, atMs: context.wallMs() }]);
     for await (const chunk of chunks) {
       const nodes: ExportLine[] = [];
       for (const read of chunk) {
-        const node = withShownAcl(job, tools, read);
-        const isHidden = tools.hides(job.author, node.path);
-        const line = isHidden ? null : version === 1 ? lineOf(node, tools) : textLineOf(node, tools);
+        const node = withShownAcl(job, context, read);
+        const isHidden = context.hides(job.author, node.path);
+        const line = isHidden ? null : version === 1 ? lineOf(node, context) : textLineOf(node, context);
         if (line === null) miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
         else nodes.push(line);
       }
@@ -78,10 +78,10 @@ export async function exportTree(job: Job<'export'>, tools: ReadingTools): Promi
 }
 
 /** Masks the hashes that the author may not see, and lists each ACL without them, because an import refuses it. */
-function withShownAcl(job: Job<'export'>, tools: ReadingTools, node: SubtreeNode): SubtreeNode {
+function withShownAcl(job: Job<'export'>, context: ReadJobContext, node: SubtreeNode): SubtreeNode {
   const { path, acl } = node;
   if (acl === undefined || !acl.some(({ scheme }) => scheme === 'digest')) return node;
-  const shown = tools.showsHashes(job.author, path) ? acl : maskDigests(acl);
+  const shown = context.showsHashes(job.author, path) ? acl : maskDigests(acl);
   if (isMaskedAcl(shown)) {
     job.add('hashless');
     job.item('hashless', path, {});
@@ -106,11 +106,11 @@ export async function containsMasked(file: string, hides: MaskPredicate): Promis
 
 function textLineOf(
   { path, data, acl, stat, made }: SubtreeNode,
-  tools: ReadingTools,
+  context: ReadJobContext,
 ): TextExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
-  const owner = ownerOf(stat, kind, tools);
+  const owner = ownerOf(stat, kind, context);
   return {
     path,
     ...dataField(data),
@@ -123,10 +123,10 @@ function textLineOf(
 }
 
 /** Converts a node to a line of the export format, version 1; null if the node could not be read. */
-function lineOf({ path, data, acl, stat, made }: SubtreeNode, tools: ReadingTools): ExportedNode | null {
+function lineOf({ path, data, acl, stat, made }: SubtreeNode, context: ReadJobContext): ExportedNode | null {
   if (data === undefined || acl === undefined) return null;
   const { kind, ttlMs, isKnown } = made;
-  const owner = ownerOf(stat, kind, tools);
+  const owner = ownerOf(stat, kind, context);
   return {
     path,
     data: base64(data),
@@ -140,6 +140,10 @@ function lineOf({ path, data, acl, stat, made }: SubtreeNode, tools: ReadingTool
 }
 
 /** Returns an ephemeral node's owner as an alias, not the session id, because anybody may read the export later. */
-function ownerOf(stat: Stat, kind: NodeKind['kind'], { aliasOf }: ReadingTools): { ephemeralOwner?: string } {
+function ownerOf(
+  stat: Stat,
+  kind: NodeKind['kind'],
+  { aliasOf }: ReadJobContext,
+): { ephemeralOwner?: string } {
   return kind === 'ephemeral' ? { ephemeralOwner: aliasOf(stat.ephemeralOwner) } : {};
 }

@@ -9,7 +9,7 @@ import { tooLarge } from '../../base/faults.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import { DATA_FILE, EXPORT_COMMENT } from '../transfer/folder-layout.ts';
 import { exportedNodes } from './exported-nodes.ts';
 import { ZipLayout } from './zip-layout.ts';
@@ -29,12 +29,12 @@ interface Entry {
  * Writes a subtree as a ZIP archive with one folder, and lists what the archive does not hold. It has the limits of an
  * upload, so that it can be uploaded again. A job that is cancelled or fails leaves no file.
  */
-export async function exportZip(job: Job<'export'>, tools: ReadingTools): Promise<void> {
+export async function exportZip(job: Job<'export'>, context: ReadJobContext): Promise<void> {
   job.names('nodes', 'bytes', 'missed');
-  const path = join(tools.jobs.folder(job.id), exportFileOf(job.spec));
+  const path = join(context.jobs.folder(job.id), exportFileOf(job.spec));
   const scratch = await open(`${path}.scratch`, 'w+', 0o600);
   try {
-    const entries = await readEntries(job, tools, scratch);
+    const entries = await readEntries(job, context, scratch);
     job.file(await writeArchive(path, compressed(entries, scratch), job.signal));
   } finally {
     await scratch.close();
@@ -44,11 +44,15 @@ export async function exportZip(job: Job<'export'>, tools: ReadingTools): Promis
 }
 
 /** Reads all values into the scratch file, so that a subtree past the limits is refused before it is compressed. */
-async function readEntries(job: Job<'export'>, tools: ReadingTools, scratch: FileHandle): Promise<Entry[]> {
-  const layout = new ZipLayout(job, tools);
+async function readEntries(
+  job: Job<'export'>,
+  context: ReadJobContext,
+  scratch: FileHandle,
+): Promise<Entry[]> {
+  const layout = new ZipLayout(job, context);
   const entries: Entry[] = [];
   let [dataBytes, nameBytes] = [0, 0];
-  const chunks = await exportedNodes(job, tools, (path) => layout.list('missed', path, 'PROTECTED'));
+  const chunks = await exportedNodes(job, context, (path) => layout.list('missed', path, 'PROTECTED'));
   for await (const chunk of chunks) {
     const values: Uint8Array[] = [];
     for (const node of chunk)

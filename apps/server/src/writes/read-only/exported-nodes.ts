@@ -1,6 +1,6 @@
 import { isWithin, isWithinAny, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
 import { markedBy, selectedTops } from '../jobs/selection.ts';
 import { systemPathOf } from '../jobs/sides.ts';
@@ -13,22 +13,22 @@ import { StoredPlan } from '../plans/plan-file.ts';
  */
 export async function exportedNodes(
   job: Job<'export'>,
-  tools: ReadingTools,
+  context: ReadJobContext,
   onProtected: (path: string) => void,
 ): Promise<AsyncGenerator<SubtreeNode[]>> {
   const { path: root } = job.spec;
-  const isChosen = await chosenPaths(job, tools);
+  const isChosen = await chosenPaths(job, context);
   const isTicked = markedBy(job.spec.body.marks);
   const only = (path: string): boolean => isChosen?.(path) !== false && isTicked({ op: 'create', path });
-  const except = root === '/' ? [systemPathOf(tools)] : [];
+  const except = root === '/' ? [systemPathOf(context)] : [];
   for (const path of except) if (only(path)) onProtected(path);
-  return readSubtree(job, tools, root, { data: true, acl: true, except, only });
+  return readSubtree(job, context, root, { data: true, acl: true, except, only });
 }
 
 /** Returns which paths an export of a selection or of a clean-up's preview includes; undefined for a whole subtree. */
 async function chosenPaths(
   job: Job<'export'>,
-  tools: ReadingTools,
+  context: ReadJobContext,
 ): Promise<((path: string) => boolean) | undefined> {
   const body = job.spec.body;
   const { path: root, plan } = body;
@@ -36,7 +36,7 @@ async function chosenPaths(
   const include = (path: string): void => {
     for (let at = path; isWithin(at, root) && !paths.has(at); at = parentOf(at)) paths.add(at);
   };
-  const selected = await selectedTops(tools.listings, body);
+  const selected = await selectedTops(context.listings, body);
   if (selected !== null) {
     const tops = new Set(selected);
     for (const top of tops) include(top);
@@ -44,9 +44,9 @@ async function chosenPaths(
   }
   if (plan === undefined) return undefined;
   const stored =
-    tools.jobs.view(plan).kind === 'cleanupPlan' ? await StoredPlan.open(tools.jobs.folder(plan)) : null;
+    context.jobs.view(plan).kind === 'cleanupPlan' ? await StoredPlan.open(context.jobs.folder(plan)) : null;
   await stored?.verify();
-  for await (const { path } of stored?.steps() ?? (await releasedCleanupSteps(tools.jobs, plan)))
+  for await (const { path } of stored?.steps() ?? (await releasedCleanupSteps(context.jobs, plan)))
     include(path);
   return (path) => paths.has(path);
 }

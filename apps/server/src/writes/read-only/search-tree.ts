@@ -5,22 +5,22 @@ import { isEncoded } from '@vivarium/values';
 import type { Replica, TextHit } from '../../tree/replica.ts';
 import { decodedHit, LAID_OUT, searchMatcher, valueMatcher } from '../../tree/search-matcher.ts';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import { readSubtree, sizeOf, upToDate } from '../jobs/read-subtree.ts';
 
 const HITS_MAX = 100_000;
 const LINE_FEED = 0x0a;
 
 /** Searches names and data of a subtree, and reports each match immediately. */
-export async function searchTree(job: Job<'search'>, tools: ReadingTools): Promise<void> {
+export async function searchTree(job: Job<'search'>, context: ReadJobContext): Promise<void> {
   const body = job.spec.body;
   const { isNamed, excerptOf } = searchMatcher(body);
   const wants = { data: body.in.includes('data'), acl: false, stat: isNamed, mayUseReplica: true };
   job.names('looked', 'names', 'data', 'hidden');
-  const replica = isForReplica(body) ? await upToDate(job, tools, body.under) : null;
-  const isHidden = (path: string): boolean => tools.hides(job.author, path);
+  const replica = isForReplica(body) ? await upToDate(job, context, body.under) : null;
+  const isHidden = (path: string): boolean => context.hides(job.author, path);
   if (replica !== null) return searchReplica(job, replica, body, isHidden);
-  for await (const chunk of readSubtree(job, tools, body.under, wants)) {
+  for await (const chunk of readSubtree(job, context, body.under, wants)) {
     for (const node of chunk) {
       const { path, data, stat, fault } = node;
       job.add('looked');

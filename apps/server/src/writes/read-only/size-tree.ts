@@ -1,6 +1,6 @@
 import { parentOrNull } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
 
 const LISTED = 100;
@@ -12,11 +12,11 @@ interface SubtreeSize {
 }
 
 /** Finds the largest znodes, subtrees and lists of children. */
-export async function sizeTree(job: Job<'sizes'>, tools: ReadingTools): Promise<void> {
+export async function sizeTree(job: Job<'sizes'>, context: ReadJobContext): Promise<void> {
   const { under } = job.spec.body;
   job.names('nodes', 'bytes', 'hidden');
   const own: { readonly path: string; readonly bytes: number; readonly children: number }[] = [];
-  for await (const chunk of readSubtree(job, tools, under, {
+  for await (const chunk of readSubtree(job, context, under, {
     data: false,
     acl: false,
     mayUseReplica: true,

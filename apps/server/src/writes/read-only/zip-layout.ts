@@ -2,7 +2,7 @@ import { pathPartsOf } from '@vivarium/backups';
 import { type CountName, isOpenEntry } from '@vivarium/contract';
 import { nameOf, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
-import type { ReadingTools } from '../jobs/job-context.ts';
+import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 import { DATA_FILE, isHiddenName } from '../transfer/folder-layout.ts';
 
@@ -17,15 +17,15 @@ interface FileOrFolder {
 /** Turns znodes into files and folders, and tells the job what is lost. Parents must come before their children. */
 export class ZipLayout {
   readonly #job: Job<'export'>;
-  readonly #tools: ReadingTools;
+  readonly #context: ReadJobContext;
   /** The folder in the archive of each znode that has one. */
   readonly #folders = new Map<string, string>();
   /** The paths in the archive, each with its name as Windows and macOS compare it. */
   readonly #caseless = new Set<string>();
 
-  constructor(job: Job<'export'>, tools: ReadingTools) {
+  constructor(job: Job<'export'>, context: ReadJobContext) {
     this.#job = job;
-    this.#tools = tools;
+    this.#context = context;
   }
 
   entriesOf(node: SubtreeNode): FileOrFolder[] {
@@ -67,7 +67,7 @@ export class ZipLayout {
 
   /** Returns the bytes to store; null if they are masked or cannot be read. */
   #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
-    const isMasked = this.#tools.hides(this.#job.author, path);
+    const isMasked = this.#context.hides(this.#job.author, path);
     if (isMasked || data === undefined) {
       this.list('missed', path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));
       return null;

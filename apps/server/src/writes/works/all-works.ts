@@ -2,8 +2,8 @@ import { CLEANUP_RATE, type JobKind, type WritingJob } from '@vivarium/contract'
 import { compareTrees } from '../compare/compare-trees.ts';
 import { exportFormatOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
-import type { JobContext, ReadingTools } from '../jobs/job-context.ts';
-import { toolsAt } from '../jobs/job-moment.ts';
+import type { JobContext, ReadJobContext } from '../jobs/job-context.ts';
+import { jobContextAt } from '../jobs/job-moment.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobHandler, JobHandlers } from '../jobs/job-runner.ts';
 import { ticksOf } from '../jobs/job-spec.ts';
@@ -41,29 +41,29 @@ const PLANNERS: { readonly [Kind in WritingJob]: Planner<Kind> } = {
 
 const EXPORTS = { jsonl: exportTree, zip: exportZip } as const;
 
-function toolsOf({ session }: Pick<Job, 'session'>, tools: JobContext): JobContext {
-  return { ...tools, ...session };
+function jobContextOf({ session }: Pick<Job, 'session'>, context: JobContext): JobContext {
+  return { ...context, ...session };
 }
 
 /** Returns the plan of a job that writes. */
-export function planFor(job: Job, tools: JobContext): Promise<JobSteps> {
-  return planOfJob(job, toolsOf(job, tools), PLANNERS[job.spec.kind as WritingJob] as Planner);
+export function planFor(job: Job, context: JobContext): Promise<JobSteps> {
+  return planOfJob(job, jobContextOf(job, context), PLANNERS[job.spec.kind as WritingJob] as Planner);
 }
 
 /** Returns the implementation of each kind of job. */
-export function allWorks(tools: JobContext): JobHandlers {
+export function allWorks(context: JobContext): JobHandlers {
   const preview =
     <Kind extends JobKind>(planner: Planner<Kind>): JobHandler<Kind> =>
     async (job) => {
-      await makePlan(job, toolsOf(job, tools), planner as Planner);
+      await makePlan(job, jobContextOf(job, context), planner as Planner);
     };
   const write: JobHandler<WritingJob> = async (job) =>
-    carryOut(job, toolsOf(job, tools), await planFor(job, tools));
+    carryOut(job, jobContextOf(job, context), await planFor(job, context));
   const moving = (job: Job, run: () => Promise<void>, sources?: readonly string[]): Promise<void> =>
-    tools.moves.during(job, () => tools.undo.stamp(job.author).atMs ?? tools.wallMs(), run, sources);
+    context.moves.during(job, () => context.undo.stamp(job.author).atMs ?? context.wallMs(), run, sources);
   return {
-    ...readingWorks(async () => tools),
-    compare: (job) => compareTrees(job, tools.sides),
+    ...readingWorks(async () => context),
+    compare: (job) => compareTrees(job, context.sides),
     aclPlan: preview(planAcls),
     cleanupPlan: preview(planCleanup),
     copyPlan: preview(planCopy),
@@ -74,22 +74,22 @@ export function allWorks(tools: JobContext): JobHandlers {
     restorePlan: preview(planRestore),
     acl: write,
     copy: write,
-    delete: async (job) => deleteAll(job, toolsOf(job, tools), await planFor(job, tools)),
+    delete: async (job) => deleteAll(job, jobContextOf(job, context), await planFor(job, context)),
     edit: write,
     import: write,
     async move(job) {
-      const steps = await planFor(job, tools);
-      await moving(job, () => carryOut(job, tools, steps), await tickedSources(steps));
+      const steps = await planFor(job, context);
+      await moving(job, () => carryOut(job, context, steps), await tickedSources(steps));
     },
     replace: write,
     restore: write,
     async cleanup(job) {
       const { perSecond = CLEANUP_RATE } = job.spec.body;
-      await carryOut(job, tools, await planFor(job, tools), { perSecond });
+      await carryOut(job, context, await planFor(job, context), { perSecond });
     },
     async undo(job) {
-      const steps = await planFor(job, tools);
-      await moving(job, () => undoAll(job, toolsOf(job, tools), steps));
+      const steps = await planFor(job, context);
+      await moving(job, () => undoAll(job, jobContextOf(job, context), steps));
     },
   };
 }
@@ -104,11 +104,11 @@ async function tickedSources({ plan, spec }: JobSteps): Promise<string[] | undef
 
 /** Returns the jobs that only read, and so work on every source. */
 export function readingWorks(
-  tools: () => Promise<ReadingTools>,
+  context: () => Promise<ReadJobContext>,
 ): Pick<JobHandlers, 'export' | 'search' | 'sizes'> {
   return {
-    export: async (job) => EXPORTS[exportFormatOf(job.spec)](job, await toolsAt(job, await tools())),
-    search: async (job) => searchTree(job, await toolsAt(job, await tools())),
-    sizes: async (job) => sizeTree(job, await toolsAt(job, await tools())),
+    export: async (job) => EXPORTS[exportFormatOf(job.spec)](job, await jobContextAt(job, await context())),
+    search: async (job) => searchTree(job, await jobContextAt(job, await context())),
+    sizes: async (job) => sizeTree(job, await jobContextAt(job, await context())),
   };
 }

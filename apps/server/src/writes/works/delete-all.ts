@@ -4,7 +4,7 @@ import { type JobSteps, stepsOf } from '../plans/plan-of-job.ts';
 import { carryOut } from '../writer/carry-out.ts';
 
 /** Carries out the delete of a subtree. */
-export async function deleteAll(job: Job<'delete'>, tools: JobContext, steps: JobSteps): Promise<void> {
+export async function deleteAll(job: Job<'delete'>, context: JobContext, steps: JobSteps): Promise<void> {
   const { isUnseen = false, left = [] } = job.spec.body;
   const kept = new Set<string>();
   if (left.length > 0) {
@@ -15,5 +15,5 @@ export async function deleteAll(job: Job<'delete'>, tools: JobContext, steps: Jo
       at += 1;
     }
   }
-  await carryOut(job, tools, steps, { isUnseen, spared: async () => kept });
+  await carryOut(job, context, steps, { isUnseen, spared: async () => kept });
 }

@@ -16,15 +16,15 @@ import { rowOf } from '../plans/ticked-plan.ts';
  * @param resumedId the job's id, if it has run before
  */
 export async function uncheckedMembersOf(
-  tools: JobContext,
+  context: JobContext,
   spec: JobSpec,
   resumedId?: string,
 ): Promise<string[] | null> {
   if (isReadOnlyJob(spec.kind)) return null;
-  const sizes = new StepSizes(tools.chroot);
-  for await (const steps of plannedSteps(tools, spec, resumedId)) sizes.add(steps);
+  const sizes = new StepSizes(context.chroot);
+  for await (const steps of plannedSteps(context, spec, resumedId)) sizes.add(steps);
   for (const bytes of [...sizes.large].sort((a, b) => b - a)) {
-    const { fits, uncheckedMembers } = await checkRequest(tools.client(), bytes);
+    const { fits, uncheckedMembers } = await checkRequest(context.client(), bytes);
     if (fits) return [...uncheckedMembers];
   }
   return null;

@@ -17,32 +17,32 @@ import { carryOut, type SparedPaths } from '../writer/carry-out.ts';
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
 
 /** Carries out an undo, and keeps the steps that were left in its record, so that it can be repeated for them. */
-export async function undoAll(job: Job<'undo'>, tools: JobContext, steps: JobSteps): Promise<void> {
+export async function undoAll(job: Job<'undo'>, context: JobContext, steps: JobSteps): Promise<void> {
   const { id } = job.spec.body;
-  const record = await tools.undo.record(id);
-  const { here } = tools.sides;
+  const record = await context.undo.record(id);
+  const { here } = context.sides;
   if (permitUndo(here, record.steps, job.author)) await recordReveal(here, job.spec.path, job.author);
   if (record.lost > 0) {
     job.add('undoLost', record.lost);
     job.endsPartly();
   }
   // A lost step may be the one that brings back the source of a move.
-  const sparesAll = record.lost > 0 && !ADDING.some((kind) => kind === tools.jobs.spec(id)?.kind);
+  const sparesAll = record.lost > 0 && !ADDING.some((kind) => kind === context.jobs.spec(id)?.kind);
   const spared = async (unrestored: readonly string[]): Promise<SparedPaths> =>
     sparesAll ? 'all' : copiesOf(unrestored, id, here.audit);
   const all = record.steps.filter((each) => each.op !== 'setQuota');
-  const keys = (await rebased(tools.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
+  const keys = (await rebased(context.undo, id, all)).map((each) => keyOf(stepOf(each, new Set())));
   const settled = new Set<string>();
   const parents = [...storedParents(all).values()]
-    .filter(({ path }) => tools.writes.mayEdit(path, job.author))
+    .filter(({ path }) => context.writes.mayEdit(path, job.author))
     .map((parent) => ({ ...parent, hasChildren: true, survivor: Number(parent.write?.czxid) }));
-  await carryOut(job, tools, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
+  await carryOut(job, context, steps, { spared, parents, onSettled: (step) => settled.add(keyOf(step)) });
   const left = new Set(all.filter((_, at) => !settled.has(keys[at] as string)));
   // The parent of a znode that is still missing has kept its temporary ACL entry, which the next undo must remove.
   const unfinished = parentsIn([...left]);
   const again = all.filter((each) => left.has(each) || (each.op === 'create' && unfinished.has(each.path)));
-  await tools.undo.markUndone(id, again);
-  if (tools.undo.isUndone(id)) await tools.moves.forget(id);
+  await context.undo.markUndone(id, again);
+  if (context.undo.isUndone(id)) await context.moves.forget(id);
 }
 
 /** Returns the copies that the move `id` has made of these znodes, with their ancestors. */

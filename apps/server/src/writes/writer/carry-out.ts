@@ -47,15 +47,15 @@ export interface PlanRunOptions {
  */
 export async function carryOut(
   job: Job<WritingJob>,
-  tools: JobContext,
+  context: JobContext,
   steps: JobSteps,
   options: PlanRunOptions = {},
 ): Promise<void> {
   await steps.plan.verify();
-  const ledger = await tools.undo.begin(job.id, hasRecord(steps), job.author);
-  const maker = new TreeMaker(job, tools, ledger);
+  const ledger = await context.undo.begin(job.id, hasRecord(steps), job.author);
+  const maker = new TreeMaker(job, context, ledger);
   try {
-    await new Run(job, tools, ledger, maker, steps, options).all();
+    await new Run(job, context, ledger, maker, steps, options).all();
   } finally {
     maker.close();
     // Offer an undo even if the job was cancelled, so that the writes so far can be reverted.
@@ -93,7 +93,7 @@ class Run {
 
   constructor(
     job: Job<WritingJob>,
-    tools: JobContext,
+    context: JobContext,
     ledger: UndoLedger,
     maker: TreeMaker,
     steps: JobSteps,
@@ -106,7 +106,7 @@ class Run {
     this.#outcome = new StepResults(job, options.onSettled ?? (() => undefined));
     this.#runner = new StepRunner(
       job,
-      tools,
+      context,
       ledger,
       maker,
       this.#outcome,

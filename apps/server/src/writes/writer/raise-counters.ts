@@ -33,11 +33,11 @@ type Writer = Pick<JobContext, 'writes' | 'client' | 'kindOf' | 'chroot'>;
  */
 export async function raiseCounters(
   job: Job<WritingJob>,
-  tools: Writer,
+  context: Writer,
   ledger: UndoLedger,
   planned: readonly CounterStep[],
 ): Promise<string[]> {
-  const lookUp = lookUpIn(job, tools);
+  const lookUp = lookUpIn(job, context);
   const due = (await inParallel(planned, WRITES_AT_ONCE, (step) => shortfallOf(step, lookUp))).flat();
   const failed: string[] = [];
   const fail = (path: string, detail: string): void => {
@@ -47,20 +47,20 @@ export async function raiseCounters(
   };
   // A stack, so that the unfinished parent of one round is the first of the next.
   const left = due.reverse().filter(({ path }) => {
-    const isAllowed = hasRight(job, tools, path);
+    const isAllowed = hasRight(job, context, path);
     if (!isAllowed) fail(path, 'NO_RIGHT');
     return isAllowed;
   });
   let bytesMax = MULTI_BYTES_MAX;
   while (left.length > 0) {
-    const round = takeRound(left, bytesMax, tools.chroot);
+    const round = takeRound(left, bytesMax, context.chroot);
     const largest = Math.max(0, ...round.map(({ steps, bytes }) => (steps > 1 ? bytes : 0)));
-    if (!(await job.withRetry(() => fitsRequest(tools.client(), largest)))) {
+    if (!(await job.withRetry(() => fitsRequest(context.client(), largest)))) {
       bytesMax = largest / 4;
       left.push(...round.reverse());
       continue;
     }
-    const results = await writeAll(job, tools, ledger, round.map(stepsWrite));
+    const results = await writeAll(job, context, ledger, round.map(stepsWrite));
     for (const [at, { path, reached, wanted, steps }] of round.entries()) {
       const result = results[at] ?? { code: 'INTERNAL' };
       if ('code' in result) {

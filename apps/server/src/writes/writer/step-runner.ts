@@ -52,7 +52,7 @@ interface DueStep<Step extends WriteStep> {
 /** Carries out batches of steps: reads their znodes, and writes those that are still as the plan expects. */
 export class StepRunner {
   readonly #job: Job<WritingJob>;
-  readonly #tools: JobContext;
+  readonly #context: JobContext;
   readonly #ledger: UndoLedger;
   readonly #maker: TreeMaker;
   readonly #outcome: StepResults;
@@ -72,7 +72,7 @@ export class StepRunner {
   /** @param isUnseen whether deletes are repeated for znodes that have changed */
   constructor(
     job: Job<WritingJob>,
-    tools: JobContext,
+    context: JobContext,
     ledger: UndoLedger,
     maker: TreeMaker,
     outcome: StepResults,
@@ -80,7 +80,7 @@ export class StepRunner {
     parents: readonly CreateStep[] = [],
   ) {
     this.#job = job;
-    this.#tools = tools;
+    this.#context = context;
     this.#ledger = ledger;
     this.#maker = maker;
     this.#outcome = outcome;
@@ -116,7 +116,7 @@ export class StepRunner {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
-    const hides = hiddenFrom(forPast(this.#tools.sides.sourceOf(spec), since), author);
+    const hides = hiddenFrom(forPast(this.#context.sides.sourceOf(spec), since), author);
     if (steps.some((step) => step.op === 'create' && step.from && hides(step.from)))
       throw apiError('NO_RIGHT', { about: 'reveal' });
     await this.#maker.learnIdentities(steps);
@@ -165,7 +165,7 @@ export class StepRunner {
       return changed('NONODE');
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn = now !== null && now !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, now.stat.version);
-    const mayCompare = isOwn || spec.kind === 'undo' || !this.#tools.hides(author, step.path);
+    const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.hides(author, step.path);
     const verdict = judgeStep(step, now, mayCompare, this.#maker.us);
     if (verdict.is !== 'due' || now === null || now === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.

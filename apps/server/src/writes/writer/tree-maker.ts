@@ -45,7 +45,7 @@ export class TreeMaker {
   readonly refused = new Set<string>();
   readonly #tree: TreeReader;
   readonly #job: Job<WritingJob>;
-  readonly #tools: JobContext;
+  readonly #context: JobContext;
   readonly #ledger: UndoLedger;
   readonly #unfinished = new Map<string, UnfinishedNode>();
   /**
@@ -56,9 +56,9 @@ export class TreeMaker {
   #identified: Promise<boolean> | null = null;
   #us: SessionIdentities | null = null;
 
-  constructor(job: Job<WritingJob>, tools: JobContext, ledger: UndoLedger) {
+  constructor(job: Job<WritingJob>, context: JobContext, ledger: UndoLedger) {
     this.#job = job;
-    this.#tools = tools;
+    this.#context = context;
     this.#ledger = ledger;
     // A rest would separate the checks from their writes. Waiting for each batch already limits the load.
     this.#tree = inBulk(clientTree(this.client), {
@@ -72,7 +72,7 @@ export class TreeMaker {
 
   /** Returns the client for the job's reads and writes. @throws CONNECTIONLOSS if the client is not connected */
   readonly client = (): ZooKeeper => {
-    if (this.#session === null) return this.#tools.client();
+    if (this.#session === null) return this.#context.client();
     if (['expired', 'closed'].includes(this.#session.state.name)) {
       this.#session = this.#session.sibling();
       // The job waits and calls this again for as long as there is no connection.
@@ -105,14 +105,14 @@ export class TreeMaker {
   /** Reads what the scheme `auth` stands for, if a step has it. */
   async learnIdentities(steps: readonly WriteStep[]): Promise<void> {
     if (steps.some((step) => hasAuth(comparedEntries(step))))
-      this.#us ??= await this.#job.withRetry(() => this.#tools.identity.standing());
+      this.#us ??= await this.#job.withRetry(() => this.#context.identity.standing());
   }
 
   /** Reads as much of a step's znode as is needed to judge the step and to undo it. */
   read(step: WriteStep): Promise<CurrentNodeResult> {
     if (step.op === 'delete')
       return this.#job.withRetry(() =>
-        readBeforeDelete({ tree: this.#tree, kindOf: this.#tools.kindOf }, step),
+        readBeforeDelete({ tree: this.#tree, kindOf: this.#context.kindOf }, step),
       );
     return this.#readTarget(step);
   }
@@ -139,14 +139,14 @@ export class TreeMaker {
   }
 
   readonly lookUp: LookUp = (path) =>
-    lookUpIn(this.#job, { client: this.client, kindOf: this.#tools.kindOf })(path);
+    lookUpIn(this.#job, { client: this.client, kindOf: this.#context.kindOf })(path);
 
   readAcl(path: string): Promise<CurrentNodeResult> {
     return this.#read(path, false);
   }
 
   send(writes: readonly JobWrite<Stat>[]): Promise<JobWritten<Stat>[]> {
-    return writeAll(this.#job, { ...this.#tools, client: this.client }, this.#ledger, writes);
+    return writeAll(this.#job, { ...this.#context, client: this.client }, this.#ledger, writes);
   }
 
   /** Creates nodes in the given order. */
@@ -194,8 +194,9 @@ export class TreeMaker {
    * @param isKept selects nodes that keep the temporary entry, because the job will retry some of their descendants
    */
   async finish(counters: readonly CounterStep[], isKept: (path: string) => boolean): Promise<void> {
-    const tools = { ...this.#tools, client: this.client };
-    for (const path of await raiseCounters(this.#job, tools, this.#ledger, counters)) this.refused.add(path);
+    const context = { ...this.#context, client: this.client };
+    for (const path of await raiseCounters(this.#job, context, this.#ledger, counters))
+      this.refused.add(path);
     const left = [...this.#unfinished.values()].filter(({ path }) => !isKept(path));
     this.#unfinished.clear();
     while (left.length > 0) left.push(...(await this.#finishAll(left.splice(-WRITES_AT_ONCE))));
@@ -207,10 +208,10 @@ export class TreeMaker {
   }
 
   async #open(): Promise<ZooKeeper | null> {
-    const session = this.#tools.client().sibling();
+    const session = this.#context.client().sibling();
     try {
       await session.connect();
-      await this.#tools.unfinished.identify(session);
+      await this.#context.unfinished.identify(session);
       // Some servers acknowledge the login and then close the session, which makes this `sync` fail. The `sync` also
       // updates the session's last seen zxid.
       await session.sync('/');
@@ -225,7 +226,7 @@ export class TreeMaker {
 
   #read(path: string, withData: boolean): Promise<CurrentNodeResult> {
     return this.#job.withRetry(() =>
-      readLive({ tree: this.#tree, kindOf: this.#tools.kindOf }, path, withData),
+      readLive({ tree: this.#tree, kindOf: this.#context.kindOf }, path, withData),
     );
   }
 
@@ -240,7 +241,7 @@ export class TreeMaker {
     // identity in any case, which `finish` must remove.
     return all.map(([acl, node]) =>
       canMark && (mayForbidChildren(acl, node) || hasAuth(acl))
-        ? [...acl, this.#tools.unfinished.entry]
+        ? [...acl, this.#context.unfinished.entry]
         : acl,
     );
   }

@@ -22,7 +22,7 @@ const RECORDED = readdirSync(new URL('../../../../../packages/applications/test/
 
 interface Setting {
   readonly statOf?: (path: string) => object;
-  readonly tools?: Partial<JobContext>;
+  readonly context?: Partial<JobContext>;
 }
 
 /** Returns a tree whose znodes are over a year old and once had children, unless `statOf` says otherwise. */
@@ -45,7 +45,7 @@ function aged(recorded: RecordedTree, statOf: (path: string) => object = () => (
   return { ...reader, stat, children, data };
 }
 
-async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, tools }: Setting = {}) {
+async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, context }: Setting = {}) {
   const tree = aged(recorded, statOf);
   const counts: Record<string, number> = {};
   const notes: string[] = [];
@@ -72,7 +72,7 @@ async function choose(recorded: RecordedTree, body: CleanupPlanBody, { statOf, t
     listings: { get: () => ({ selected }) },
     ownersIn: (reader: TreeReader) => new ApplicationOwners(reader, 1_000, []),
     wallMs: () => NOW_MS,
-    ...tools,
+    ...context,
   };
   const { groups } = await chooseCleanup(job as unknown as Job<'cleanupPlan'>, all as unknown as JobContext);
   return { offered: groups.flat().map(({ path }) => path), counts, notes };
@@ -104,7 +104,7 @@ describe('the default clean-up', () => {
       { path: '/', rule: DEFAULT },
       {
         statOf: (path) => (layout.neverParents.has(path) ? { cversion: 0 } : {}),
-        tools: { ownersIn: () => ({ of: nobody, within: nobody, commandFor: nobody }) },
+        context: { ownersIn: () => ({ of: nobody, within: nobody, commandFor: nobody }) },
       },
     );
     expect(offered).toEqual([]);

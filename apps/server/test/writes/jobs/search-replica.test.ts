@@ -5,7 +5,7 @@ import { ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { describe, expect, it } from 'vitest';
 import { Entries } from '../../../../../packages/observe/test/entries.ts';
 import { Job } from '../../../src/writes/jobs/job.ts';
-import type { ReadingTools } from '../../../src/writes/jobs/job-context.ts';
+import type { ReadJobContext } from '../../../src/writes/jobs/job-context.ts';
 import type { JobSpec } from '../../../src/writes/jobs/job-spec.ts';
 import { searchTree } from '../../../src/writes/read-only/search-tree.ts';
 import { SEARCHED, SEARCHES } from './searches.ts';
@@ -27,7 +27,7 @@ for (const [path, data] of [...SEARCHED, ...MORE]) {
   const { zxid, entry } = entries.create(path, data);
   tree.apply(zxid, entry);
 }
-const tools: Pick<ReadingTools, 'replica' | 'hides'> = {
+const context: Pick<ReadJobContext, 'replica' | 'hides'> = {
   replica: () => new ReplicaReader(tree, () => []),
   hides: (_, path) => path === MASKED,
 };
@@ -36,7 +36,7 @@ async function search(under: string, asked: Partial<SearchBody>): Promise<Job> {
   const body = { under, in: ['name', 'data'], as: 'text', matchCase: false, ...asked };
   const spec = { kind: 'search', path: under, author: { who: 'ada' }, body } as JobSpec<'search'>;
   const job = new Job<'search'>('job', spec, Date.now, () => {});
-  await searchTree(job, tools as ReadingTools);
+  await searchTree(job, context as ReadJobContext);
   return job;
 }
 
