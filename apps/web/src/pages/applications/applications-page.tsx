@@ -13,7 +13,7 @@ import { currentEnsemble } from '../../shared/wire/address.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import css from './applications.module.css';
 import { useApplicationsTexts } from './en.ts';
-import { Heading, Notes, Tools } from './heading.tsx';
+import { Heading, Notes, Toolbar } from './heading.tsx';
 import { Absent, Forwarding, Waiting } from './placeholders.tsx';
 import { ProblemsPane } from './problems-pane.tsx';
 import { useShownProblems } from './shown-problems.ts';
@@ -72,7 +72,7 @@ function Application({ id, shown, search, isPartial }: ApplicationProps) {
     void navigate({ search: (now: ApplicationsSearch) => ({ ...now, ...next }), replace: true });
   return (
     <div className={css.page}>
-      <Tools details={details} />
+      <Toolbar details={details} />
       <Heading details={details} problems={problems} hasFailed={error !== null} />
       {of.at === null ? <AgedNote readAtMs={details.readAtMs} /> : null}
       <ErrorNote error={error} />

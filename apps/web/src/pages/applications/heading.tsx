@@ -71,7 +71,7 @@ export function withLeaders(text: string, leaders: readonly string[]): string[] 
 }
 
 /** The age of the data and the actions on the application, beside the tabs. */
-export function Tools({ details }: DetailsProps) {
+export function Toolbar({ details }: DetailsProps) {
   const t = useApplicationsTexts();
   const isLive = usePastMoment() === null;
   const disabledReason = useRightDisabledReason('operate');

@@ -18,7 +18,7 @@ import { searchOfTime } from '../../shared/url/activity-search.ts';
 import type { AuditParams } from '../../shared/url/page-search.ts';
 import { currentEnsemble } from '../../shared/wire/address.ts';
 import { queryOf } from './audit-query.ts';
-import { AuditTools } from './audit-tools.tsx';
+import { AuditToolbar } from './audit-toolbar.tsx';
 import { ChangePane } from './change-pane.tsx';
 import { type ChangeRow, wantsRecords } from './change-rows.ts';
 import { ChangesFilter } from './changes-filter.tsx';
@@ -60,7 +60,7 @@ export function ChangesPage() {
         <Pane
           title={title}
           caption={open === undefined ? tChanges('caption') : undefined}
-          end={isAudited && <AuditTools query={query} />}
+          end={isAudited && <AuditToolbar query={query} />}
         >
           {isAudited ? <ChangesFilter search={search} onGo={(next) => go(next, true)} /> : null}
           {unfinished.length === 0 ? null : (

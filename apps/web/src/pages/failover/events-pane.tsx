@@ -20,7 +20,7 @@ interface EventsPaneProps {
   /** The elections that this one can be compared with. */
   readonly others: readonly FailoverSummary[];
   readonly search: FailoverSearch;
-  readonly tools: ReactNode;
+  readonly toolbar: ReactNode;
   readonly onGo: (next: FailoverSearch) => void;
   readonly onChoose: (mark: FailoverMark) => void;
   readonly onStep: (by: 1 | -1) => void;
@@ -33,7 +33,7 @@ export function EventsPane({
   current,
   others,
   search,
-  tools,
+  toolbar,
   onGo,
   onChoose,
   onStep,
@@ -49,7 +49,7 @@ export function EventsPane({
         {t('failover.allVotes', { n: view.summary.marks })}
       </Button>
       <CompareWith others={others} search={search} onGo={onGo} />
-      <div className={`row ${css.tools}`}>{tools}</div>
+      <div className={`row ${css.tools}`}>{toolbar}</div>
     </header>
   );
   return (

@@ -14,12 +14,12 @@ interface ExplanationPaneProps {
   readonly steps: readonly ElectionStep[];
   /** Position of the replay. Later steps are dimmed. */
   readonly tMs: number | null;
-  readonly tools: ReactNode;
+  readonly toolbar: ReactNode;
   readonly children: ReactNode;
 }
 
 /** Lists the sentences about an election. Their numbers also stand above the lanes. */
-export function ExplanationPane({ summary, steps, tMs, tools, children }: ExplanationPaneProps) {
+export function ExplanationPane({ summary, steps, tMs, toolbar, children }: ExplanationPaneProps) {
   const t = useTranslate();
   const { id, state, electionMs, gapMs } = summary;
   return (
@@ -27,7 +27,7 @@ export function ExplanationPane({ summary, steps, tMs, tools, children }: Explan
       title={t('failover.marks')}
       caption={startText(summary, t, formatStamp)}
       className={css.explanation}
-      end={tools}
+      end={toolbar}
     >
       <ol className={css.steps} data-testid="failover-numbers" data-id={id} data-state={state}>
         {steps.map((step, at) => (

@@ -108,7 +108,7 @@ export function FailoverView(props: FailoverViewProps) {
     },
   );
 
-  const tools = view && (
+  const toolbar = view && (
     <>
       <Button
         aria-pressed={showsPhases}
@@ -139,12 +139,12 @@ export function FailoverView(props: FailoverViewProps) {
           )
         ) : showsPhases ? (
           <EventsPane
-            {...{ view, marks, current, others, search, tools, onStep }}
+            {...{ view, marks, current, others, search, toolbar, onStep }}
             onGo={go}
             onChoose={seek}
           />
         ) : (
-          <ExplanationPane summary={view.summary} {...{ steps, tMs, tools }}>
+          <ExplanationPane summary={view.summary} {...{ steps, tMs, toolbar }}>
             <ErrorNote error={error} />
             {fileName === undefined && view.summary.cause.kind !== 'started' ? (
               <ElectionCost view={view} />

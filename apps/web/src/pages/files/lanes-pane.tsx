@@ -31,7 +31,7 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
     agree === false
       ? t('disagree')
       : !isOne && newest !== null && t('newest', { name: escapeInvisible(newest) });
-  const tools = (
+  const toolbar = (
     <>
       <Legend hasOthers={!isOne} />
       {near === null ? null : (
@@ -45,7 +45,7 @@ export function LanesPane({ verdict }: { readonly verdict: FilesVerdict }) {
     </>
   );
   return (
-    <Pane title={t('lanes')} caption={caption} end={tools} className={css.pane}>
+    <Pane title={t('lanes')} caption={caption} end={toolbar} className={css.pane}>
       <div className={`${css.lane} ${css.axis}`}>
         <span className="label">{t('axis')}</span>
         <div ref={box} className={css.drawing}>

@@ -13,7 +13,7 @@ import { useHealthTexts } from './en.ts';
 import { ExplainPane } from './explain-pane.tsx';
 import { FindingsPane } from './findings-pane.tsx';
 import css from './health.module.css';
-import { HealthTools } from './health-tools.tsx';
+import { HealthToolbar } from './health-toolbar.tsx';
 
 /** Shows the verdict and the findings. The checks behind them are folded. */
 export function HealthPage() {
@@ -60,7 +60,7 @@ function Heading({ checkedAtMs }: { readonly checkedAtMs: number | undefined }) 
             {tHealth('checkedAt', { time: formatTime(checkedAtMs) })}
           </span>
         )}
-        <HealthTools />
+        <HealthToolbar />
       </div>
     </div>
   );

@@ -37,7 +37,7 @@ export function MetricsPage() {
     void navigate({ search: (now: MetricsSearch) => ({ ...now, ...next }), replace });
   const { data, error, isFetchedAfterMount, isFetching } = useSeries(search);
   const isReading = data === undefined || (isFetching && !isFetchedAfterMount);
-  const tools = (
+  const toolbar = (
     <div className={css.tools}>
       {search.from === undefined ? null : <Button onClick={() => zoomOut(go)}>{t('zoomOut')}</Button>}
       <Choice
@@ -55,10 +55,10 @@ export function MetricsPage() {
     </div>
   );
   if (data !== undefined && data.page.sinceMs !== null)
-    return <Charts page={data.page} search={search} go={go} tools={tools} error={error} />;
+    return <Charts page={data.page} search={search} go={go} toolbar={toolbar} error={error} />;
   return (
     <>
-      <PageHeading caption={tools} />
+      <PageHeading caption={toolbar} />
       <div className={css.empty}>
         {error === null ? (
           <p>
@@ -77,12 +77,12 @@ interface ChartsProps {
   readonly page: SeriesPage;
   readonly search: MetricsSearch;
   readonly go: MetricsNavigator;
-  readonly tools: ReactNode;
+  readonly toolbar: ReactNode;
   /** Set if the charts could not be refreshed. */
   readonly error: Error | null;
 }
 
-function Charts({ page, search, go, tools, error }: ChartsProps) {
+function Charts({ page, search, go, toolbar, error }: ChartsProps) {
   const tMetrics = useMetricsTexts();
   const t = useTranslate();
   const failovers = useLive((now) => now.ensemble?.failovers);
@@ -111,7 +111,7 @@ function Charts({ page, search, go, tools, error }: ChartsProps) {
       {isYoung ? (
         <span className="soft">{tMetrics('since', { time: momentText(sinceMs, window) })}</span>
       ) : null}
-      {tools}
+      {toolbar}
       <Button variant="quiet" onClick={() => alerts.current?.scrollIntoView()}>
         {tMetrics('toAlerts')}
       </Button>

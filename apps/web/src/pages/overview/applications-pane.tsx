@@ -124,7 +124,7 @@ export function ApplicationsPane({ ensemble, outline, error = null, troubles }: 
           />
         )}
       </div>
-      <Tools ensemble={ensemble} onSelect={(path) => go({ ...search, sel: path })} />
+      <Toolbar ensemble={ensemble} onSelect={(path) => go({ ...search, sel: path })} />
     </Pane>
   );
 }
@@ -159,7 +159,7 @@ function BareActs() {
 }
 
 /** Buttons for experiments, such as killing the leader. Shown only in a sandbox. */
-function Tools({
+function Toolbar({
   ensemble,
   onSelect,
 }: {

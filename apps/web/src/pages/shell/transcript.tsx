@@ -49,7 +49,7 @@ export const EntryView = memo(function EntryView({ entry, onWrite }: EntryProps)
             <code className={`mono ${css.typed}`}>{line}</code>
           </>
         )}
-        <EntryTools line={line} lines={lines} onWrite={onWrite} />
+        <EntryToolbar line={line} lines={lines} onWrite={onWrite} />
       </header>
       {isAnew ? <p className="label">{t('sessionAnew')}</p> : null}
       {isRunning(entry) ? <p className="label">{t('running')}</p> : null}
@@ -153,7 +153,7 @@ function helpTexts(t: ShellTexts, name: string): string {
   return t(key as Parameters<ShellTexts>[0]) ?? '';
 }
 
-function EntryTools({
+function EntryToolbar({
   line,
   lines,
   onWrite,

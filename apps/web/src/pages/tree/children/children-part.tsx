@@ -54,7 +54,7 @@ export function ChildrenPart({ node }: { readonly node: NodeView }) {
         <Listed path={path} listing={listing} state={state} inUse={inUse} onUse={setInUse} />
       ) : (
         <>
-          <Tools state={state} isAged={false} />
+          <Toolbar state={state} isAged={false} />
           {error === null ? <Unlisted listing={listing} onRead={state.readAll} /> : <Failed error={error} />}
         </>
       )}
@@ -121,7 +121,7 @@ function Listed({ path, listing, state, inUse, onUse }: ListedProps) {
           )
         }
       />
-      <Tools state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
+      <Toolbar state={state} isAged={behind === 'names' || (lacksValues && !followsAll)} />
       {all && (
         // The tab has the number of all children already.
         <p role="status" className={isFiltered ? css.gaps : 'unseen'} data-testid="children-count">
@@ -156,7 +156,7 @@ function useFirstPage(query: ListingRowsQuery, state: ListingState): UseQueryRes
 }
 
 /** The age of a listing that cannot follow the changes, and the button that reads it again. */
-function Tools({
+function Toolbar({
   state: { latest, error, readAll },
   isAged,
 }: {

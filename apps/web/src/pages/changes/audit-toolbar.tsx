@@ -12,7 +12,7 @@ import { currentEnsemble } from '../../shared/wire/address.ts';
 import { useChangesTexts } from './en.ts';
 
 /** Menu that opens the timeline, exports the filtered audit records and verifies the audit log. */
-export function AuditTools({ query }: { readonly query: AuditQuery }) {
+export function AuditToolbar({ query }: { readonly query: AuditQuery }) {
   const t = useChangesTexts();
   const navigate = useNavigate();
   const faultText = useFaultText();

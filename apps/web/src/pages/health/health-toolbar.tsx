@@ -10,7 +10,7 @@ import { showToast } from '../../shared/ui/toast.ts';
 import { useHealthTexts } from './en.ts';
 
 /** Buttons that run the checks at once and download the report. */
-export function HealthTools() {
+export function HealthToolbar() {
   const t = useHealthTexts();
   const faultText = useFaultText();
   const disabledReason = useRightDisabledReason('operate');
