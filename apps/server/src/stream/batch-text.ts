@@ -20,8 +20,8 @@ function roundOf(seq: number): Round {
 /** Returns the JSON of a change in the batch that ends at `seq`. */
 export function textOf(seq: number, change: Change): string {
   const { texts } = roundOf(seq);
-  const known = texts.get(change);
-  if (known !== undefined) return known;
+  const existing = texts.get(change);
+  if (existing !== undefined) return existing;
   const text = JSON.stringify(change);
   texts.set(change, text);
   return text;

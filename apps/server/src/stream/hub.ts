@@ -124,8 +124,8 @@ export class Hub {
 
   /** Whether any page shows this path. Nodes that no page shows are not read from the ensemble. */
   isSeen(path: string): boolean {
-    const known = this.#seen.get(path);
-    if (known !== undefined) return known;
+    const existing = this.#seen.get(path);
+    if (existing !== undefined) return existing;
     let isSeen = false;
     for (const subscriber of this.#subscribers) isSeen ||= subscriber.sees(path);
     if (this.#seen.size >= SEEN_MAX) this.#seen.clear();

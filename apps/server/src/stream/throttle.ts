@@ -26,8 +26,8 @@ const BACKLOG_MAX = 2_000;
 const states = new WeakMap<Change, string>();
 
 function stateOf(change: Change): string {
-  const known = states.get(change);
-  if (known !== undefined) return known;
+  const existing = states.get(change);
+  if (existing !== undefined) return existing;
   const state = JSON.stringify(change, (field, value) => (FIGURES.has(field) ? undefined : value));
   states.set(change, state);
   return state;
@@ -142,8 +142,8 @@ function sumOf(all: readonly LinkCounts[]): LinkCounts | null {
   const pairs = new Map<string, Pair>();
   for (const pair of all.flatMap((counts) => counts.pairs)) {
     const key = `${pair.from} ${pair.to}`;
-    const known = pairs.get(key);
-    pairs.set(key, known === undefined ? pair : plus(known, pair));
+    const existing = pairs.get(key);
+    pairs.set(key, existing === undefined ? pair : plus(existing, pair));
   }
   return { atMs: last.atMs, spanMs: last.atMs - first.atMs + first.spanMs, pairs: [...pairs.values()] };
 }

@@ -60,10 +60,10 @@ export class NameFinder {
   }
 
   async #inListing(text: string, under: string): Promise<Listing> {
-    const known = await this.#listing.read(DEMAND);
-    if ('error' in known && known.error instanceof IndexFullError) return { paths: [], isComplete: false };
-    if (!isRead(known)) throw failureOf(known);
-    const { paths, isComplete } = known.value;
+    const result = await this.#listing.read(DEMAND);
+    if ('error' in result && result.error instanceof IndexFullError) return { paths: [], isComplete: false };
+    if (!isRead(result)) throw failureOf(result);
+    const { paths, isComplete } = result.value;
     return { paths: paths.filter((path) => isWithin(path, under)).filter(pathMatcher(text)), isComplete };
   }
 }

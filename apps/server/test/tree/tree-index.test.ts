@@ -68,9 +68,9 @@ describe('the index of the tree', () => {
       tree: tree.reader(() => reads++),
       memoryBytesMax: 1_000_000,
     }));
-    const known = await view.read(USER);
-    expect(known.is).toBe('stale');
-    expect(new Set(isRead(known) ? known.value : [])).toEqual(new Set([10_000, null]));
+    const result = await view.read(USER);
+    expect(result.is).toBe('stale');
+    expect(new Set(isRead(result) ? result.value : [])).toEqual(new Set([10_000, null]));
     expect(index.size.bytes).toBeLessThanOrEqual(1_000_000);
     reads = 0;
     await view.read(USER);

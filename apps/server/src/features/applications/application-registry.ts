@@ -154,11 +154,11 @@ export class ApplicationRegistry {
       (tree) => meaningsOf(path, located, new ApplicationOwners(tree, MANY_NAMES, [])),
       { keptMs: MEANINGS_KEPT_MS },
     );
-    const known = await view.read({ priority: 'user' });
+    const result = await view.read({ priority: 'user' });
     this.#lastMeanings?.close();
     this.#lastMeanings = view;
-    if (!isRead(known)) throw failureOf(known);
-    return known.value;
+    if (!isRead(result)) throw failureOf(result);
+    return result.value;
   }
 
   /** Like `owned`, but returns the result of the last search without reading anything. */

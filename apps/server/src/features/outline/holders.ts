@@ -9,8 +9,8 @@ export function holders(siblings: readonly string[]): Set<string> {
   for (const name of siblings) {
     const found = lineName(name);
     if (found === null) continue;
-    const known = first.get(found.prefix);
-    if (known === undefined || found.number < known.number) first.set(found.prefix, found);
+    const existing = first.get(found.prefix);
+    if (existing === undefined || found.number < existing.number) first.set(found.prefix, found);
   }
   return new Set([...first.values()].map(({ name }) => name));
 }

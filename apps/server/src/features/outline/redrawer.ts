@@ -77,10 +77,10 @@ export class Redrawer<T> {
     try {
       this.#isDirty = false;
       this.#drawing.invalidate();
-      const known = await this.#drawing.read({ priority: 'user', maxAgeMs: MAX_AGE_MS });
+      const result = await this.#drawing.read({ priority: 'user', maxAgeMs: MAX_AGE_MS });
       // If reading fails, for example while disconnected, pages keep the last drawing and show its age. The next change
       // in the tree triggers another update.
-      if ('value' in known && !('error' in known)) this.#options.show(known.value);
+      if ('value' in result && !('error' in result)) this.#options.show(result.value);
     } finally {
       this.#timer = undefined;
       this.#schedule();

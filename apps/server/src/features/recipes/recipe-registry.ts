@@ -125,10 +125,10 @@ export class RecipeRegistry {
     // The index may read from the replica, which can lack a write that the user has just made.
     const stat = orNull(await this.#deps.tree.stat(path));
     if (stat !== null) await this.#deps.replica()?.reaches(Math.max(stat.mzxid, stat.pzxid), CATCH_UP_MS);
-    const known = await this.#request({ path, as }).read({ priority: 'user', maxAgeMs: 0 });
-    if (!isRead(known)) throw failureOf(known);
-    if (known.value === null) throw apiError('NONODE');
-    return known.value;
+    const result = await this.#request({ path, as }).read({ priority: 'user', maxAgeMs: 0 });
+    if (!isRead(result)) throw failureOf(result);
+    if (result.value === null) throw apiError('NONODE');
+    return result.value;
   }
 
   /** See `RecipeSurvey.read`. It also brings `tracked` up to date, if that is free or a user waits. */
@@ -204,10 +204,10 @@ export class RecipeRegistry {
 
   #latestOf(recipe: FollowedRecipe): RecipeView | null {
     const remembered = this.#remembered.get(keyOf(recipe));
-    const known = remembered && this.#mayRead(remembered) ? remembered.state.latest : undefined;
-    if (known?.is !== 'stale') return known?.is === 'current' ? known.value : null;
-    const isTooOld = known.overdueSinceMs !== null && this.#deps.hub.nowMs - known.sinceMs > BRIDGED_MS;
-    return isTooOld ? null : known.value;
+    const result = remembered && this.#mayRead(remembered) ? remembered.state.latest : undefined;
+    if (result?.is !== 'stale') return result?.is === 'current' ? result.value : null;
+    const isTooOld = result.overdueSinceMs !== null && this.#deps.hub.nowMs - result.sinceMs > BRIDGED_MS;
+    return isTooOld ? null : result.value;
   }
 
   /** Returns the state of a recipe that a user wants. It is computed anew, because its rates depend on the time. */

@@ -2,7 +2,7 @@ import type { RecipeMatch } from '@vivarium/applications';
 import { type FoundRecipes, RECIPE_SEARCH_NODES_MAX, type RecipeView } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import { IndexFullError } from '../../tree/index/entry-store.ts';
-import { basedOn, failureOf, type IndexResult, isRead, mapKnown } from '../../tree/index/index-result.ts';
+import { basedOn, failureOf, type IndexResult, isRead, mapResult } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, IndexView } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
@@ -101,11 +101,11 @@ export class RecipeSurvey {
   /** Searches for a page that lists the recipes; with `isAll`, in the whole tree. @throws errors of the reads */
   async list(isAll: boolean): Promise<FoundRecipes> {
     if (isAll || this.#replica() !== null) return this.#whole.list();
-    const known = await this.#searchWidely('user', PAGE_REST_MS.least);
-    if ('error' in known && known.error instanceof IndexFullError)
+    const result = await this.#searchWidely('user', PAGE_REST_MS.least);
+    if ('error' in result && result.error instanceof IndexFullError)
       return { atMs: this.#wallMs(), recipes: [], looked: 0, isPartial: true };
-    if (!isRead(known)) throw failureOf(known);
-    return { atMs: known.is === 'stale' ? known.sinceMs : this.#wallMs(), ...known.value.found };
+    if (!isRead(result)) throw failureOf(result);
+    return { atMs: result.is === 'stale' ? result.sinceMs : this.#wallMs(), ...result.value.found };
   }
 
   /** Searches as for a page, but seldom and only after a change. Returns whether it succeeded. @throws errors of the reads */
@@ -120,7 +120,7 @@ export class RecipeSurvey {
    */
   async read(demand: Demand, isForced: boolean): Promise<IndexResult<SurveyResult>> {
     if (this.#replica() !== null)
-      return mapKnown(await this.#whole.read(isForced), () => ({ locks: [], queues: [], large: [] }));
+      return mapResult(await this.#whole.read(isForced), () => ({ locks: [], queues: [], large: [] }));
     const searched = await this.#search.read(
       isForced ? demand : { ...demand, pauseMs: SEARCH_MS, pollMs: SEARCH_MS },
     );

@@ -53,11 +53,11 @@ export class TreeOwners {
   async read(): Promise<EphemeralOwners> {
     const { registered, isConnected, wallMs } = this.#deps;
     const late = delay(MAX_WAIT_MS, null, { ref: false });
-    const known = (await Promise.race([this.#view.read(DEMAND), late])) ?? this.#view.latest;
-    if (!('value' in known))
+    const result = (await Promise.race([this.#view.read(DEMAND), late])) ?? this.#view.latest;
+    if (!('value' in result))
       return { search: { state: 'unread', readAtMs: wallMs(), isPartial: true }, paths: new Map() };
-    const { owned, isPartial } = known.value;
-    const isBehind = known.is === 'stale' && (known.error !== undefined || known.overdueSinceMs !== null);
+    const { owned, isPartial } = result.value;
+    const isBehind = result.is === 'stale' && (result.error !== undefined || result.overdueSinceMs !== null);
     const state = isBehind || !isConnected() ? 'stale' : 'current';
     const all = [...new Map([...(isPartial ? registered() : []), ...owned])];
     const paths = new Map<bigint, string[]>();
@@ -66,7 +66,10 @@ export class TreeOwners {
       own.push(path);
       paths.set(session, own);
     }
-    return { search: { state, readAtMs: known.is === 'stale' ? known.sinceMs : wallMs(), isPartial }, paths };
+    return {
+      search: { state, readAtMs: result.is === 'stale' ? result.sinceMs : wallMs(), isPartial },
+      paths,
+    };
   }
 }
 

@@ -96,8 +96,8 @@ export class FactStore {
   }
 
   #open(collector: Collector<unknown>): CollectorState {
-    const known = this.#running.get(collector);
-    if (known !== undefined) return known;
+    const existing = this.#running.get(collector);
+    if (existing !== undefined) return existing;
     const reader = collector.open(this.#deps, (other) => {
       this.#open(other).followers.push(collector);
       return () => this.latest(other);
@@ -127,16 +127,17 @@ export class FactStore {
       // A reading that needs no I/O is available in the same step.
       const answer = result instanceof Promise ? await result : result;
       if (each.current !== round) return;
-      const known: IndexResult<Reading<unknown>> = 'is' in answer ? answer : { is: 'current', value: answer };
-      if (!isRead(known)) throw failureOf(known);
-      const reading = known.value;
+      const indexed: IndexResult<Reading<unknown>> =
+        'is' in answer ? answer : { is: 'current', value: answer };
+      if (!isRead(indexed)) throw failureOf(indexed);
+      const reading = indexed.value;
       // Asking again does not help against a setting.
       each.failures = reading.gaps?.some(({ setting }) => setting === undefined) ? each.failures + 1 : 0;
       each.reading = reading;
       each.readAtMs = this.#wallMs();
-      each.age = ageOf(known);
-      if (known.is === 'stale' && known.overdueSinceMs !== null)
-        this.#markIfBehind(each, known.overdueSinceMs, each.readAtMs);
+      each.age = ageOf(indexed);
+      if (indexed.is === 'stale' && indexed.overdueSinceMs !== null)
+        this.#markIfBehind(each, indexed.overdueSinceMs, each.readAtMs);
     } catch (error) {
       if (each.current !== round) return;
       each.failures += 1;

@@ -44,12 +44,12 @@ function withAge<T>(
   states: readonly ApplicationState[],
   { applications }: CollectorDeps,
 ): IndexResult<Reading<T>> {
-  const known = asOldAs(reading, [applications.searchAge, ...states.map(({ age }) => age)]);
-  if (known.is !== 'stale' || known.overdueSinceMs === null) return known;
-  const oldest = states.find(({ age }) => age?.overdueSinceMs === known.overdueSinceMs);
-  if (oldest === undefined) return known;
+  const result = asOldAs(reading, [applications.searchAge, ...states.map(({ age }) => age)]);
+  if (result.is !== 'stale' || result.overdueSinceMs === null) return result;
+  const oldest = states.find(({ age }) => age?.overdueSinceMs === result.overdueSinceMs);
+  if (oldest === undefined) return result;
   return {
-    ...known,
+    ...result,
     value: { ...reading, oldestPart: localize((_, language) => labelOf(oldest, language)) },
   };
 }

@@ -8,7 +8,7 @@ import {
 } from '@vivarium/contract';
 import type { LargeNode } from '@vivarium/observe';
 import type { QueueDepth, SurveyResult } from '../../features/recipes/recipe-survey.ts';
-import { type Age, asOldAs, mapKnown } from '../../tree/index/index-result.ts';
+import { type Age, asOldAs, mapResult } from '../../tree/index/index-result.ts';
 import type { Collector, CollectorDeps } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
@@ -35,8 +35,8 @@ export const recipeSearch: Collector<SurveyResult> = {
       async read(round) {
         const demand = demandAt(round, index);
         if (demand === null) return BACKGROUND_OFF;
-        const known = await recipes.survey(demand, round.isForced === true);
-        return mapKnown(known, (value) =>
+        const result = await recipes.survey(demand, round.isForced === true);
+        return mapResult(result, (value) =>
           index.readsFromMemory ? { value } : { value, coverage: localizeCommon((t) => t.surveyed) },
         );
       },

@@ -84,9 +84,9 @@ export const treeTrends: Collector<TreeTrends> = {
           notable = choice.value;
           current.invalidate();
         }
-        const known = await current.read(demand);
-        if (!isRead(known)) throw failureOf(known);
-        const stats = known.value;
+        const result = await current.read(demand);
+        if (!isRead(result)) throw failureOf(result);
+        const stats = result.value;
         chosenIn = walk;
         const samples = new Map(stats.map(({ path }) => [path, [] as ScannedNode[]]));
         for (const node of walk.nodes) if (node.path !== '/') samples.get(parentOf(node.path))?.push(node);
@@ -111,7 +111,7 @@ export const treeTrends: Collector<TreeTrends> = {
           },
           coverage: localizeCommon((t) => t.followed(followed.length, 2 * FOLLOWED_MAX)),
         };
-        return { ...known, value: reading };
+        return { ...result, value: reading };
       },
     };
   },

@@ -2,7 +2,7 @@ import { setImmediate as pause } from 'node:timers/promises';
 import type { AclRead } from '@vivarium/client';
 import { joinPath, type Stat } from '@vivarium/jute';
 import { DAY_MS } from '@vivarium/timeline';
-import { mapKnown } from '../../tree/index/index-result.ts';
+import { mapResult } from '../../tree/index/index-result.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import type { Collector, Reading } from '../engine/collector.ts';
 import { localizeCommon } from '../engine/localize.ts';
@@ -60,8 +60,8 @@ export const treeWalk: Collector<TreeWalk> = {
         const maxAgeMs = pace === 'rest' ? RECHECK_MS : 0;
         // The budget depends on the tap.
         walk.invalidate();
-        const known = await walk.read({ ...demand, maxAgeMs });
-        return mapKnown(known, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
+        const result = await walk.read({ ...demand, maxAgeMs });
+        return mapResult(result, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
           // Without the children of the root, nothing was checked.
           if (refused.includes('/'))
             return { gaps: [{ code: 'private', reason: localizeCommon((t) => t.rootRefused) }] };

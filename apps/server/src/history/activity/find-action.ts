@@ -19,9 +19,9 @@ export class ActionFinder {
     for (const action of actions) {
       if (action.kind !== 'write' || action.path === null) continue;
       const path = action.op === 'setQuota' ? QUOTAS : action.path;
-      const known = this.#byPath.get(path);
-      if (known === undefined) this.#byPath.set(path, [action]);
-      else known.push(action);
+      const existing = this.#byPath.get(path);
+      if (existing === undefined) this.#byPath.set(path, [action]);
+      else existing.push(action);
       for (let ms = action.atMs - EARLY_MS; ms <= action.atMs + LATE_MS + 999; ms += 1_000)
         this.#seconds.add(Math.floor(ms / 1_000));
     }

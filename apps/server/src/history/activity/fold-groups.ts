@@ -91,10 +91,10 @@ export class FoldCounter {
   #tallyOf(path: string | null, op: number): Tally {
     const parent = path === null ? null : path.slice(0, path.lastIndexOf('/')) || path;
     const key = `${op} ${parent ?? ''}`;
-    const known = this.#tallies.get(key);
-    if (known !== undefined) {
-      if (known.only !== path) known.only = null;
-      return known;
+    const existing = this.#tallies.get(key);
+    if (existing !== undefined) {
+      if (existing.only !== path) existing.only = null;
+      return existing;
     }
     const tally = { path: parent, op, only: path, writes: 0, clients: new Set<bigint>() };
     this.#tallies.set(key, tally);
@@ -108,12 +108,12 @@ function merged(tallies: readonly Tally[], depth: number): Tally[] {
   for (const { path, op, writes, clients } of tallies) {
     const top = path === null ? null : path.split('/', depth + 1).join('/');
     const key = `${op} ${top ?? ''}`;
-    const known = groups.get(key);
-    if (known === undefined)
+    const existing = groups.get(key);
+    if (existing === undefined)
       groups.set(key, { path: top, op, only: null, writes, clients: new Set(clients) });
     else {
-      known.writes += writes;
-      for (const client of clients) if (known.clients.size < SOME_CLIENTS) known.clients.add(client);
+      existing.writes += writes;
+      for (const client of clients) if (existing.clients.size < SOME_CLIENTS) existing.clients.add(client);
     }
   }
   return [...groups.values()];

@@ -102,10 +102,10 @@ export class Comparisons {
   }
 
   #of(then: PastTree, { tree, zxid, origin }: LaterTree): Promise<TreeDifference> {
-    const known = this.#compared.get(then);
+    const existing = this.#compared.get(then);
     const startedMs = performance.now();
-    const isFresh = known !== undefined && (known.zxid === zxid || startedMs < known.untilMs);
-    if (isFresh && known.tree === tree) return known.difference;
+    const isFresh = existing !== undefined && (existing.zxid === zxid || startedMs < existing.untilMs);
+    if (isFresh && existing.tree === tree) return existing.difference;
     const ids = then.reader.identities;
     const difference =
       (then.origin ?? origin) === undefined

@@ -83,8 +83,8 @@ export class ProvenMembers implements FoundServers {
     const reference = this.current === null ? null : this.session;
     const reached = atAddress(where, address ?? server.host);
     const key = formatEndpoint(reached);
-    const known = this.#checks.get(key);
-    if (known !== undefined) return known;
+    const existing = this.#checks.get(key);
+    if (existing !== undefined) return existing;
     // On a slow link a proof outlasts the attempt that asked for it, so the next attempt uses its result.
     const startedAtMs = performance.now();
     const kind = this.identify(reached, reference).then((identity) => identity.kind);

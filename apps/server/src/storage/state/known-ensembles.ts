@@ -175,15 +175,15 @@ export class KnownEnsembles {
 
   /** Whether servers with this tree are the ensemble `name`, seen from the same chroot, and not a copy of it. */
   isSame(name: string, hosts: readonly string[], tree: TreeSight): boolean {
-    const known = this.#known.get(name);
-    if (known === undefined) return false;
-    const sharesHost = hosts.some((host) => known.hosts.includes(addressKey(host)));
+    const existing = this.#known.get(name);
+    if (existing === undefined) return false;
+    const sharesHost = hosts.some((host) => existing.hosts.includes(addressKey(host)));
     const facts = this.factsOf({ name, root: tree.root });
-    if (facts === null) return sharesHost && known.trees.length === 0;
-    const { fit, isSameSetUp } = fitOf(known, tree);
+    if (facts === null) return sharesHost && existing.trees.length === 0;
+    const { fit, isSameSetUp } = fitOf(existing, tree);
     return sharesHost
       ? misfitOf(facts, tree) === null
-      : fit === 'same' && isSameSetUp && !areTunnelled(known.hosts, hosts);
+      : fit === 'same' && isSameSetUp && !areTunnelled(existing.hosts, hosts);
   }
 
   /**
@@ -248,17 +248,17 @@ export class KnownEnsembles {
   }
 
   async #update(name: string, addresses: readonly string[], tree: TreeSight | null): Promise<void> {
-    const known = this.#known.get(name);
-    if (known === undefined) return;
+    const existing = this.#known.get(name);
+    if (existing === undefined) return;
     const { isSynced: _isSynced, ...facts } = tree ?? { isSynced: false };
     await this.#store({
-      ...known,
-      hosts: [...new Set([...addresses, ...known.hosts])].slice(0, HOSTS_MAX),
+      ...existing,
+      hosts: [...new Set([...addresses, ...existing.hosts])].slice(0, HOSTS_MAX),
       seenAtMs: this.#wallMs(),
       trees:
         tree === null
-          ? known.trees
-          : [facts as TreeFingerprint, ...known.trees.filter(({ root }) => root !== tree.root)],
+          ? existing.trees
+          : [facts as TreeFingerprint, ...existing.trees.filter(({ root }) => root !== tree.root)],
     });
   }
 

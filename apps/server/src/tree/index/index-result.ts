@@ -26,24 +26,24 @@ export type IndexResult<T> =
 /** An answer whose last read has succeeded. It may be stale. */
 type Read<T> = Extract<IndexResult<T>, { readonly value: T }> & { readonly error?: never };
 
-export function isRead<T>(known: IndexResult<T>): known is Read<T> {
-  return known.is === 'current' || (known.is === 'stale' && known.error === undefined);
+export function isRead<T>(result: IndexResult<T>): result is Read<T> {
+  return result.is === 'current' || (result.is === 'stale' && result.error === undefined);
 }
 
 /** Returns why an answer could not be read. */
-export function failureOf(known: IndexResult<unknown>): Error {
-  if (known.is === 'denied') return new ZooKeeperError(ErrorCode.noAuth);
-  return (known.is === 'current' ? undefined : known.error) ?? apiError('CONNECTIONLOSS');
+export function failureOf(result: IndexResult<unknown>): Error {
+  if (result.is === 'denied') return new ZooKeeperError(ErrorCode.noAuth);
+  return (result.is === 'current' ? undefined : result.error) ?? apiError('CONNECTIONLOSS');
 }
 
 /** Converts the value of an answer, and keeps its age. */
-export function mapKnown<T, U>(known: IndexResult<T>, convert: (value: T) => U): IndexResult<U> {
-  return 'value' in known ? { ...known, value: convert(known.value) } : known;
+export function mapResult<T, U>(result: IndexResult<T>, convert: (value: T) => U): IndexResult<U> {
+  return 'value' in result ? { ...result, value: convert(result.value) } : result;
 }
 
 /** Returns null if the answer is current or has no value. */
-export function ageOf(known: IndexResult<unknown>): Age | null {
-  return known.is === 'stale' ? { sinceMs: known.sinceMs, overdueSinceMs: known.overdueSinceMs } : null;
+export function ageOf(result: IndexResult<unknown>): Age | null {
+  return result.is === 'stale' ? { sinceMs: result.sinceMs, overdueSinceMs: result.overdueSinceMs } : null;
 }
 
 /** Returns a value that was computed from several answers, and so is as old as the oldest of them. */
@@ -60,8 +60,8 @@ export function asOldAs<T>(value: T, ages: readonly (Age | null)[]): IndexResult
 }
 
 /** Returns an answer that was computed from `basis`. It is at least as old, and has failed if either has. */
-export function basedOn<T>(known: IndexResult<T>, basis: IndexResult<unknown>): IndexResult<T> {
-  if (!('value' in known) || basis.is === 'current') return known;
-  if (known.is === 'current' || basis.is !== 'stale') return mapKnown(basis, () => known.value);
-  return { ...basis, ...known, ...asOldAs(known.value, [known, basis]) };
+export function basedOn<T>(result: IndexResult<T>, basis: IndexResult<unknown>): IndexResult<T> {
+  if (!('value' in result) || basis.is === 'current') return result;
+  if (result.is === 'current' || basis.is !== 'stale') return mapResult(basis, () => result.value);
+  return { ...basis, ...result, ...asOldAs(result.value, [result, basis]) };
 }

@@ -24,16 +24,17 @@ export function joinBlind(blind: readonly BlindSpot[]): JoinedBlind[] {
   const byWord = new Map<string, BlindWord>();
   for (const { member, word, cause, reason, line } of blind) {
     const key = `${word} ${line === null ? cause : ''}`;
-    const known = byWord.get(key);
-    if (known === undefined) byWord.set(key, { word, cause, reason, line, ids: [member] });
-    else if (!known.ids.includes(member)) known.ids.push(member);
+    const existing = byWord.get(key);
+    if (existing === undefined) byWord.set(key, { word, cause, reason, line, ids: [member] });
+    else if (!existing.ids.includes(member)) existing.ids.push(member);
   }
   const joined = new Map<string, JoinedBlind>();
   for (const { word, cause, reason, line, ids } of byWord.values()) {
     const key = line === null ? `${ids.join(',')} ${cause}` : ids.join(',');
-    const known = joined.get(key);
-    if (known === undefined) joined.set(key, { words: [word], ids, cause, reason, isBlocked: line !== null });
-    else joined.set(key, { ...known, words: [...known.words, word] });
+    const existing = joined.get(key);
+    if (existing === undefined)
+      joined.set(key, { words: [word], ids, cause, reason, isBlocked: line !== null });
+    else joined.set(key, { ...existing, words: [...existing.words, word] });
   }
   return [...joined.values()];
 }

@@ -182,9 +182,9 @@ export class TreeModel {
     const isListed = at < parent.names.length || !parent.more;
     if (!isListed && parent.pinned !== name) return;
     if (isListed && isNew) parent.names.splice(at, 0, name);
-    const known = this.#known.get(path);
+    const loaded = this.#known.get(path);
     const node =
-      known === undefined || known.mark === 'deleted' ? blank(path, this.#znodes.entry(path)) : known;
+      loaded === undefined || loaded.mark === 'deleted' ? blank(path, this.#znodes.entry(path)) : loaded;
     node.isUnread = !node.entry.state?.stat;
     this.#mark(node, 'created', nowMs);
     this.#known.set(path, node);
@@ -279,9 +279,9 @@ export class TreeModel {
 
   #place(parent: string, row: ChildRow, isNews: boolean, nowMs: number): LoadedNode {
     const path = joinPath(parent, row.name);
-    const known = this.#known.get(path);
-    const node = known ?? blank(path, this.#znodes.entry(path));
-    if (isNews && known === undefined) this.#mark(node, 'created', nowMs);
+    const loaded = this.#known.get(path);
+    const node = loaded ?? blank(path, this.#znodes.entry(path));
+    if (isNews && loaded === undefined) this.#mark(node, 'created', nowMs);
     if (node.mark === 'deleted' && row.stat !== null) {
       node.mark = null;
       this.#marked.delete(node);

@@ -46,12 +46,12 @@ export class ApplicationSearch {
     if (this.#index.readsFromMemory && !this.#didReadFromMemory) this.#view.invalidate();
     this.#didReadFromMemory = this.#index.readsFromMemory;
     const pace = priority === 'user' || this.#index.readsFromMemory ? EAGER : AT_REST;
-    const known = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
+    const result = await this.#view.read({ priority, ...(isForced ? { pollMs: 0 } : pace) });
     // After a failed search, the applications that were found before are still followed.
-    if (!('value' in known)) throw failureOf(known);
-    const found = known.value;
+    if (!('value' in result)) throw failureOf(result);
+    const found = result.value;
     this.#last = found;
-    this.#age = ageOf(known);
+    this.#age = ageOf(result);
     // A declaration says more than a pattern that was guessed below its root.
     const isGuessed = ({ application, root }: ApplicationInstance): boolean =>
       application.isGeneral === true && declared.some((each) => isWithin(root, each.root));

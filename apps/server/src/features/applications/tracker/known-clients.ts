@@ -38,9 +38,9 @@ export class KnownClients {
 
   /** Returns null if the session was never recognised as the client of an application. A masked name is empty. */
   of(session: string): EndedSession['client'] {
-    const known = this.#clients.get(session);
-    if (known === undefined) return null;
-    const { path = '/', ...client } = known;
+    const existing = this.#clients.get(session);
+    if (existing === undefined) return null;
+    const { path = '/', ...client } = existing;
     return NAMED_BY_DATA.has(client.role) && this.#hidesBelow(path) ? { ...client, name: '' } : client;
   }
 

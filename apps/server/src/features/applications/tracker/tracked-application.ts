@@ -56,15 +56,15 @@ export class TrackedApplication {
 
   /** Reads what has changed. Returns what has happened since the last update. @throws errors of the ZooKeeper reads */
   async update(demand: Demand, nowMs: number): Promise<ApplicationChange[]> {
-    const known = await this.#view.read(demand);
-    if (!isRead(known)) throw failureOf(known);
-    const read = known.value;
+    const result = await this.#view.read(demand);
+    if (!isRead(result)) throw failureOf(result);
+    const read = result.value;
     let changes: ApplicationChange[] = [];
     if (read !== this.#read || this.#state?.isOutdated) {
       this.#read = read;
       changes = this.#judge(this.#memory.note(read.model, isComplete(read.coverage), nowMs), nowMs);
     }
-    this.#addTimed(nowMs, known);
+    this.#addTimed(nowMs, result);
     return [...changes, ...this.#unitChanges()];
   }
 
@@ -144,16 +144,16 @@ export class TrackedApplication {
     return before === null ? [] : unitChangesOf(before, after);
   }
 
-  #addTimed(nowMs: number, known: IndexResult<ReadModel>): void {
+  #addTimed(nowMs: number, result: IndexResult<ReadModel>): void {
     if (this.#state === null) return;
     const timed = this.#history.failedChecksOf(this.#state.model, nowMs);
     const isGone = this.#standing[0]?.kind === 'gone';
     // A stale unit can seem broken beside a current list of processes.
     const isConfirmed = (each: FailedCheck): boolean =>
       !('unit' in each) || this.#view.confirms(each.unit.path, each.sinceMs);
-    const standing = known.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
+    const standing = result.is === 'current' ? this.#standing : this.#standing.filter(isConfirmed);
     const failedChecks = isGone || timed.length === 0 ? standing : [...standing, ...timed];
-    this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, age: ageOf(known) };
+    this.#state = { ...this.#state, readAtMs: nowMs, failedChecks, age: ageOf(result) };
   }
 }
 

@@ -35,9 +35,9 @@ export class MemberNews {
 
   #report(member: MemberView, view: EnsembleView): void {
     const { mode, name, condition } = member;
-    const known = this.#known.get(member.id);
+    const existing = this.#known.get(member.id);
     // An id moves to another name when further members are found.
-    const before = known?.name === name ? known : undefined;
+    const before = existing?.name === name ? existing : undefined;
     const isLate = condition.reason === 'late' && this.#hub.nowMs - (condition.sinceMs ?? 0) >= LATE_MS;
     const isUp = !isSilent(member) && !isLate;
     const what = isUp ? 'memberUp' : isLate || isUnreachable(member) ? 'memberUnreachable' : 'memberDown';

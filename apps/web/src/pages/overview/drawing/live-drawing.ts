@@ -34,8 +34,8 @@ export class LiveDrawing {
 
   /** Returns the kept drawing, or begins to read another. One that cannot be brought up to date is not used. */
   static of(queries: QueryClient): LiveDrawing {
-    const known = kept.get(queries);
-    if (known?.isUsable()) return known;
+    const existing = kept.get(queries);
+    if (existing?.isUsable()) return existing;
     const begun = new LiveDrawing();
     kept.set(queries, begun);
     return begun;
