@@ -15,7 +15,7 @@ export class StoredFileError extends StartError {
   }
 }
 
-const PASSING = [
+const TRANSIENT = [
   'CONNECTIONLOSS',
   'SESSIONEXPIRED',
   'OPERATIONTIMEOUT',
@@ -25,8 +25,8 @@ const PASSING = [
 ];
 
 /** Whether an error is temporary, such as a lost connection or quorum. */
-export function isPassing(error: unknown): boolean {
-  return error instanceof ZooKeeperError && PASSING.includes(error.codeName);
+export function isTransient(error: unknown): boolean {
+  return error instanceof ZooKeeperError && TRANSIENT.includes(error.codeName);
 }
 
 /** Converts any error to a `FaultError`. Unknown errors count as internal bugs, and their message is not shown. */

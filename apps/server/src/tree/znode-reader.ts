@@ -14,7 +14,7 @@ import {
 import type { Stat, Zxid } from '@vivarium/jute';
 import { counterOf, indexAfterName, joinPath, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import type { TreeObserver } from '@vivarium/observe';
-import { apiError, isPassing } from '../base/faults.ts';
+import { apiError, isTransient } from '../base/faults.ts';
 import { isKeeperTop } from './client-tree.ts';
 import { HIDES_NOTHING, type MaskPredicate, maskedTree } from './masked-tree.ts';
 import { type KindSource, kindIn, kindsOf, type NodeKind } from './node-kind.ts';
@@ -146,7 +146,8 @@ export class ZnodeReader {
       return { acl: acl.map(({ scheme, id, perms }) => ({ scheme, id, perms })), aclFault: null };
     } catch (error) {
       // A write would take a lost reply for a hidden ACL, and go ahead without an undo.
-      if (error instanceof ZooKeeperError && !isPassing(error)) return { acl: [], aclFault: error.codeName };
+      if (error instanceof ZooKeeperError && !isTransient(error))
+        return { acl: [], aclFault: error.codeName };
       throw error;
     }
   }
@@ -188,7 +189,7 @@ export class ZnodeReader {
     try {
       return await now;
     } catch (error) {
-      const known = isPassing(error) ? (this.#deps.lastKnown?.() ?? null) : null;
+      const known = isTransient(error) ? (this.#deps.lastKnown?.() ?? null) : null;
       if (known === null) throw error;
       try {
         return await from(known);

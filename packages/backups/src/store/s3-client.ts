@@ -12,7 +12,7 @@ const TIMEOUT_MS = 15_000;
 /** Timeout of a request that carries a part of a file, or waits while the server joins the parts, ms. */
 const PART_TIMEOUT_MS = 300_000;
 /** Errors with a status below 500 that AWS's SDKs retry, and those that mean damage on the way. */
-const PASSING_CODES = [
+const TRANSIENT_CODES = [
   ...['RequestTimeout', 'RequestTimeoutException', 'PriorRequestNotComplete', 'OperationAborted'],
   ...['ConditionalRequestConflict', 'SlowDown', 'Throttling', 'ThrottlingException', 'RequestLimitExceeded'],
   ...['BadDigest', 'IncompleteBody', 'XAmzContentSHA256Mismatch'],
@@ -71,9 +71,9 @@ export class S3Client {
         if (!(error instanceof S3Error)) throw error;
         const { status, s3Code, message } = error;
         if (s3Code === 'InvalidObjectState') throw new ArchivedError(message);
-        const isPassing =
-          [0, 408, 429].includes(status) || status >= 500 || PASSING_CODES.includes(s3Code ?? '');
-        if (!isPassing || tries === TRIES) throw error;
+        const isTransient =
+          [0, 408, 429].includes(status) || status >= 500 || TRANSIENT_CODES.includes(s3Code ?? '');
+        if (!isTransient || tries === TRIES) throw error;
         await delay(tries * RETRY_MS, undefined, { signal: request.signal });
       }
     }

@@ -31,7 +31,7 @@ export function untilAborted(signal: AbortSignal, lost: Promise<never>): Promise
 }
 
 /** Returns true for temporary errors, after which an actor retries. A lost session is not temporary. */
-export function isPassing(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   if (error instanceof SessionLostError) return false;
   return error instanceof PlaceLostError || error instanceof ItemLostError || isOutcomeUnknown(error);
 }

@@ -1,5 +1,5 @@
 import { Lock } from '@vivarium/client';
-import { type Actor, type ActorContext, isPassing, unlessAborted } from './actor-context.ts';
+import { type Actor, type ActorContext, isTransient, unlessAborted } from './actor-context.ts';
 
 export interface LockWork {
   readonly path: string;
@@ -31,7 +31,7 @@ async function compete(part: ActorContext, { path, holdMs, restMs, rounds }: Loc
         part.tell('released', { path: lease.path });
       await lease.release();
     } catch (error) {
-      if (!isPassing(error)) throw error;
+      if (!isTransient(error)) throw error;
     }
     await stage.wait(restMs * (0.5 + stage.random()), signal);
   }

@@ -3,7 +3,7 @@ import {
   type Actor,
   type ActorContext,
   isOutcomeUnknown,
-  isPassing,
+  isTransient,
   unlessAborted,
 } from './actor-context.ts';
 
@@ -62,7 +62,7 @@ async function consume(part: ActorContext, path: string, workMs: number): Promis
       await item.finish({ signal });
       part.tell('finished', { path: item.path, zxid: item.token, about });
     } catch (error) {
-      if (!isPassing(error)) throw error;
+      if (!isTransient(error)) throw error;
     }
   }
 }

@@ -4,7 +4,7 @@ import { storedCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk, type ZooKeeperError } from '@vivarium/client';
 import { snapshotChunks, TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
-import { isPassing } from '../../base/faults.ts';
+import { isTransient } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
 import { inBulk, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
 import type { CaptureSource } from './capture.ts';
@@ -101,7 +101,7 @@ async function withRetry<T>(path: string, signal: AbortSignal, read: () => Promi
       return await read();
     } catch (error) {
       signal.throwIfAborted();
-      if (!isPassing(error) || tries === TRIES)
+      if (!isTransient(error) || tries === TRIES)
         throw new SourceError((t) =>
           t.walkBroke((error as ZooKeeperError).path ?? path, (error as Error).message.replace(/\.$/, '')),
         );

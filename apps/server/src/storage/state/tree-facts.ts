@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import type { TreeDoubt } from '@vivarium/contract';
 import { hex64, joinPath, type Stat } from '@vivarium/jute';
-import { isPassing } from '../../base/faults.ts';
+import { isTransient } from '../../base/faults.ts';
 import type { TreeFingerprint } from './tree-facts-schema.ts';
 
 const NODES_MAX = 1_000;
@@ -127,7 +127,7 @@ async function readable<T>(read: Promise<T>, otherwise: T | null): Promise<T | n
   try {
     return await read;
   } catch (error) {
-    if (error instanceof ZooKeeperError && !isPassing(error)) return otherwise;
+    if (error instanceof ZooKeeperError && !isTransient(error)) return otherwise;
     throw error;
   }
 }

@@ -2,7 +2,7 @@ import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { type AclView, type AuthBody, type IdentityView, isMaskedAcl } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { apiError, isPassing } from '../../base/faults.ts';
+import { apiError, isTransient } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { type LockOut, lockOutOf, permsOf, proven, type SessionIdentities } from './lock-out.ts';
@@ -46,7 +46,7 @@ export class SessionLogins {
       const [most, least] = [permsOf(possible, us), certain.length === 0 ? 0 : permsOf(certain, proven(us))];
       return most === least ? { identities, perms: most } : { identities };
     } catch (error) {
-      if (error instanceof ZooKeeperError && !isPassing(error)) return { identities };
+      if (error instanceof ZooKeeperError && !isTransient(error)) return { identities };
       throw error;
     }
   }

@@ -13,7 +13,7 @@ import {
   type UndoOffer,
 } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { asFaultError, faultOf, isPassing } from '../../base/faults.ts';
+import { asFaultError, faultOf, isTransient } from '../../base/faults.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
 import { isResumable, isSubset, type JobSpec } from './job-spec.ts';
 import { WriteRate } from './write-rate.ts';
@@ -243,7 +243,7 @@ export class Job<Kind extends JobKind = JobKind> {
         this.#moveOn();
         return result;
       } catch (error) {
-        if (!isPassing(error)) throw error;
+        if (!isTransient(error)) throw error;
         await this.hold(error);
       }
     }

@@ -6,7 +6,7 @@ import {
   ZooKeeperError,
 } from '@vivarium/client';
 import { ErrorCode, type Stat } from '@vivarium/jute';
-import { isPassing } from '../../base/faults.ts';
+import { isTransient } from '../../base/faults.ts';
 import type { PlannedWrite } from '../guard/guarded-writes.ts';
 
 /** ZooKeeper's code for a write that was not made because another one of its transaction failed. */
@@ -39,12 +39,12 @@ export function asTransaction<T>(
       checks ??= Promise.allSettled(writes.map(({ before }) => before?.(seq)));
       const errors = (await checks).map((each): unknown => (each.status === 'rejected' ? each.reason : null));
       // After an outage, all writes must be tried again.
-      if (errors.some(Boolean)) throw errors.find(isPassing) ?? errors[at] ?? rolledBack();
+      if (errors.some(Boolean)) throw errors.find(isTransient) ?? errors[at] ?? rolledBack();
     },
     async write() {
       committed ??= commit();
       const results = await committed.catch((error: unknown) => {
-        throw error instanceof MultiError && error.path !== intent.path && !isPassing(error)
+        throw error instanceof MultiError && error.path !== intent.path && !isTransient(error)
           ? rolledBack()
           : error;
       });

@@ -1,6 +1,6 @@
 import { type Transaction, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import { ErrorCode, type Stat, ZERO_ZXID, type Zxid } from '@vivarium/jute';
-import { isPassing } from '../../base/faults.ts';
+import { isTransient } from '../../base/faults.ts';
 import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
 import { cheapStat } from '../plans/live-node.ts';
 
@@ -81,7 +81,7 @@ export class JoinedWrites {
     const multi = this.#client.multi();
     for (const { addTo } of operations) addTo(multi);
     const [first] = await multi.commit().catch((error: unknown) => {
-      throw isPassing(error) ? error : new RolledBack();
+      throw isTransient(error) ? error : new RolledBack();
     });
     return first?.type === 'created' ? (first.stat?.czxid ?? this.#czxidOf(operations)) : ZERO_ZXID;
   }

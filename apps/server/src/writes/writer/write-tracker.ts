@@ -1,5 +1,5 @@
 import { ZooKeeperError } from '@vivarium/client';
-import { asFaultError, isPassing } from '../../base/faults.ts';
+import { asFaultError, isTransient } from '../../base/faults.ts';
 import type { AuditedResult } from '../guard/guarded-writes.ts';
 import { mayHaveBeenApplied } from '../guard/lost-reply.ts';
 import { RolledBack } from './joined-writes.ts';
@@ -47,7 +47,7 @@ export class WriteTracker<Write, T> {
       }
       const { error } = reply;
       if (mayHaveBeenApplied(error)) this.#inDoubt.add(write);
-      if (isPassing(error)) outage = error;
+      if (isTransient(error)) outage = error;
       // After an outage, a write may have been refused only because it depends on an earlier one that was lost.
       else if (outage === null && !(error instanceof RolledBack)) this.settle(write, { code: codeOf(error) });
     }

@@ -3,7 +3,7 @@ import type { QuotaBody, QuotaLimits, QuotaView, UndoOffer } from '@vivarium/con
 import { joinPath, parentOrNull } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { apiError, isPassing } from '../../base/faults.ts';
+import { apiError, isTransient } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { inBulk, namesOf, type TreeReader, unlessMissing } from '../../tree/tree-reader.ts';
@@ -63,7 +63,7 @@ export class Quotas {
         ? [own]
         : await Promise.all((await quotasBelow(inBulk(this.#tree), path)).map((at) => this.read(at)));
     } catch (error) {
-      if (isPassing(error)) throw error;
+      if (isTransient(error)) throw error;
       return [];
     }
   }

@@ -11,6 +11,6 @@ export const failoverQuery = (id: number | null) =>
     queryFn:
       id === null ? skipToken : ({ signal }) => get('/api/ensemble/failover', { id: String(id) }, signal),
     // Nothing invalidates the record of an election that has ended.
-    retry: (_failures, error) => error instanceof ApiFault && error.isPassing,
+    retry: (_failures, error) => error instanceof ApiFault && error.isTransient,
     retryDelay: RETRY_MS,
   });

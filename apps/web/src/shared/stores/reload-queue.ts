@@ -46,7 +46,7 @@ export class ReloadQueue {
       const served = this.#waiting.splice(0);
       isRepeated = await this.#read(signal).then(
         () => false,
-        (error: unknown) => error instanceof ApiFault && error.isPassing,
+        (error: unknown) => error instanceof ApiFault && error.isTransient,
       );
       for (const resolve of served) resolve();
       if (this.#pauseMs > 0) await pause(this.#pauseMs);

@@ -116,7 +116,7 @@ export class StreamSession {
       if (!this.#needsSocket) return;
       this.#unopened = 0;
       if (!(error instanceof ApiFault)) return this.#lost();
-      if (error.isPassing) return this.#lost(error.fault.code === 'STARTING');
+      if (error.isTransient) return this.#lost(error.fault.code === 'STARTING');
       return live.set({ ...live.get(), link: { state: 'refused', fault: error.fault } });
     }
     if (!this.#needsSocket) return early?.close();

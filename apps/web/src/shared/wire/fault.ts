@@ -15,13 +15,13 @@ const PROXY_CODES: Readonly<Record<number, CallFaultCode>> = {
 export class ApiFault extends Error {
   readonly fault: Fault;
   /** Whether a retry may succeed: the server was busy (429), failed (5xx) or was not reached. */
-  readonly isPassing: boolean;
+  readonly isTransient: boolean;
 
   /** @param status HTTP status of the error response that contained `fault`; omitted if there was no such response */
   constructor(fault: Fault, status?: number) {
     super(`${fault.code}: ${fault.meaning}`);
     this.fault = fault;
-    this.isPassing =
+    this.isTransient =
       status === undefined || status === 429 || (status >= 500 && fault.code !== 'START_FAILED');
   }
 }

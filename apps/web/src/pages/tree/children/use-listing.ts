@@ -68,7 +68,7 @@ export function useListing({ path, stat }: NodeView, isHeld: boolean): ListingSt
   };
   const fail = (cause: Error): void => {
     // Keep the rows during an outage, with their age.
-    if (isReady && cause instanceof ApiFault && cause.isPassing)
+    if (isReady && cause instanceof ApiFault && cause.isTransient)
       setLatest((now) => now && { ...now, behind: 'names' });
     else setError(cause);
   };
