@@ -14,7 +14,7 @@ import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Checkbox } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
-import { useSettled } from '../../shared/ui/use-settled.ts';
+import { useDebounced } from '../../shared/ui/use-debounced.ts';
 import { pageAddress } from '../../shared/wire/address.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
@@ -143,7 +143,7 @@ function reveal(result: HTMLElement | null): void {
 
 /** Returns what the server reads in the text, shortly after the last key press. */
 function useUnderstood(text: string, isTls: boolean): ReadConnectionResult | undefined {
-  const servers = useSettled(text, PAUSE_MS);
+  const servers = useDebounced(text, PAUSE_MS);
   const { data } = useQuery({
     ...readConnectionQuery({ servers, isTls }),
     placeholderData: keepPreviousData,

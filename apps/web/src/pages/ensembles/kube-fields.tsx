@@ -6,7 +6,7 @@ import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
 import { Select } from '../../shared/ui/field.tsx';
-import { useSettled } from '../../shared/ui/use-settled.ts';
+import { useDebounced } from '../../shared/ui/use-debounced.ts';
 import { faultOf } from '../../shared/wire/fault.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
@@ -23,7 +23,7 @@ export function useKubeChoices(fields: ConnectionFields) {
   const config = useQuery({ ...kubeChoicesQuery({ context: '', namespace: '' }), enabled });
   const context = fields.kubeContext || (config.data?.context ?? '');
   const typed = fields.kubeNamespace.trim();
-  const namespace = useSettled(typed, PAUSE_MS);
+  const namespace = useDebounced(typed, PAUSE_MS);
   const listing = useQuery({ ...kubeChoicesQuery({ context, namespace }), enabled });
   // The list of namespaces stays while one is typed.
   const initial = useQuery({ ...kubeChoicesQuery({ context, namespace: '' }), enabled: false });

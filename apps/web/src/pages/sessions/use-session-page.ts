@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-quer
 import { readSessionSearch, type SessionPageBody, type SessionView } from '@vivarium/contract';
 import { sessionPageQuery } from '../../shared/api/sessions.ts';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
-import { useSettled } from '../../shared/ui/use-settled.ts';
+import { useDebounced } from '../../shared/ui/use-debounced.ts';
 
 const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;
@@ -21,7 +21,7 @@ export function useSessionPage(
   isEnabled = true,
 ) {
   const typed = text.trim().slice(0, TEXT_MAX);
-  const settled = useSettled(typed);
+  const settled = useDebounced(typed);
   const client = useQueryClient();
   const queryFor = (q: string) =>
     sessionPageQuery(

@@ -9,7 +9,7 @@ import { useLanguage, useTranslate } from '../i18n/language.ts';
 import { useServerNowMs } from '../stores/clock.ts';
 import { Button } from '../ui/button.tsx';
 import { SightLink } from '../ui/sight-link.tsx';
-import { BROWSING_MS, useSettled } from '../ui/use-settled.ts';
+import { BROWSING_MS, useDebounced } from '../ui/use-debounced.ts';
 import { useTravel } from '../url/moment-search.ts';
 import type { PastMoment } from '../url/past-moment.ts';
 import { currentEnsemble } from '../wire/address.ts';
@@ -94,7 +94,7 @@ function Steps({ zxid }: { readonly zxid: string | null }) {
   const t = usePastTexts();
   const search = useSearch({ strict: false });
   const path = search.path ?? '/';
-  const settled = useSettled(path, BROWSING_MS);
+  const settled = useDebounced(path, BROWSING_MS);
   const { data } = useQuery({ ...pastStepsQuery(zxid, path), enabled: path === settled });
   return (
     <div className={css.steps}>

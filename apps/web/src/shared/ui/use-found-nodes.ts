@@ -4,7 +4,7 @@ import { nodesByNameQuery } from '../api/tree.ts';
 import { isWithin, pathMatcher } from '../path.ts';
 import { changes } from '../stores/changes.ts';
 import { useZnodeView } from '../stores/znode-view.ts';
-import { useSettled } from './use-settled.ts';
+import { useDebounced } from './use-debounced.ts';
 
 /** Shortest time between two searches after changes, so that a busy folder causes few requests, ms. */
 const AGAIN_MS = 1_000;
@@ -24,7 +24,7 @@ interface FoundNodes {
 
 /** Finds znodes by a part of their name while the user types, and follows those that are created or deleted. */
 export function useFoundNodes(name: string, under = '/'): FoundNodes {
-  const settled = useSettled(name);
+  const settled = useDebounced(name);
   const { data, isPending, isPlaceholderData, error, refetch } = useQuery(nodesByNameQuery(settled, under));
   const matches = useMemo(() => {
     const fits = pathMatcher(name);

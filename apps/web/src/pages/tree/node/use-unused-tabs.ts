@@ -4,7 +4,7 @@ import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useCan } from '../../../shared/stores/capabilities.ts';
-import { BROWSING_MS, useSettled } from '../../../shared/ui/use-settled.ts';
+import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
 import type { Tab } from '../../../shared/url/tree-search.ts';
 
 /**
@@ -14,7 +14,7 @@ import type { Tab } from '../../../shared/url/tree-search.ts';
 export function useUnusedTabs(path: string): Tab[] {
   // The value is drawn first.
   const isDrawn = useDeferredValue(true, false);
-  const enabled = useSettled(path, BROWSING_MS) === path && isDrawn && sourceHas('sessions');
+  const enabled = useDebounced(path, BROWSING_MS) === path && isDrawn && sourceHas('sessions');
   const isFree = useCan('freeQueries');
   const quota = useQuery({ ...quotaQuery(path), enabled }).data;
   const sessions = useQuery({ ...nodeSessionsQuery(path), enabled: enabled && isFree }).data;

@@ -5,7 +5,7 @@ import { pastNodeQuery } from '../../../shared/api/past.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useSessionId } from '../../../shared/stores/session-ids.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { BROWSING_MS, useSettled } from '../../../shared/ui/use-settled.ts';
+import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { faultOf } from '../../../shared/wire/fault.ts';
@@ -58,7 +58,7 @@ export function LaterPart({ then, later }: { readonly then: NodeView; readonly l
 function Gone({ path, moment }: { readonly path: string; readonly moment: PastMoment }) {
   const t = usePastTreeTexts();
   const idOf = useSessionId();
-  const settled = useSettled(path, BROWSING_MS);
+  const settled = useDebounced(path, BROWSING_MS);
   const { data } = useQuery({ ...deletedHistoryQuery(path, moment.at), enabled: path === settled });
   const deleted = data?.versions.findLast(({ change }) => change === 'deleted')?.txn;
   return (

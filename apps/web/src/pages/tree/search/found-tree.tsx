@@ -18,9 +18,9 @@ import { Checkbox } from '../../../shared/ui/field.tsx';
 import { Menu } from '../../../shared/ui/menu.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
 import { showToast } from '../../../shared/ui/toast.ts';
+import { useDebounced } from '../../../shared/ui/use-debounced.ts';
 import { useFoundNodes } from '../../../shared/ui/use-found-nodes.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
-import { useSettled } from '../../../shared/ui/use-settled.ts';
 import { searchOfFilter } from '../../../shared/url/search-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
@@ -103,7 +103,7 @@ function ByName({ search: { query, under } }: { readonly search: SearchBody }) {
 
 /** Returns the znode whose path the text contains; null if there is none, or while that is being checked. */
 function usePasted(text: string): string | null {
-  const settled = useSettled(text);
+  const settled = useDebounced(text);
   const [answer, setAnswer] = useState<{ readonly text: string; readonly path: string | null }>();
   useEffect(() => {
     let isCurrent = true;

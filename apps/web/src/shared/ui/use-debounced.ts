@@ -6,7 +6,7 @@ const TYPING_MS = 150;
 export const BROWSING_MS = 400;
 
 /** Returns `value`, debounced. */
-export function useSettled<T>(value: T, delayMs: number = TYPING_MS): T {
+export function useDebounced<T>(value: T, delayMs: number = TYPING_MS): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {
     const timer = setTimeout(() => setSettled(value), delayMs);
