@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import type { DashboardOptions } from '@vivarium/server';
 import { BACKUP_OPTIONS } from './backup-flags.ts';
-import { keptByNpm } from './npm-options.ts';
+import { consumedByNpm } from './npm-options.ts';
 import { parseUpArguments, OPTIONS as UP_OPTIONS } from './up-flags.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -24,8 +24,8 @@ export function parseWithConnection(
   allowPositionals = false,
 ): { values: Readonly<Record<string, unknown>>; positionals: string[]; connection: DashboardOptions | null } {
   const options = { ...UP_OPTIONS, ...own };
-  const kept = keptByNpm(Object.keys(options), args, process.env);
-  if (kept !== null) throw new UsageError(kept);
+  const consumed = consumedByNpm(Object.keys(options), args, process.env);
+  if (consumed !== null) throw new UsageError(consumed);
   const { values, positionals, tokens } = parsed(() =>
     parseArgs({ args: [...args], options, allowPositionals, tokens: true }),
   );

@@ -4,27 +4,27 @@
  *
  * @param names the options of the command
  */
-export function keptByNpm(
+export function consumedByNpm(
   names: readonly string[],
   args: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): string | null {
   const script = env.npm_lifecycle_event;
   if (script === undefined) return null;
-  const kept = names.flatMap((name) => {
+  const consumed = names.flatMap((name) => {
     const value = env[`npm_config_${name.replaceAll('-', '_')}`];
     if (value === undefined) return [];
     // npm sets the variable to "" for `--no-demo`, and to "true" for `--port 8080`, which it parses as a flag.
     if (value === '') return [`--no-${name}`];
     return [value === 'true' ? `--${name}` : `--${name}=${value}`];
   });
-  if (kept.length === 0) return null;
+  if (consumed.length === 0) return null;
   const command = script === 'start' ? 'npm start' : `npm run ${script}`;
   // For `--port 8080`, npm consumes `--port` and leaves 8080 in `args`. If npm consumed several options, we cannot
   // match the values to their options, so the hint shows a placeholder.
-  const meant = args.length > 0 && kept.length > 1 ? ['[options]'] : [...kept, ...args];
+  const meant = args.length > 0 && consumed.length > 1 ? ['[options]'] : [...consumed, ...args];
   return (
-    `npm kept ${kept.join(' ')} for itself. Write "--" before the options of Vivarium: ` +
+    `npm kept ${consumed.join(' ')} for itself. Write "--" before the options of Vivarium: ` +
     `${command} -- ${meant.join(' ')}`
   );
 }

@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { openFiles } from '@vivarium/server';
 import { FILE_OPTIONS, fileOptionsOf, printVerdict } from './check-files.ts';
-import { keptByNpm } from './npm-options.ts';
+import { consumedByNpm } from './npm-options.ts';
 import { PAGE_OPTIONS, pageOptionsOf, printLine, servePage } from './serve-page.ts';
 import { SOURCE_OPTIONS, sourceOf } from './source-flags.ts';
 import { UsageError } from './usage-error.ts';
@@ -19,8 +19,8 @@ export async function openCommand(args: readonly string[]): Promise<number> {
 
 /** @throws UsageError */
 function parseOpenArguments(args: readonly string[]) {
-  const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
-  if (kept !== null) throw new UsageError(kept);
+  const consumed = consumedByNpm(Object.keys(OPTIONS), args, process.env);
+  if (consumed !== null) throw new UsageError(consumed);
   const { values, positionals } = parsed(args);
   const choosing = Object.keys(SOURCE_OPTIONS).find((name) => name in values);
   if (choosing !== undefined && values.json === true)

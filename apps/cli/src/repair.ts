@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { type RepairOptions, repairFiles } from '@vivarium/server';
 import { FILE_OPTIONS, fileOptionsOf, readingFiles } from './check-files.ts';
-import { keptByNpm } from './npm-options.ts';
+import { consumedByNpm } from './npm-options.ts';
 import { UsageError } from './usage-error.ts';
 
 const OPTIONS = {
@@ -23,8 +23,8 @@ export async function repairCommand(args: readonly string[]): Promise<number> {
 
 /** @throws UsageError */
 function parseRepairArguments(args: readonly string[]): Omit<RepairOptions, 'write'> {
-  const kept = keptByNpm(Object.keys(OPTIONS), args, process.env);
-  if (kept !== null) throw new UsageError(kept);
+  const retained = consumedByNpm(Object.keys(OPTIONS), args, process.env);
+  if (retained !== null) throw new UsageError(retained);
   const { values, positionals } = parsed(args);
   const files = fileOptionsOf(values, positionals);
   const { to = '', member, salvage, 'dry-run': isDry = false } = values;

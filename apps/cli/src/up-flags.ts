@@ -137,18 +137,20 @@ const SNAPSHOTS_MIN = 3;
 
 /** @throws UsageError */
 function snapshotsOf(
-  { 'keep-snapshots': kept }: FlagValues,
+  { 'keep-snapshots': retained }: FlagValues,
   isElsewhere: boolean,
 ): Pick<DashboardOptions, 'keepSnapshots'> {
-  if (kept === undefined) return {};
+  if (retained === undefined) return {};
   if (isElsewhere)
     throw new UsageError(
       '--keep-snapshots cannot be combined with --connect: set autopurge in the zoo.cfg of those servers',
     );
-  if (kept === 'all') return { keepSnapshots: kept };
-  if (!/^[0-9]{1,6}$/.test(kept) || Number(kept) < SNAPSHOTS_MIN)
-    throw new UsageError(`--keep-snapshots ${kept}: must be a number of ${SNAPSHOTS_MIN} or more, or all`);
-  return { keepSnapshots: Number(kept) };
+  if (retained === 'all') return { keepSnapshots: retained };
+  if (!/^[0-9]{1,6}$/.test(retained) || Number(retained) < SNAPSHOTS_MIN)
+    throw new UsageError(
+      `--keep-snapshots ${retained}: must be a number of ${SNAPSHOTS_MIN} or more, or all`,
+    );
+  return { keepSnapshots: Number(retained) };
 }
 
 /**
@@ -157,7 +159,7 @@ function snapshotsOf(
  * @throws UsageError
  */
 function settingsOf(
-  { set, 'keep-snapshots': kept }: FlagValues,
+  { set, 'keep-snapshots': retained }: FlagValues,
   isElsewhere: boolean,
 ): Pick<DashboardOptions, 'settings'> {
   if (set === undefined) return {};
@@ -168,7 +170,7 @@ function settingsOf(
     const [, key, value] = /^\s*([^=\s]+)\s*=(.*)$/s.exec(pair) ?? [];
     if (key === undefined || value === undefined)
       throw new UsageError(`--set ${pair}: must be key=value, as in zoo.cfg`);
-    if (kept !== undefined && /^(zookeeper\.)?autopurge\./.test(key))
+    if (retained !== undefined && /^(zookeeper\.)?autopurge\./.test(key))
       throw new UsageError(`--set ${key} cannot be combined with --keep-snapshots`);
     settings[key] = value.trim();
   }

@@ -72,8 +72,8 @@ export function withKerberos<
   if (flags === undefined) return options;
   const { sasl: _, kerberos = {}, ...others } = options;
   const { principal, keytab, ticketCache, ...servers } = kerberos;
-  const kept = flags.keytab === undefined && flags.ticketCache === undefined ? kerberos : servers;
-  return { ...others, kerberos: { ...kept, ...flags } } as Options;
+  const retained = flags.keytab === undefined && flags.ticketCache === undefined ? kerberos : servers;
+  return { ...others, kerberos: { ...retained, ...flags } } as Options;
 }
 
 /** Returns the client options of a YAML file, with those of flags and further files in priority. */

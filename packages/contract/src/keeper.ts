@@ -35,11 +35,11 @@ export function storedAcl(asked: readonly AclView[], keeperRelease: string | nul
   if (keeperRelease === null || !asked.some(isKnown)) return { acl: asked, dropped: [] };
   const [year = 0, month = 0] = keeperRelease.split('.').map(Number);
   const keepsWorld = year * 100 + month >= 2507;
-  const kept = asked.filter(
+  const retained = asked.filter(
     (entry) => isKnown(entry) && (entry.scheme !== 'world' || (keepsWorld && !isOpenEntry(entry))),
   );
-  if (kept.length === 0) return { acl: [OPEN], dropped: asked.filter((entry) => !isOpenEntry(entry)) };
-  return { acl: kept, dropped: asked.filter((entry) => !kept.includes(entry)) };
+  if (retained.length === 0) return { acl: [OPEN], dropped: asked.filter((entry) => !isOpenEntry(entry)) };
+  return { acl: retained, dropped: asked.filter((entry) => !retained.includes(entry)) };
 }
 
 /** Whether an ACL entry permits everything to everybody. */

@@ -10,7 +10,7 @@ export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: Ticka
   const needed = new Set(
     [...subtrees, ...znodes].flatMap(({ path, isTicked }) => (isTicked ? upFrom(path) : [])),
   );
-  const kept = new Set(subtrees.flatMap(({ path, isTicked }) => (isTicked ? [] : upFrom(path))));
+  const retained = new Set(subtrees.flatMap(({ path, isTicked }) => (isTicked ? [] : upFrom(path))));
   return (row) => {
     const path = row.movedTo ?? row.path;
     const isMarked = below.get(upFrom(path).find((up) => below.has(up)) ?? '') ?? true;
@@ -22,7 +22,7 @@ export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: Ticka
       case 'change':
         return own.get(path) ?? isMarked;
       case 'delete':
-        return isMarked && !kept.has(path);
+        return isMarked && !retained.has(path);
       case 'none':
         return false;
     }

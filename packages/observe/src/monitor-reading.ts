@@ -28,7 +28,7 @@ export class MonitorReading {
   /** Stores an answer. Returns what the member measured in its election, if it had one since the previous answer. */
   accept(answer: Answer, askedAtMs: number, clock: Clock): LaneFigures | null {
     const nowMs = clock.nowMs();
-    const { figures: kept } = this.#values;
+    const { figures: retained } = this.#values;
     this.answer = answer;
     this.#values = {};
     if (answer.outcome !== 'text') return null;
@@ -40,7 +40,7 @@ export class MonitorReading {
       uptimeMs >= 0 ? this.#withStart({ figures: read, uptimeMs, askedAtMs }, clock.wallMs()) : read;
     this.readAtMs = nowMs;
     this.#values = {
-      figures: kept !== undefined && nowMs - kept.atMs < FIGURES_KEPT_MS ? kept : figures,
+      figures: retained !== undefined && nowMs - retained.atMs < FIGURES_KEPT_MS ? retained : figures,
       ...(global === null ? {} : { sessions: global + (wholeNumber(values, 'zk_local_sessions') ?? 0) }),
       ...(uptimeMs >= 0 ? { uptimeMs } : {}),
     };

@@ -118,10 +118,10 @@ export class StatusPoller {
   relist(members: readonly PolledMember[]): void {
     const old = this.watched;
     this.watched = members.map((member) => {
-      const kept = old.find(
+      const retained = old.find(
         (each) => each.member.id === member.id && addressOf(each.member) === addressOf(member),
       );
-      return kept === undefined ? watch(member) : Object.assign(kept, { member });
+      return retained === undefined ? watch(member) : Object.assign(retained, { member });
     });
     for (const each of old) if (!this.watched.includes(each)) this.dropWaiting(each);
     this.pace.stop();

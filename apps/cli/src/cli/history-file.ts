@@ -18,9 +18,9 @@ export class ShellHistoryFile {
     const text = (await readFile(path, 'utf8').catch(nullIfSystemError)) ?? '';
     const lines = text.split('\n').filter((line) => line !== '');
     if (lines.length > LINES_KEPT * 2) {
-      const kept = lines.slice(-LINES_KEPT);
-      await writeFile(path, `${kept.join('\n')}\n`, { mode: 0o600 }).catch(nullIfSystemError);
-      return new ShellHistoryFile(path, kept);
+      const retained = lines.slice(-LINES_KEPT);
+      await writeFile(path, `${retained.join('\n')}\n`, { mode: 0o600 }).catch(nullIfSystemError);
+      return new ShellHistoryFile(path, retained);
     }
     return new ShellHistoryFile(path, lines);
   }

@@ -25,7 +25,7 @@ export function viewsOf(
   spans: readonly Span[] = [],
 ): BackupView[] {
   const changes = treeChangesOf(backups);
-  return [...planRetention(backups, keep, nowMs)].map(([backup, kept]) => {
+  return [...planRetention(backups, keep, nowMs)].map(([backup, retained]) => {
     const { id, atMs, zxid, isExact, source, trigger, loaded, applications, server, encryption } =
       backup.manifest;
     const state = stateOf(backup);
@@ -49,7 +49,7 @@ export function viewsOf(
         },
       }),
       isPinned: backup.isPinned,
-      ...kept,
+      ...retained,
       applications,
     };
   });

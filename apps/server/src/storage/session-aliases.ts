@@ -19,8 +19,8 @@ export class SessionAliases {
   #olderIds = new Map<string, bigint>();
   readonly #cached = new Map<bigint, string>();
 
-  private constructor(key: string, kept: number) {
-    this.#kept = kept;
+  private constructor(key: string, retained: number) {
+    this.#kept = retained;
     // A text key would be converted again for each alias.
     this.#key = createSecretKey(key, 'utf8');
   }
@@ -29,8 +29,8 @@ export class SessionAliases {
    * Loads the HMAC key from `file`, or creates and stores one. The key is stored so that aliases in links stay valid
    * after a restart.
    */
-  static async open(file: string, kept = KEPT_MIN): Promise<SessionAliases> {
-    return new SessionAliases(await new KeyFile(file).readOrCreate(), kept);
+  static async open(file: string, retained = KEPT_MIN): Promise<SessionAliases> {
+    return new SessionAliases(await new KeyFile(file).readOrCreate(), retained);
   }
 
   of(session: bigint): string {

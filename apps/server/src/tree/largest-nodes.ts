@@ -5,7 +5,7 @@ import type { ReplicaSource } from './replica.ts';
 
 const LISTED = 20;
 /** How long the list of the largest znodes is cached, ms. */
-const KEPT_MS = 10_000;
+const RETENTION_MS = 10_000;
 
 export interface LargestNodesParts {
   readonly replica: ReplicaSource;
@@ -23,7 +23,7 @@ export class LargestNodesList {
 
   constructor(parts: LargestNodesParts) {
     this.#parts = parts;
-    this.#list = new ExpiringCache({ keptMs: KEPT_MS, nowMs: parts.wallMs, read: () => this.#read() });
+    this.#list = new ExpiringCache({ keptMs: RETENTION_MS, nowMs: parts.wallMs, read: () => this.#read() });
   }
 
   list(): Promise<LargestNodes> {

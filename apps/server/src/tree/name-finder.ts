@@ -22,7 +22,7 @@ const HITS_MAX = 100_000;
 const READS_MAX = 50_000;
 const READS_IN_FLIGHT = 256;
 /** The index keeps the names for this long after the last search, ms. */
-const KEPT_MS = 120_000;
+const RETENTION_MS = 120_000;
 /** A search reads only the lists that have changed. Where changes are not reported, it accepts lists of this age. */
 const DEMAND = { priority: 'user', pollMs: 30_000 } as const;
 
@@ -39,7 +39,7 @@ export class NameFinder {
 
   constructor(index: TreeIndex, replica: ReplicaSource) {
     this.#replica = replica;
-    this.#listing = index.view(readNames, { keptMs: KEPT_MS });
+    this.#listing = index.view(readNames, { keptMs: RETENTION_MS });
   }
 
   /** Returns the best matches first; among equally good matches, shorter paths come first. Ignores letter case. */

@@ -296,10 +296,10 @@ export class ZnodeReader {
     mayReuse: boolean,
   ): Promise<{ names: readonly string[]; stat: Stat }> {
     const { tree } = this.#deps;
-    const kept = this.#lists.get(path);
-    if (mayReuse && kept?.isDescending === isDescending) {
+    const cached = this.#lists.get(path);
+    if (mayReuse && cached?.isDescending === isDescending) {
       const stat = unlessMissing(await tree.stat(path));
-      if (stat !== null && isSame(stat, kept)) return { names: kept.names, stat };
+      if (stat !== null && isSame(stat, cached)) return { names: cached.names, stat };
     }
     const { children, stat } = orThrow(await tree.children(path));
     const names = sortByName(children);
@@ -345,7 +345,9 @@ function rowOf({ name, stat }: { readonly name: string; readonly stat: Stat | nu
   return { name, stat: stat === null ? null : statViewOf(stat) };
 }
 
-function isSame(stat: Stat, kept: NameList): boolean {
+function isSame(stat: Stat, cached: NameList): boolean {
   // ClickHouse Keeper does not change `pzxid` when a child is deleted.
-  return stat.czxid === kept.czxid && stat.pzxid === kept.pzxid && stat.numChildren === kept.names.length;
+  return (
+    stat.czxid === cached.czxid && stat.pzxid === cached.pzxid && stat.numChildren === cached.names.length
+  );
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ExpiringCache } from '../../src/base/expiring-cache.ts';
 
 /** Creates a `ExpiringCache` cache on a fake clock. Each read is counted and advances the clock by `tookMs`. */
-function counted(keptMs: number | ((tookMs: number) => number), tookMs = 0) {
+function counted(retentionMs: number | ((tookMs: number) => number), tookMs = 0) {
   const clock = { nowMs: 1_000_000, reads: 0, fails: false };
   const read = async () => {
     clock.reads += 1;
@@ -10,7 +10,7 @@ function counted(keptMs: number | ((tookMs: number) => number), tookMs = 0) {
     if (clock.fails) throw new Error('no connection');
     return clock.reads;
   };
-  return { clock, kept: new ExpiringCache({ keptMs, nowMs: () => clock.nowMs, read }) };
+  return { clock, kept: new ExpiringCache({ keptMs: retentionMs, nowMs: () => clock.nowMs, read }) };
 }
 
 it('reuses an answer for its time, also if the clock is set back', async () => {

@@ -49,8 +49,8 @@ function Tabs({ entry, current, search }: TabsProps) {
   // Each tab keeps its selection while another one is open, except for the past time, which follows the user.
   const [left] = useState(() => new Map<Page, object>());
   useEffect(() => {
-    const { at: _, ...kept } = search;
-    left.set(current, kept);
+    const { at: _, ...retained } = search;
+    left.set(current, retained);
   });
   const { under } = search;
   const recipes = entry.pages.find(({ name }) => name === 'nav.recipes');

@@ -1,12 +1,12 @@
 import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
-import { keptChoice } from '../shared/stores/kept-choice.ts';
+import { storedChoice } from '../shared/stores/stored-choice.ts';
 import { PageGroups } from './page-groups.tsx';
 import { MENU } from './pages.ts';
 import css from './rail.module.css';
 
-const railWidth = keptChoice('vivarium.rail', ['wide', 'narrow']);
+const railWidth = storedChoice('vivarium.rail', ['wide', 'narrow']);
 
 /** Navigation sidebar. It can be collapsed to icons; the browser remembers that choice. */
 export function Rail() {

@@ -130,10 +130,10 @@ export class ManagedStore implements BackupStore {
     let found: CheckMarker[];
     try {
       if (encryption !== undefined && this.identities.length === 0) {
-        const kept = this.#findingsOf(entry).filter(
+        const retained = this.#findingsOf(entry).filter(
           (each) => !isAboutReading(each) && !/^summed-/.test(each),
         );
-        found = [...kept, `summed-${wallMs()}`];
+        found = [...retained, `summed-${wallMs()}`];
       } else {
         const lacked = (await loadStored(stored.snapshot, ensemble.chroot, this.identities)).unknownAcls
           .length;

@@ -54,8 +54,8 @@ export function planRetention(
     });
   }
   const outlive = (backup: StoredBackup | null, other: StoredBackup): void => {
-    const kept = backup === null ? undefined : plan.get(backup);
-    if (kept !== undefined) kept.untilMs = Math.max(kept.untilMs, plan.get(other)?.untilMs ?? 0);
+    const retained = backup === null ? undefined : plan.get(backup);
+    if (retained !== undefined) retained.untilMs = Math.max(retained.untilMs, plan.get(other)?.untilMs ?? 0);
   };
   // Marks are computed from the list, so the backups that they follow from must stay as long as they matter.
   for (const [marked, { lastGood }] of changes) outlive(lastGood, marked);

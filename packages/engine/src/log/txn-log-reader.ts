@@ -194,10 +194,10 @@ export class TxnLogReader {
         'no valid record here, but data follow far behind',
       );
     }
-    const kept = new Uint8Array(this.rest.length + this.zeros + last + 1);
-    kept.set(this.rest);
-    kept.set(chunk.subarray(0, last + 1), this.rest.length + this.zeros);
-    this.rest = kept;
+    const retained = new Uint8Array(this.rest.length + this.zeros + last + 1);
+    retained.set(this.rest);
+    retained.set(chunk.subarray(0, last + 1), this.rest.length + this.zeros);
+    this.rest = retained;
     this.zeros = chunk.length - last - 1;
   }
 }

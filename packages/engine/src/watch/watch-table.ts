@@ -125,9 +125,9 @@ export class WatchTable<W extends object> {
   remove(path: string, type: WatcherType, watcher: W): boolean {
     const watch = this.holders.get(watcher)?.watches.get(path);
     if (watch === undefined) return false;
-    const kept = watch.modes & ~modesOf(type);
-    if (kept === watch.modes) return false;
-    this.change(watch, kept);
+    const retained = watch.modes & ~modesOf(type);
+    if (retained === watch.modes) return false;
+    this.change(watch, retained);
     return true;
   }
 

@@ -107,12 +107,12 @@ function withoutSessions(
   known: ReadonlySet<SessionId>,
   zxid: Zxid,
 ): RecoveredState {
-  const kept = new Map([...sessions].filter(([id]) => !known.has(id)));
+  const retained = new Map([...sessions].filter(([id]) => !known.has(id)));
   for (const owner of [...tree.owners()]) {
     const sessionId = owner as SessionId;
-    if (kept.has(sessionId)) continue;
+    if (retained.has(sessionId)) continue;
     const header = { sessionId, cxid: 0, zxid, timeMs: Date.now(), type: OpCode.closeSession };
     applyTxn(tree, header, { type: OpCode.closeSession, paths2Delete: null }, NO_LISTENER);
   }
-  return { tree, sessions: kept, lastZxid };
+  return { tree, sessions: retained, lastZxid };
 }

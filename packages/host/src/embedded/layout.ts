@@ -55,15 +55,15 @@ export async function layOut(
   chosen: ChosenPorts = {},
   innerFrom = anyBlock(),
 ): Promise<readonly LaidOutMember[]> {
-  const kept = readLayout(dataDir);
-  const size = asked ?? (kept === null ? { voters: 3, observers: 1 } : sizeOf(kept));
+  const retained = readLayout(dataDir);
+  const size = asked ?? (retained === null ? { voters: 3, observers: 1 } : sizeOf(retained));
   checkSize(size);
-  if (kept !== null && asked !== null && !isSame(sizeOf(kept), asked)) {
+  if (retained !== null && asked !== null && !isSame(sizeOf(retained), asked)) {
     throw new StartError(
-      `${dataDir} holds ${sizeText(sizeOf(kept))}; start it with ${flagsOf(sizeOf(kept))}, or choose another --data`,
+      `${dataDir} holds ${sizeText(sizeOf(retained))}; start it with ${flagsOf(sizeOf(retained))}, or choose another --data`,
     );
   }
-  const members = await withPorts(kept ?? blank(size), anyPorts, chosen, innerFrom);
+  const members = await withPorts(retained ?? blank(size), anyPorts, chosen, innerFrom);
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   const file = join(dataDir, LAYOUT_FILE);
   writeFileSync(`${file}.new`, `${JSON.stringify({ version: 1, members }, null, 2)}\n`);

@@ -77,8 +77,8 @@ export class LoginStream extends Duplex {
    */
   pass(before: Uint8Array = Buffer.alloc(0)): this {
     this.isPassing = true;
-    const kept = Buffer.concat([before, this.kept]);
-    if (kept.length > 0) this.forward(kept);
+    const retained = Buffer.concat([before, this.kept]);
+    if (retained.length > 0) this.forward(retained);
     if (this.hasEnded) this.push(null);
     return this;
   }

@@ -112,14 +112,14 @@ export class PastTrees implements TxnListener {
   }
 
   async #cached(key: number | string, open: () => Promise<PastTree | null>): Promise<PastTree | null> {
-    const kept = this.#kept.get(key) ?? { tree: this.#next(open), usedAtMs: 0, bytes: 0 };
-    kept.usedAtMs = performance.now();
+    const retained = this.#kept.get(key) ?? { tree: this.#next(open), usedAtMs: 0, bytes: 0 };
+    retained.usedAtMs = performance.now();
     this.#kept.delete(key);
-    this.#kept.set(key, kept);
+    this.#kept.set(key, retained);
     try {
-      const past = await kept.tree;
+      const past = await retained.tree;
       if (past === null) this.#kept.delete(key);
-      else kept.bytes = past.tree.reservedBytes + NODE_BYTES * past.tree.slotLimit;
+      else retained.bytes = past.tree.reservedBytes + NODE_BYTES * past.tree.slotLimit;
       this.#drop(Number.POSITIVE_INFINITY);
       return past;
     } catch (error) {
@@ -163,10 +163,10 @@ export class PastTrees implements TxnListener {
   }
 
   async #open(zxid: number): Promise<PastTree | null> {
-    const kept = this.#ports.history();
-    const state = (await kept?.stateAt(zxid as Zxid, this.#ports.hashSeed)) ?? null;
-    if (kept === null || state === null) return null;
-    const time = await kept.timeOfTxn(state.zxid);
+    const retained = this.#ports.history();
+    const state = (await retained?.stateAt(zxid as Zxid, this.#ports.hashSeed)) ?? null;
+    if (retained === null || state === null) return null;
+    const time = await retained.timeOfTxn(state.zxid);
     return this.#view(state, time?.zxid === state.zxid ? time.timeMs : null);
   }
 
@@ -181,11 +181,11 @@ export class PastTrees implements TxnListener {
   #drop(unusedMs: number): void {
     const nowMs = performance.now();
     let bytes = [...this.#kept.values()].reduce((sum, each) => sum + each.bytes, 0);
-    for (const [key, kept] of this.#kept) {
+    for (const [key, retained] of this.#kept) {
       const isTooMuch = this.#kept.size > 1 && (this.#kept.size > TREES_MAX || bytes > BYTES_MAX);
-      if (!isTooMuch && nowMs - kept.usedAtMs < unusedMs) continue;
+      if (!isTooMuch && nowMs - retained.usedAtMs < unusedMs) continue;
       this.#kept.delete(key);
-      bytes -= kept.bytes;
+      bytes -= retained.bytes;
     }
   }
 }

@@ -43,13 +43,13 @@ export class SortedChildren {
   }
 
   private list(tree: DataTree, key: string, node: NodeId, { after, order, isDescending }: ChildrenAsked) {
-    const kept = this.lists.get(key);
+    const retained = this.lists.get(key);
     const pzxid = tree.pzxid(node);
-    if (kept !== undefined && kept.tree === tree) {
+    if (retained !== undefined && retained.tree === tree) {
       // When sorting by time, later pages reuse the cached list even if it is stale, so that the order is stable. When
       // sorting by name, a fresh list is safe, because a page can always continue after the last name (`after`).
       const isGoneThrough = after !== null && order !== 'name';
-      if (isGoneThrough || (kept.pzxid === pzxid && order !== 'mtime')) return kept.names;
+      if (isGoneThrough || (retained.pzxid === pzxid && order !== 'mtime')) return retained.names;
     }
     const names = sorted(tree, node, order);
     if (isDescending) names.reverse();

@@ -7,8 +7,8 @@ import type { SimDirectory } from '../disk/sim-directory.ts';
 export function logEntries(directory: SimDirectory): TxnEntry[] {
   const byZxid = new Map<Zxid, TxnEntry>();
   const purged = [...directory.purged];
-  const kept = directory.names().map((name) => [name, directory.file(name)] as const);
-  for (const [name, file] of [...purged, ...kept]) {
+  const retained = directory.names().map((name) => [name, directory.file(name)] as const);
+  for (const [name, file] of [...purged, ...retained]) {
     if (!name.startsWith('log.')) continue;
     readLog(file.contents(), name, (bytes) => {
       const entry = readEntry(new ByteReader(bytes.slice()));

@@ -66,10 +66,10 @@ export class SimDirectory {
   }
 
   losePower(prng: SimPrng, sectorBytes: number): void {
-    const kept = this.changes.slice(0, prng.between(0, this.changes.length));
+    const retained = this.changes.slice(0, prng.between(0, this.changes.length));
     this.files.clear();
     for (const [name, file] of this.durable) this.files.set(name, file);
-    for (const change of kept) change(this.files);
+    for (const change of retained) change(this.files);
     this.changes = [];
     this.durable = new Map(this.files);
     for (const name of this.names()) this.file(name).losePower(prng, sectorBytes);

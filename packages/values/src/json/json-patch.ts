@@ -42,8 +42,8 @@ export function patchJson(original: string | JsonTokens, edited: string): string
   for (let at = 0; at < after.count; ) {
     const run = runs[next];
     if (run?.at === at) {
-      const kept = before.text.slice(before.starts[run.old], before.ends[run.old + run.count - 1]);
-      pieces.push(gapBefore(at, [behind, run.old]), kept);
+      const retained = before.text.slice(before.starts[run.old], before.ends[run.old + run.count - 1]);
+      pieces.push(gapBefore(at, [behind, run.old]), retained);
       behind = run.old + run.count;
       at += run.count;
       next += 1;

@@ -30,8 +30,8 @@ export function askedSource({
 }: CountSourceOptions): (known: KnownNodes) => TreeSource {
   const counts = new Map<string, { readonly atMs: number; readonly znodes: number | null }>();
   const countBelow = async (path: string): Promise<number | null> => {
-    const kept = counts.get(path);
-    if (kept !== undefined && wallMs() - kept.atMs < COUNT_MS) return kept.znodes;
+    const cached = counts.get(path);
+    if (cached !== undefined && wallMs() - cached.atMs < COUNT_MS) return cached.znodes;
     if (!mayCount()) return null;
     const below = await count(path);
     if (counts.size >= COUNTS_MAX) counts.clear();

@@ -38,7 +38,7 @@ export interface SessionPagesDeps {
 
 type SessionTotals = Pick<SessionPage, 'counts' | 'clientsByMember' | 'expiring' | 'holders' | 'hosts'>;
 
-const keptMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
+const retentionMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseMs * OPEN_PAUSE_SHARE);
 
 /** Filters, groups, sorts and pages the session list. Keeps the last reading, so that paging does not ask the members. */
 export class SessionPages {
@@ -72,7 +72,7 @@ export class SessionPages {
       blind,
       sources,
       ageMs: Math.max(0, Math.round(this.#deps.wallMs() - current.readAtMs)),
-      keptMs: keptMsOf(current),
+      keptMs: retentionMsOf(current),
       hasSource: current.hasSource,
       isLastKnown: reading === lastKnown,
       hasIds: withIds,
@@ -109,7 +109,7 @@ export class SessionPages {
     const isRecent = (reading: SessionReading | null): reading is SessionReading => {
       if (reading === null) return false;
       const wantedMs = reading.count > MANY_SESSIONS ? largeMaxAgeMs : maxAgeMs;
-      const pauseMs = isAhead ? reading.pauseMs : keptMsOf(reading);
+      const pauseMs = isAhead ? reading.pauseMs : retentionMsOf(reading);
       return Math.abs(wallMs() - reading.readAtMs) < Math.max(wantedMs, pauseMs);
     };
     // A page may be opened while the reading that its browser asked for in advance is still under way.

@@ -13,7 +13,7 @@ const ZNODES_MAX = 10_000;
 const CHILDREN_MAX = 5_000;
 const READS_IN_FLIGHT = 256;
 /** The index keeps the znodes for this long after the last request, ms. */
-const KEPT_MS = 120_000;
+const RETENTION_MS = 120_000;
 const DEMAND = { priority: 'user', pauseMs: 4_000 } as const;
 /** Longest wait for the tree, ms. A longer search goes on, and a later request gets its result. */
 const MAX_WAIT_MS = 2_000;
@@ -47,7 +47,7 @@ export class TreeOwners {
 
   constructor(deps: TreeOwnersDeps) {
     this.#deps = deps;
-    this.#view = deps.index.view((tree) => searchOwners(tree), { keptMs: KEPT_MS });
+    this.#view = deps.index.view((tree) => searchOwners(tree), { keptMs: RETENTION_MS });
   }
 
   async read(): Promise<EphemeralOwners> {

@@ -162,7 +162,7 @@ export class Notifier {
     const { rule, about, sent } = alert;
     const told = new Set(sent?.units);
     const added = units.filter((unit) => !told.has(unit));
-    const kept = isPartial ? [...told] : units.filter((unit) => told.has(unit));
+    const retained = isPartial ? [...told] : units.filter((unit) => told.has(unit));
     const level = followLevel(draft, nowMs);
     const { sinceMs = nowMs } = sent?.alert ?? this.#cycle.courses.get(keyOf(alert)) ?? {};
     const view: AlertView = { rule, about, level, value, ...(text && { text }), sinceMs, endedMs: null };
@@ -171,12 +171,12 @@ export class Notifier {
     const isConfirmed = text === undefined && sent?.alert.text !== undefined && !alert.hasToldFailure;
     alert.hasToldFailure ||= text === undefined;
     if (sent !== undefined && !isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)) {
-      alert.sent = { ...sent, alert: view, units: kept };
+      alert.sent = { ...sent, alert: view, units: retained };
       return [];
     }
     const isRepeat = sent !== undefined;
     if (isRepeat && added.length > 0) view.spreads = (view.spreads ?? 0) + 1;
-    alert.sent = { alert: view, toldMs: nowMs, units: [...kept, ...added] };
+    alert.sent = { alert: view, toldMs: nowMs, units: [...retained, ...added] };
     const newUnits = { count: added.length, names: added.slice(0, UNITS_NAMED_MAX) };
     return [{ alert: added.length > 0 ? { ...view, newUnits } : view, isRepeat }];
   }

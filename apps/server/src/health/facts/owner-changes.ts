@@ -4,7 +4,7 @@ import { orNull } from '../../tree/tree-reader.ts';
 import type { Collector } from '../engine/collector.ts';
 import { BACKGROUND_OFF, demandAt } from './indexed.ts';
 
-const KEPT_MS = 600_000;
+const RETENTION_MS = 600_000;
 const PATHS_MAX = 2_000;
 const STATS_PER_READ = 10;
 /** A standby that waits for a lock or a role creates its znode sooner than this, ms. */
@@ -69,7 +69,7 @@ export const ownerChanges: Collector<ReadonlyMap<string, readonly EphemeralRecre
         await Promise.all(due.slice(0, STATS_PER_READ).map(readOwner));
         const value = new Map<string, readonly EphemeralRecreation[]>();
         for (const [path, track] of tracks) {
-          track.comebacks = track.comebacks.filter(({ atMs }) => round.nowMs - atMs < KEPT_MS);
+          track.comebacks = track.comebacks.filter(({ atMs }) => round.nowMs - atMs < RETENTION_MS);
           if (track.comebacks.length > 0) value.set(path, track.comebacks);
         }
         return { value };

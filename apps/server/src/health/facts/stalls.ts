@@ -8,7 +8,7 @@ import { type Poll, polls } from './polls.ts';
 import { status } from './status.ts';
 
 /** How long a stall is reported after it was noticed, ms. */
-const KEPT_MS = 600_000;
+const RETENTION_MS = 600_000;
 /** A stall that sets no record must make the average of its interval this many times the usual one. */
 const UNUSUAL_FACTOR = 10;
 /** At a steady load, the rate and the average stay below this many times those of the intervals before. */
@@ -70,7 +70,7 @@ export const stalls: Collector<readonly Stall[]> = {
         }
         const records = judged().value?.failovers ?? [];
         noticed = noticed.filter(
-          (each) => nowMs - each.atMs < KEPT_MS && !records.some((record) => hasWaitedIn(record, each)),
+          (each) => nowMs - each.atMs < RETENTION_MS && !records.some((record) => hasWaitedIn(record, each)),
         );
         const value = members.flatMap(({ member }) => worstOf(member, noticed, nowMs));
         return { value };

@@ -67,12 +67,12 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
           writers.forget(address);
         }
         const series = answers.map(({ member, atMs, value }) => {
-          const kept = samples.add({ atMs, value }, member.address);
+          const retained = samples.add({ atMs, value }, member.address);
           const wrote = value.flatMap(({ session, lastOp }) => (WRITE.test(lastOp ?? '') ? session : []));
           return {
             member,
             writers: writers.add({ atMs, value: new Set(wrote) }, member.address),
-            answers: kept.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS),
+            answers: retained.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS),
           };
         });
         if (!series.some((each) => each.answers.length > 1))

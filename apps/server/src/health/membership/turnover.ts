@@ -65,9 +65,9 @@ export function turnoverOf(
   // A member with the new list cannot follow a leader that is not on it.
   const leavesLast = !isNew && leaving.every((each) => isWorking(each) && !isHead(each));
   const before = listed.filter(votes).length;
-  const kept = staying.filter(votes).length;
-  const after = kept + Number(isNew && isVoter);
-  const servingOfBefore = isNew || leavesLast ? before : kept;
+  const retained = staying.filter(votes).length;
+  const after = retained + Number(isNew && isVoter);
+  const servingOfBefore = isNew || leavesLast ? before : retained;
   const during = Math.min(marginOf(servingOfBefore - 1, before), marginOf(after - 1, after));
   const margins = { during, after: marginOf(after, after), voters: after };
   return { staying, leaving, joining, edits, leavesLast, margins };

@@ -3,7 +3,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 /** Fewer items than this compress badly. */
 const BLOCK_ITEMS_MIN = 256;
 /** An open page reads the list every few seconds, so the objects are kept for this long after a read, ms. */
-const KEPT_MS = 60_000;
+const RETENTION_MS = 60_000;
 
 /** An append-only list of JSON values that is compressed while nobody reads it. */
 export class CompressedList<T> {
@@ -32,7 +32,7 @@ export class CompressedList<T> {
     this.#tail.push(item);
     this.#all?.push(item);
     // Use the absolute difference, because a wall clock can be set back.
-    if (Math.abs(this.#nowMs() - this.#readAtMs) < KEPT_MS) return;
+    if (Math.abs(this.#nowMs() - this.#readAtMs) < RETENTION_MS) return;
     this.#all = null;
     if (this.#tail.length < BLOCK_ITEMS_MIN) return;
     // Copy the result, which is a view of a larger buffer.

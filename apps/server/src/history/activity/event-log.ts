@@ -133,8 +133,8 @@ export class EventLog {
     this.#bytes += bytesOf(events);
     if (this.#bytes > BYTES_MAX) {
       const { all } = this.#events;
-      const kept = this.#recent(withinLimits(all));
-      const lines = [...kept, ...markOfDropped(all, kept)];
+      const retained = this.#recent(withinLimits(all));
+      const lines = [...retained, ...markOfDropped(all, retained)];
       this.#events = new CompressedList(lines, this.#wallMs);
       this.#bytes = bytesOf(lines);
     }
@@ -149,8 +149,8 @@ export class EventLog {
     this.#unwritten = [];
     if (this.#file.bytes <= BYTES_MAX) return;
     await this.#file.compact((stored) => {
-      const kept = withinLimits(stored);
-      return [...kept, ...markOfDropped(stored, kept)];
+      const retained = withinLimits(stored);
+      return [...retained, ...markOfDropped(stored, retained)];
     });
   }
 
@@ -165,8 +165,8 @@ function bytesOf(events: readonly LoggedEvent[]): number {
 }
 
 /** Returns a `dropped` line for the newest line of the watch that is not kept, if there is one. */
-function markOfDropped(events: readonly LoggedEvent[], kept: readonly LoggedEvent[]): LoggedEvent[] {
-  const staying = new Set(kept);
+function markOfDropped(events: readonly LoggedEvent[], retained: readonly LoggedEvent[]): LoggedEvent[] {
+  const staying = new Set(retained);
   const lost = events.filter(
     (each) => ['znode', 'watching', 'dropped'].includes(each.kind) && !staying.has(each),
   );

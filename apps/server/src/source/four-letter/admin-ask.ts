@@ -21,9 +21,9 @@ export function askOrAdmin(ask: Ask, admin: AdminServers): Ask {
     const layOut = LAID_OUT[word];
     if (layOut === undefined) return ask(where, word);
     const key = `${word} ${where.host} ${where.port}`;
-    const kept = refusals.get(key);
+    const cached = refusals.get(key);
     const answer =
-      kept !== undefined && performance.now() < kept.untilMs ? kept.answer : await ask(where, word);
+      cached !== undefined && performance.now() < cached.untilMs ? cached.answer : await ask(where, word);
     if (!isRefusal(answer)) return answer;
     const found = await admin.ask(where, word);
     const text = found === null ? null : layOut(found);
@@ -34,7 +34,8 @@ export function askOrAdmin(ask: Ask, admin: AdminServers): Ask {
       refusals.delete(key);
       return answer;
     }
-    if (answer !== kept?.answer) refusals.set(key, { answer, untilMs: performance.now() + REFUSAL_KEPT_MS });
+    if (answer !== cached?.answer)
+      refusals.set(key, { answer, untilMs: performance.now() + REFUSAL_KEPT_MS });
     return instead;
   };
 }

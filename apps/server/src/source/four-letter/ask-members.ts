@@ -220,8 +220,8 @@ export class FourLetterClient {
     send = this.#askList,
   ): Promise<CommandReply> {
     const key = `${word} ${member.host} ${member.port}`;
-    const kept = this.#refusals.get(key);
-    if (kept !== undefined && performance.now() < kept.untilMs) return kept.heard;
+    const cached = this.#refusals.get(key);
+    if (cached !== undefined && performance.now() < cached.untilMs) return cached.heard;
     const instead = this.#unlessAnswering(member) ?? (await this.#unlessKnown(member, word));
     if (instead !== null) return { answer: instead, line: null };
     const inTurn = timing === 'inTurn' ? this.#inTurn : undefined;

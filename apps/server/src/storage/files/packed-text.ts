@@ -45,7 +45,7 @@ export async function unpackedTail(
   tailBytes: number,
   isCancelled: () => boolean,
 ): Promise<{ readonly text: string; readonly end: number }> {
-  const kept: Buffer[] = [];
+  const retained: Buffer[] = [];
   let [start, end] = [0, 0];
   let head: Buffer | undefined;
   const unpacked = pipeline(
@@ -57,10 +57,10 @@ export async function unpackedTail(
     for await (const chunk of unpacked as AsyncIterable<Buffer>) {
       if (isCancelled()) return { text: '', end: from };
       head ??= Buffer.from(chunk.subarray(0, HEAD_BYTES));
-      kept.push(chunk);
+      retained.push(chunk);
       end += chunk.length;
-      while (kept.length > 1 && end - start - (kept[0] as Buffer).length >= tailBytes)
-        start += (kept.shift() as Buffer).length;
+      while (retained.length > 1 && end - start - (retained[0] as Buffer).length >= tailBytes)
+        start += (retained.shift() as Buffer).length;
     }
   } catch (cause) {
     throw new Error(NOT_TEXT.damagedGzip, { cause });
@@ -68,7 +68,7 @@ export async function unpackedTail(
   const encoding = encodingOf(head ?? Buffer.alloc(0));
   const first = Math.max(from, end - tailBytes);
   const aligned = encoding === 'utf-8' ? first : first + (first % 2);
-  return { text: new TextDecoder(encoding).decode(Buffer.concat(kept).subarray(aligned - start)), end };
+  return { text: new TextDecoder(encoding).decode(Buffer.concat(retained).subarray(aligned - start)), end };
 }
 
 /** Unlike a stream of the handle, this does not close the file when it is destroyed. */

@@ -78,10 +78,14 @@ export class ChildListing {
     read: readonly ListingEntry[],
     now: Pick<ListingParts, 'parent' | 'readAtMs'>,
   ): ChildListing {
-    const kept = this.children.filter(({ name }) => !dropped.has(name));
-    const places = read.map(({ name }) => placeOf(kept, name));
-    const runs = read.flatMap((child, at) => [[child], kept.slice(places[at], places[at + 1])]);
-    return new ChildListing({ ...this.#parts, ...now, children: kept.slice(0, places[0]).concat(...runs) });
+    const retained = this.children.filter(({ name }) => !dropped.has(name));
+    const places = read.map(({ name }) => placeOf(retained, name));
+    const runs = read.flatMap((child, at) => [[child], retained.slice(places[at], places[at + 1])]);
+    return new ChildListing({
+      ...this.#parts,
+      ...now,
+      children: retained.slice(0, places[0]).concat(...runs),
+    });
   }
 
   /** @param against the listing that `query.against` names */

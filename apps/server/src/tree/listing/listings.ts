@@ -270,9 +270,9 @@ export class Listings {
 
   #makeRoom(): void {
     let [bytes, count] = [0, 0];
-    const kept = new Map<FollowedFolder, number>();
+    const retained = new Map<FollowedFolder, number>();
     for (const [id, { path, view, folder, isUpdate, usedAtMs, valueBytes }] of [...this.#entries].reverse()) {
-      const newer = kept.get(folder) ?? 0;
+      const newer = retained.get(folder) ?? 0;
       if (isUpdate && newer >= UPDATES_KEPT) {
         this.#entries.delete(id);
         continue;
@@ -284,9 +284,9 @@ export class Listings {
       const isIdle =
         this.#deps.wallMs() - usedAtMs > IDLE_MS && !(newer === 0 && this.#deps.live?.isShown(path));
       if (isTooMuch || isIdle) this.#entries.delete(id);
-      else kept.set(folder, newer + 1);
+      else retained.set(folder, newer + 1);
     }
-    for (const [path, folder] of this.#folders) if (!kept.has(folder)) this.#folders.delete(path);
+    for (const [path, folder] of this.#folders) if (!retained.has(folder)) this.#folders.delete(path);
   }
 
   /** Reads a folder's stat, and with it all children from the replica, or the names of a few from the ensemble. */

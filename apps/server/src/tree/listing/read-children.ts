@@ -44,8 +44,8 @@ export async function readChildren(
   for await (const { found } of walk([''], visit, pace)) {
     for (const [name, read] of found.filter((each) => each !== null)) {
       const { data, stat } = orNull(read) ?? { data: null, stat: null };
-      const kept = keptBytes < VALUE_BYTES_MAX ? data : data?.subarray(0, SHOWN_BYTES);
-      const value = Buffer.from(kept ?? []).toString('latin1');
+      const retained = keptBytes < VALUE_BYTES_MAX ? data : data?.subarray(0, SHOWN_BYTES);
+      const value = Buffer.from(retained ?? []).toString('latin1');
       children.push({ name, stat, value });
       keptBytes += value.length;
     }

@@ -91,12 +91,12 @@ export class JobRunner {
     const found: StoredJob[] = [];
     for (const id of await readdir(options.dir)) {
       if (!ID.test(id)) continue;
-      const kept = await readStoredJob(join(options.dir, id));
-      if (kept === null) continue;
-      const { view } = kept;
+      const stored = await readStoredJob(join(options.dir, id));
+      if (stored === null) continue;
+      const { view } = stored;
       if (view.endedAtMs === null) {
-        const canResume = kept.spec !== null && isResumable(kept.spec);
-        kept.view = {
+        const canResume = stored.spec !== null && isResumable(stored.spec);
+        stored.view = {
           ...view,
           undo: (await options.undoOf(id)) ?? view.undo,
           state: 'interrupted',
@@ -106,7 +106,7 @@ export class JobRunner {
           canResume,
         };
       }
-      found.push(await recountStoredJob(join(options.dir, id), kept, options.audit.path));
+      found.push(await recountStoredJob(join(options.dir, id), stored, options.audit.path));
     }
     found.sort((a, b) => a.view.startedAtMs - b.view.startedAtMs);
     return new JobRunner(options, new Map(found.map((each) => [each.view.id, each])));
@@ -233,24 +233,24 @@ export class JobRunner {
     // The writes of an earlier run can still be undone if this one ends before its first.
     job.offer((this.#jobs.get(id) ?? this.#past.get(id))?.view.undo ?? null);
     // Register the job before the first await; otherwise more than RUNNING_MAX could start at once.
-    const kept = this.#keep(job);
+    const stored = this.#keep(job);
     this.#running.add(id);
-    this.#runs.set(id, this.#run(job, work, kept));
+    this.#runs.set(id, this.#run(job, work, stored));
     this.#past.delete(id);
     this.#jobs.set(id, job);
     this.#soon(job);
     // Return the job only once it is stored, so that it can be found after a crash. Ignore a storage error here: `#run`
     // fails the job with that error.
-    await kept.catch(() => undefined);
+    await stored.catch(() => undefined);
     return job.view;
   }
 
-  /** @param kept resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
-  async #run(job: Job, work: JobHandler, kept: Promise<void>): Promise<void> {
+  /** @param stored resolves when the job is stored on disk. The work waits for it, so that a restart can find the job. */
+  async #run(job: Job, work: JobHandler, stored: Promise<void>): Promise<void> {
     let record: number | null = null;
     try {
       record = await this.#record(job);
-      await kept;
+      await stored;
       await this.#options.checks?.admit(job);
       await work(job);
       job.end(null);

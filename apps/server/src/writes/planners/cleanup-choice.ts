@@ -48,7 +48,7 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
   const { path: top, rule, applicationsToo = false } = job.spec.body;
   const replica = await upToDate(job, context, top);
   const tree = replica === null ? patient(job, context.tree) : replicaTree(() => replica);
-  const kept: [string, string][] = [];
+  const skipped: [string, string][] = [];
   const system = context.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
   // A request confirms only the protected prefix that contains its path.
   const prefixes = [ALWAYS_PROTECTED, ...system, ...context.writes.safeMode.view.prefixes].filter(
@@ -62,11 +62,11 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
     isProtected: (path) => prefixes.some((prefix) => isWithin(path, prefix)),
     keep(why, path) {
       job.add(why);
-      kept.push([why, path]);
+      skipped.push([why, path]);
     },
   };
-  if (rule !== undefined) return { groups: await byRule(survey, rule), kept };
-  return { groups: await bySelection(survey, applicationsToo), kept };
+  if (rule !== undefined) return { groups: await byRule(survey, rule), kept: skipped };
+  return { groups: await bySelection(survey, applicationsToo), kept: skipped };
 }
 
 /** Returns a reader that waits through a lost connection, as the job's other reads do. */

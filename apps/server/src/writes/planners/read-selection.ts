@@ -62,16 +62,18 @@ export async function readSelection(
       ] as const;
     }),
   );
-  const kept = new Map<string, 'changedSince' | 'gone'>();
+  const skipped = new Map<string, 'changedSince' | 'gone'>();
   for (const [path, stat] of stats) {
-    if (stat === 'NONODE') kept.set(path, 'gone');
-    else if (stat !== 'NOAUTH' && hasChanged(path, stat)) kept.set(path, 'changedSince');
-    if (kept.has(path)) revisions.delete(path);
+    if (stat === 'NONODE') skipped.set(path, 'gone');
+    else if (stat !== 'NOAUTH' && hasChanged(path, stat)) skipped.set(path, 'changedSince');
+    if (skipped.has(path)) revisions.delete(path);
   }
   return {
-    kept: [...kept].map(([path, why]) => [why, path]),
+    kept: [...skipped].map(([path, why]) => [why, path]),
     stats,
-    isTicked: markedBy(marks?.map(({ path, isTicked }) => ({ path, isTicked: isTicked && !kept.has(path) }))),
+    isTicked: markedBy(
+      marks?.map(({ path, isTicked }) => ({ path, isTicked: isTicked && !skipped.has(path) })),
+    ),
     hasChanged,
   };
 }

@@ -5,11 +5,11 @@ import type { UndoStep } from './undo-step.ts';
 
 /** Smaller files are parsed too quickly to be worth keeping. */
 const KEPT_FROM_BYTES = 65_536;
-const KEPT_MS = 30_000;
+const RETENTION_MS = 30_000;
 
 /** Keeps the steps of the large undo file that was read last. One undo needs them five times, from its preview on. */
 export class LastRecord {
-  #kept: { readonly stamp: string; readonly steps: readonly UndoStep[] } | null = null;
+  #cached: { readonly stamp: string; readonly steps: readonly UndoStep[] } | null = null;
   #timer: NodeJS.Timeout | undefined;
 
   /** Like `file.read()`. A file that has changed or has a problem is read again. */
@@ -17,14 +17,14 @@ export class LastRecord {
     const found = await stat(file.path).catch(nullIfSystemError);
     if (found === null || found.size < KEPT_FROM_BYTES) return file.read();
     const stamp = `${file.path} ${found.ino} ${found.size} ${found.ctimeMs}`;
-    const steps = this.#kept?.stamp === stamp ? this.#kept.steps : await file.read();
-    this.#kept = file.problem === null && file.lost === 0 ? { stamp, steps } : null;
+    const steps = this.#cached?.stamp === stamp ? this.#cached.steps : await file.read();
+    this.#cached = file.problem === null && file.lost === 0 ? { stamp, steps } : null;
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(this.#forget, KEPT_MS).unref();
+    this.#timer = setTimeout(this.#forget, RETENTION_MS).unref();
     return steps;
   }
 
   readonly #forget = (): void => {
-    this.#kept = null;
+    this.#cached = null;
   };
 }

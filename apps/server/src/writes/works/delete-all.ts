@@ -6,14 +6,14 @@ import { carryOut } from '../writer/carry-out.ts';
 /** Carries out the delete of a subtree. */
 export async function deleteAll(job: Job<'delete'>, context: JobContext, steps: JobSteps): Promise<void> {
   const { isUnseen = false, left = [] } = job.spec.body;
-  const kept = new Set<string>();
+  const skipped = new Set<string>();
   if (left.length > 0) {
     job.endsPartly();
     let at = 0;
     for await (const { path } of stepsOf(steps)) {
-      if (left.some(({ start, end }) => start <= at && at < end)) kept.add(path);
+      if (left.some(({ start, end }) => start <= at && at < end)) skipped.add(path);
       at += 1;
     }
   }
-  await carryOut(job, context, steps, { isUnseen, spared: async () => kept });
+  await carryOut(job, context, steps, { isUnseen, spared: async () => skipped });
 }

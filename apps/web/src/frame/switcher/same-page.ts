@@ -26,8 +26,10 @@ const KEPT = new Set([
 /** Returns the URL of the current page in the ensemble `name`. */
 export function samePage(name: string, { pathname, search }: { pathname: string; search: object }): string {
   const page = /^\/c\/[^/]+(\/recipes\/[^/]+|\/[^/]+)?/.exec(pathname)?.[1] ?? '';
-  const kept = Object.entries(search).filter(([key, value]) => KEPT.has(key) && typeof value === 'string');
-  return pageAddress(`/c/${encodeURIComponent(name)}${page}${searchText(Object.fromEntries(kept))}`);
+  const retained = Object.entries(search).filter(
+    ([key, value]) => KEPT.has(key) && typeof value === 'string',
+  );
+  return pageAddress(`/c/${encodeURIComponent(name)}${page}${searchText(Object.fromEntries(retained))}`);
 }
 
 /** Navigates to a URL of another ensemble. If the znode does not exist there, Tree opens where it was left. */

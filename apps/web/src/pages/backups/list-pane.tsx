@@ -72,11 +72,11 @@ function BackupTable({ view, selectedId, onSelect, onRestore }: TableProps) {
     retention === null
       ? [{ key: '', rows: backups }]
       : groupByTier(backups).map(({ tier, backups: rows }) => {
-          const kept =
+          const retained =
             tier === 'older' ? t('tier.olderWhy') : t('tier.kept', { span: period(retention[`${tier}Ms`]) });
           const content = (
             <>
-              <strong>{t(`tier.${tier}`)}</strong> <span className="soft">{kept}</span>
+              <strong>{t(`tier.${tier}`)}</strong> <span className="soft">{retained}</span>
             </>
           );
           return { key: tier, rows, head: { content } };

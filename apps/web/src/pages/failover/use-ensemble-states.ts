@@ -23,11 +23,11 @@ const keyOf = (ensemble: EnsembleView | null): string =>
 
 /** Returns the ensemble with current states but outdated counters, so that writes do not render the page. */
 export function useEnsembleStates(): EnsembleView | null {
-  const kept = useRef<{ readonly key: string; readonly ensemble: EnsembleView | null }>(null);
+  const cached = useRef<{ readonly key: string; readonly ensemble: EnsembleView | null }>(null);
   return useLive(({ ensemble }) => {
     const key = keyOf(ensemble);
-    if (kept.current?.key !== key || kept.current.ensemble?.failovers !== ensemble?.failovers)
-      kept.current = { key, ensemble };
-    return kept.current.ensemble;
+    if (cached.current?.key !== key || cached.current.ensemble?.failovers !== ensemble?.failovers)
+      cached.current = { key, ensemble };
+    return cached.current.ensemble;
   });
 }

@@ -11,8 +11,8 @@ import { formatAge, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStore } from '../../shared/store.ts';
 import { useServerNowMs } from '../../shared/stores/clock.ts';
-import { keptChoice } from '../../shared/stores/kept-choice.ts';
 import { isLeaderless, useLive } from '../../shared/stores/live.ts';
+import { storedChoice } from '../../shared/stores/stored-choice.ts';
 import { Button, Choice } from '../../shared/ui/button.tsx';
 import { ErrorNote } from '../../shared/ui/fault-note.tsx';
 import { SearchField } from '../../shared/ui/field.tsx';
@@ -37,7 +37,7 @@ import { isOfOwners, isWhole, provesEnd } from './use-sessions.ts';
 import { ZnodeNote } from './znode-note.tsx';
 
 const ALIAS_MAX = 64;
-const grouping = keptChoice('vivarium.sessions.by', GROUPINGS);
+const grouping = storedChoice('vivarium.sessions.by', GROUPINGS);
 
 /** Lists the client sessions and shows what would happen if a session ended. */
 export function SessionsPage() {

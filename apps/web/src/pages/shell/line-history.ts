@@ -16,8 +16,8 @@ export const emptyHistory: LineHistory = { lines: [], back: 0, draft: '' };
 
 /** Adds a line, unless it repeats the newest one. */
 export function remember({ lines }: LineHistory, line: string): LineHistory {
-  const kept = line === lines.at(-1) ? lines : [...lines, line].slice(-LINES_KEPT);
-  return { lines: kept, back: 0, draft: '' };
+  const retained = line === lines.at(-1) ? lines : [...lines, line].slice(-LINES_KEPT);
+  return { lines: retained, back: 0, draft: '' };
 }
 
 /**

@@ -192,8 +192,8 @@ function change(id: number, fields: Partial<TranscriptEntry>): void {
 }
 
 function stored(): Pick<ShellState, 'session' | 'history'> {
-  const kept = tabStorage.getJson(STORED) as { session: string; lines: string[] } | null;
-  if (kept !== null) return { session: kept.session, history: { ...emptyHistory, lines: kept.lines } };
+  const saved = tabStorage.getJson(STORED) as { session: string; lines: string[] } | null;
+  if (saved !== null) return { session: saved.session, history: { ...emptyHistory, lines: saved.lines } };
   return { session: null, history: emptyHistory };
 }
 

@@ -21,8 +21,8 @@ import { factsOf } from './sheet/sheet-row.ts';
 import { type TreeAct, treeAct } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { RenderedNames, rowId, StickyParent, TreeRow } from './tree-row.tsx';
-import { useKeptTop } from './use-kept-top.ts';
 import { useLoadingAbove } from './use-loading-above.ts';
+import { useScrollAnchor } from './use-scroll-anchor.ts';
 import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
@@ -55,7 +55,15 @@ export function TreeRows({ rows, cursor, onAct: act, onShow, keepsTop = false }:
   const unseen = useUnseen(rows, top);
   useStillTop(list, rows, rowPx, top);
   const onMore = (path: string): void => onAct({ act: 'more', path });
-  const { awaited, isRestored } = useKeptTop({ isOn: keepsTop, list, rows, cursor, top, startAt, onMore });
+  const { awaited, isRestored } = useScrollAnchor({
+    isOn: keepsTop,
+    list,
+    rows,
+    cursor,
+    top,
+    startAt,
+    onMore,
+  });
   const hasTicks = useStore(selected, (now) => now !== NOTHING);
   useListedRows(useMemo(() => (hasTicks ? rows.flatMap(selectableOf) : []), [hasTicks, rows]));
   const isCursorIdle = useStore(selected, (now) => isInCharge(now, cursor));

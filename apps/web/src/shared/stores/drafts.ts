@@ -95,9 +95,9 @@ class Drafts {
 
   #read(path: string): Draft | undefined {
     // Trust the type: only this class writes these entries.
-    const kept = tabStorage.getJson(PREFIX + path) as Draft | null;
-    if (kept !== null) this.#drafts.set(path, kept);
-    return kept ?? undefined;
+    const stored = tabStorage.getJson(PREFIX + path) as Draft | null;
+    if (stored !== null) this.#drafts.set(path, stored);
+    return stored ?? undefined;
   }
 }
 

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react';
 import { useStore } from '../store.ts';
-import { keptChoice } from './kept-choice.ts';
+import { storedChoice } from './stored-choice.ts';
 
 /** How often the numbers on the page are refreshed, ms. `paused` applies while animations are paused. */
 export const FIGURES_MS = { moving: 1_000, overview: 3_000, paused: 5_000 };
 
-const motion = keptChoice('vivarium.motion', ['moving', 'paused']);
+const motion = storedChoice('vivarium.motion', ['moving', 'paused']);
 const REDUCED = '(prefers-reduced-motion: reduce)';
 
 function onReduced(listener: () => void): () => void {

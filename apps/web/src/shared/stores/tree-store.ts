@@ -341,8 +341,8 @@ export class TreeStore {
       return;
     }
     const returned = shown.filter((path) => !this.#current.has(path));
-    const kept = [...this.#current].filter(isOpen).slice(0, KEPT_LISTS_MAX);
-    this.#current = new Set([...shown, ...kept]);
+    const retained = [...this.#current].filter(isOpen).slice(0, KEPT_LISTS_MAX);
+    this.#current = new Set([...shown, ...retained]);
     this.#view.show({ stats, lists: [...this.#current] });
     if (returned.length > 1 && this.model.order === 'name') void this.catchUp(returned);
     else for (const path of returned) void this.reload(path);

@@ -1,8 +1,8 @@
 import { useStore } from '../store.ts';
-import { keptChoice } from '../stores/kept-choice.ts';
+import { storedChoice } from '../stores/stored-choice.ts';
 import { isTyping } from './is-typing.ts';
 
-const letterKeys = keptChoice('vivarium.letterKeys', ['on', 'off']);
+const letterKeys = storedChoice('vivarium.letterKeys', ['on', 'off']);
 
 /** Returns whether single-letter shortcuts apply: the user has them turned on and is not typing in a field. */
 export function takesLetters(target: EventTarget | null): boolean {

@@ -10,7 +10,7 @@ import css from './toast-line.module.css';
 export function ToastLine() {
   const t = useTranslate();
   const latest = useStore(toast, (now) => now);
-  const kept = useStore(keptToasts, (all) => all.at(-1));
+  const retained = useStore(keptToasts, (all) => all.at(-1));
   const origin = useRef<HTMLElement | null>(null);
   const onFocus = ({ currentTarget, relatedTarget }: FocusEvent): void => {
     if (!currentTarget.contains(relatedTarget)) origin.current = relatedTarget as HTMLElement | null;
@@ -39,11 +39,11 @@ export function ToastLine() {
   return (
     <div
       role="status"
-      className={latest || kept ? css.toasts : 'unseen'}
+      className={latest || retained ? css.toasts : 'unseen'}
       data-testid="toast"
       onFocusCapture={onFocus}
     >
-      {kept && line(kept)}
+      {retained && line(retained)}
       {latest && line(latest)}
     </div>
   );

@@ -93,9 +93,9 @@ function pileOf(sizes: MemberAnswer<Sizes>, metrics: MemberAnswer<Metrics>, isSw
       : treeBytes + LOG_BYTES;
   }
   const snapshotBytes = snapshotsOf(sizes.value) ?? 0;
-  const kept = snapshotBytes / eachBytes;
+  const retained = snapshotBytes / eachBytes;
   const written = writtenOf(metrics.value) ?? 0;
   // Far fewer than it wrote since its start means that some were deleted. Earlier ones may have been smaller.
-  if (kept < written / 3) return null;
-  return { kept, written, added: (grown?.by ?? 0) / eachBytes, treeBytes, snapshotBytes };
+  if (retained < written / 3) return null;
+  return { kept: retained, written, added: (grown?.by ?? 0) / eachBytes, treeBytes, snapshotBytes };
 }

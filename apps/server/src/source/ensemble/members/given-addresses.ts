@@ -197,7 +197,7 @@ export class GivenAddresses {
     const isFull = [...lines.keys()].every(
       (sid) => found.some(({ id }) => id === sid) || given.some((each) => each.sid === sid),
     );
-    const kept: GivenAddress[] = [];
+    const retained: GivenAddress[] = [];
     for (const address of given) {
       const { sid, isShared, member } = address;
       const contact = this.#at(member) as Contact;
@@ -206,9 +206,9 @@ export class GivenAddresses {
         isOutside &&
         (contact.state === 'standalone' || contact.state === 'serving') &&
         !(await this.#isOurs(contact));
-      if (!isOutside || mayBeForeign) kept.push(address);
+      if (!isOutside || mayBeForeign) retained.push(address);
     }
-    return { found, given: found.length + kept.length === 0 ? given : kept };
+    return { found, given: found.length + retained.length === 0 ? given : retained };
   }
 
   /** Describes the addresses that are not polled because they are no members. `isComplete`: all members are polled. */

@@ -42,8 +42,8 @@ export function membersToPoll(
 /** Returns a member for each address. One whose address has vanished stays until a new address takes its place. */
 export function withAddresses(members: readonly PolledMember[], addresses: readonly Where[]): PolledMember[] {
   const added = addresses.filter(({ host }) => !members.some((member) => member.host === host));
-  const kept = members.map((member) =>
+  const retained = members.map((member) =>
     addresses.some(({ host }) => host === member.host) ? member : (added.shift() ?? member),
   );
-  return [...kept, ...added].map((where, at) => ({ ...where, id: at + 1, name: formatEndpoint(where) }));
+  return [...retained, ...added].map((where, at) => ({ ...where, id: at + 1, name: formatEndpoint(where) }));
 }

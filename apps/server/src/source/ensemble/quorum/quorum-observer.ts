@@ -319,8 +319,8 @@ export class QuorumObserver {
   async #sid(): Promise<number> {
     const { directory } = this.#options;
     const file = join(directory, 'sid');
-    const kept = Number(await readFile(file, 'utf8').catch(nullIfSystemError));
-    if (Number.isSafeInteger(kept) && kept >= SID_MIN) return kept;
+    const stored = Number(await readFile(file, 'utf8').catch(nullIfSystemError));
+    if (Number.isSafeInteger(stored) && stored >= SID_MIN) return stored;
     const sid = SID_MIN + randomInt(SID_MAX - SID_MIN);
     // Ignore write errors; the server id then lasts only until this process exits.
     await mkdir(directory, { recursive: true, mode: 0o700 })

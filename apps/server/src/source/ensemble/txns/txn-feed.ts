@@ -53,7 +53,7 @@ export class TxnFeed implements TxnListener {
   readonly #views: TxnViews;
   readonly #reader: () => ReplicaReader | null;
   #timer: NodeJS.Timeout | undefined;
-  #kept: VisibleTxn[] = [];
+  #retained: VisibleTxn[] = [];
   #fresh: VisibleTxn[] = [];
   #left = 0;
   /**
@@ -74,8 +74,8 @@ export class TxnFeed implements TxnListener {
 
   after(txn: Txn, bytes: number): void {
     const seen = { facts: factsOf(txn, bytes), visible: this.#visibleOf(this.#before) };
-    this.#kept.push(seen);
-    if (this.#kept.length > 2 * KEPT) this.#kept = this.#kept.slice(-KEPT);
+    this.#retained.push(seen);
+    if (this.#retained.length > 2 * KEPT) this.#retained = this.#retained.slice(-KEPT);
     if (this.#fresh.length < TOLD_AT_ONCE) this.#fresh.push(seen);
     else this.#left += 1;
     this.#timer ??= setTimeout(() => this.#publish(), TELL_MS);
@@ -83,7 +83,7 @@ export class TxnFeed implements TxnListener {
 
   /** Returns the newest transactions, oldest first. */
   latest(most: number): { readonly txns: readonly TxnView[]; readonly more: boolean } {
-    return { txns: this.#viewsOf(this.#kept.slice(-most)), more: this.#kept.length > most };
+    return { txns: this.#viewsOf(this.#retained.slice(-most)), more: this.#retained.length > most };
   }
 
   close(): void {

@@ -19,11 +19,11 @@ interface HandStepsProps extends Omit<RestartsProps, 'addresses' | 'extraVoter'>
 export function HandSteps({ change, ...tracking }: HandStepsProps) {
   const t = useMembersTexts();
   // Keep the steps on the page, because following them takes members away and so changes the server's plan.
-  const [kept, keep] = useState<MembershipPlan | null>(null);
-  const isUnderWay = kept !== null && tracking.since !== undefined;
+  const [retained, keep] = useState<MembershipPlan | null>(null);
+  const isUnderWay = retained !== null && tracking.since !== undefined;
   const { data: latest, error } = useQuery({ ...membershipPlanQuery(queryOf(change)), enabled: !isUnderWay });
-  if (kept === null && latest?.isBlocked === false) keep(latest);
-  const plan = kept ?? latest;
+  if (retained === null && latest?.isBlocked === false) keep(latest);
+  const plan = retained ?? latest;
   if (plan === undefined)
     return (
       <div className={css.note}>{error === null ? t('hand.planning') : <ErrorNote error={error} />}</div>

@@ -141,13 +141,13 @@ export class DrawnTree {
     const tree = keepPlaces(this.#shown ?? now, now, isPointedAt ? count : undefined);
     const before = this.drawing.get();
     if (waiting === before?.waiting && JSON.stringify(tree) === JSON.stringify(this.#shown)) return;
-    const kept = this.#chosen.size > 0 && this.#shown !== null ? before : null;
+    const retained = this.#chosen.size > 0 && this.#shown !== null ? before : null;
     const rows = heightOf(tree);
     this.#shown = tree;
     this.drawing.set({
-      placed: layOut(tree, link, kept?.placed),
+      placed: layOut(tree, link, retained?.placed),
       rows,
-      fittedRows: kept?.fittedRows ?? rows,
+      fittedRows: retained?.fittedRows ?? rows,
       waiting,
     });
   }

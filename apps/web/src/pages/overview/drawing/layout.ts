@@ -48,14 +48,14 @@ function widthOf({ label, rows, kind }: Branch): number {
 
 /**
  * Lays a tree out from left to right, parents first. Siblings share no row, so labels cannot overlap. A parent is
- * centred beside its children, unless it has a place in `kept`.
+ * centred beside its children, unless it has a place in `retained`.
  */
 export function layOut(
   tree: Branch,
   link = LINK,
-  kept: readonly PositionedBranch[] = [],
+  retained: readonly PositionedBranch[] = [],
 ): PositionedBranch[] {
-  const offsets = new Map(kept.map(({ branch, offset }) => [branch.id, offset]));
+  const offsets = new Map(retained.map(({ branch, offset }) => [branch.id, offset]));
   const placed: PositionedBranch[] = [];
   const place = (branch: Branch, parent: PositionedBranch | null, top: number): number => {
     const below = heightBelow(branch);

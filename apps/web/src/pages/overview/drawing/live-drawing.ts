@@ -8,14 +8,14 @@ import { DrawnTree } from './drawn-tree.ts';
 /** Number of levels below the root that a usual window has room to open. */
 const DEPTH = 5;
 /** A drawing that has not been shown for this long is begun anew, ms. */
-const KEPT_MS = 600_000;
+const RETENTION_MS = 600_000;
 /** The same for one that was never drawn, ms. */
 const AHEAD_MS = 5_000;
 
-const kept = new WeakMap<QueryClient, LiveDrawing>();
+const cached = new WeakMap<QueryClient, LiveDrawing>();
 
 /** Whether an earlier visit has left a drawing. */
-export const wasDrawn = (queries: QueryClient): boolean => kept.get(queries)?.tree.size !== undefined;
+export const wasDrawn = (queries: QueryClient): boolean => cached.get(queries)?.tree.size !== undefined;
 
 /** The drawing of the live tree. It outlasts the Overview, so that it is there at once when the user returns. */
 export class LiveDrawing {
@@ -34,18 +34,18 @@ export class LiveDrawing {
 
   /** Returns the kept drawing, or begins to read another. One that cannot be brought up to date is not used. */
   static of(queries: QueryClient): LiveDrawing {
-    const existing = kept.get(queries);
+    const existing = cached.get(queries);
     if (existing?.isUsable()) return existing;
     const begun = new LiveDrawing();
-    kept.set(queries, begun);
+    cached.set(queries, begun);
     return begun;
   }
 
   private isUsable(): boolean {
     if (this.#hiddenAtMs === null) return true;
     // A reading ahead is drawn without its age, so it must be recent.
-    const keptMs = this.asOfMs.get() === null ? AHEAD_MS : KEPT_MS;
-    return Date.now() - this.#hiddenAtMs < keptMs && !isReadingOff(live.get());
+    const retentionMs = this.asOfMs.get() === null ? AHEAD_MS : RETENTION_MS;
+    return Date.now() - this.#hiddenAtMs < retentionMs && !isReadingOff(live.get());
   }
 
   /** Follows the stream, and reads again what was drawn without it. Returns a function that stops following. */

@@ -25,7 +25,7 @@ export function CleanupFacts({ plan, isSelected }: { readonly plan: JobView; rea
   const items = useJobItems(plan);
   const samples = items.filter(({ what }) => what === 'sample');
   const reasons = KEPT.filter((why) => countOf(plan, why) > 0);
-  const kept = items.filter(({ what }) => reasons.some((why) => why === what));
+  const skipped = items.filter(({ what }) => reasons.some((why) => why === what));
   return (
     <>
       {isSelected ? <CleanupApplications items={items} isSelected /> : null}
@@ -46,10 +46,10 @@ export function CleanupFacts({ plan, isSelected }: { readonly plan: JobView; rea
                 <p key={why}>{t(`keeps.${why}`, { n: countOf(plan, why) })}</p>
               ))}
               {isSelected ? null : <CleanupApplications items={items} isSelected={false} />}
-              {kept.length === 0 ? null : (
+              {skipped.length === 0 ? null : (
                 <details open={countOf(plan, 'changedSince') > 0}>
                   <summary>{t('list')}</summary>
-                  <ItemList job={plan} items={kept} />
+                  <ItemList job={plan} items={skipped} />
                 </details>
               )}
             </dd>

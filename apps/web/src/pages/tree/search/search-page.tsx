@@ -89,12 +89,12 @@ function bodyOf(asked: SearchSearch): SearchBody | SizesBody {
  */
 function useFollowLink(search: SearchSearch, start: (asked: SearchSearch) => void): void {
   const isKnown = useLive((now) => now.heardAtMs !== null);
-  const kept = useLive(({ jobs }) => jobs.some(({ id }) => id === search.job));
+  const retained = useLive(({ jobs }) => jobs.some(({ id }) => id === search.job));
   const followed = useRef('');
   useEffect(() => {
     const { job, ...asked } = search;
     const key = JSON.stringify(asked);
-    if (!isKnown || kept || asked.q === undefined || followed.current === key) return;
+    if (!isKnown || retained || asked.q === undefined || followed.current === key) return;
     followed.current = key;
     start(asked);
   });

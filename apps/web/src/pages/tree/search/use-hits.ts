@@ -96,18 +96,18 @@ function useEditedHits(
   searchKey: string,
 ): Pick<Hits, 'rows' | 'error'> {
   const unsaved = useStore(edited, (now) => now);
-  const [kept, setKept] = useState({ searchKey, paths: new Set<string>() });
+  const [retained, setKept] = useState({ searchKey, paths: new Set<string>() });
   const matching = useMemo(() => new Set(hits.map(({ path }) => path)), [hits]);
-  const added = [...unsaved].filter((path) => matching.has(path) && !kept.paths.has(path));
-  if (kept.searchKey !== searchKey) setKept({ searchKey, paths: new Set() });
-  else if (added.length > 0) setKept({ searchKey, paths: new Set([...kept.paths, ...added]) });
+  const added = [...unsaved].filter((path) => matching.has(path) && !retained.paths.has(path));
+  if (retained.searchKey !== searchKey) setKept({ searchKey, paths: new Set() });
+  else if (added.length > 0) setKept({ searchKey, paths: new Set([...retained.paths, ...added]) });
   const { matches, error } = useMatches({
-    search: kept.paths.size === 0 ? null : searchBodyOf(EVERY_NAME),
-    inView: inView.filter((path) => kept.paths.has(path)),
+    search: retained.paths.size === 0 ? null : searchBodyOf(EVERY_NAME),
+    inView: inView.filter((path) => retained.paths.has(path)),
   });
   const rows = useMemo(() => {
-    const former = [...kept.paths].filter((path) => !matching.has(path) && matches.get(path) !== null);
+    const former = [...retained.paths].filter((path) => !matching.has(path) && matches.get(path) !== null);
     return hits.concat(former.map((path) => matches.get(path) ?? { path, what: 'name', detail: null }));
-  }, [hits, kept, matching, matches]);
+  }, [hits, retained, matching, matches]);
   return { rows, error };
 }

@@ -81,8 +81,8 @@ export function useCells(
             isTyped: false,
             text: withoutLineEnd(opened.text),
           };
-    const kept = current.isTyped ? current.text : '';
-    const next = typed === undefined ? current : { ...current, isTyped: true, text: kept + typed };
+    const retained = current.isTyped ? current.text : '';
+    const next = typed === undefined ? current : { ...current, isTyped: true, text: retained + typed };
     if (typed !== undefined) keepTyped(row, next);
     dismissToast(hint.current);
     onMove();

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import { type Store, useStore } from '../../../shared/store.ts';
-import { keptValue } from '../../../shared/stores/kept-choice.ts';
+import { storedValue } from '../../../shared/stores/stored-choice.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './workbench.module.css';
 
@@ -16,15 +16,15 @@ export interface NodeShare extends Store<number> {
   readonly start: number;
 }
 
-function keptShare(key: string, start: number): NodeShare {
+function storedShare(key: string, start: number): NodeShare {
   const parse = (text: string | null) =>
     Number(text) >= LEAST && Number(text) <= MOST ? Number(text) : start;
-  return { ...keptValue(key, parse), start };
+  return { ...storedValue(key, parse), start };
 }
 
-export const liveShare = keptShare('vivarium.nodeShare', 65);
+export const liveShare = storedShare('vivarium.nodeShare', 65);
 /** A past tree has wider columns and no editor. */
-export const pastShare = keptShare('vivarium.pastNodeShare', 40);
+export const pastShare = storedShare('vivarium.pastNodeShare', 40);
 
 /** The handle between the tree and the node pane. It must stand between their elements. */
 export function Divider({ kept }: { readonly kept: NodeShare }) {

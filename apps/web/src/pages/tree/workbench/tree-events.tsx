@@ -5,13 +5,13 @@ import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { keptChoice } from '../../../shared/stores/kept-choice.ts';
+import { storedChoice } from '../../../shared/stores/stored-choice.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { currentEnsemble } from '../../../shared/wire/address.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 
-const chosen = keptChoice('vivarium.treeEvents', ['bySize', 'open', 'closed']);
+const chosen = storedChoice('vivarium.treeEvents', ['bySize', 'open', 'closed']);
 const roomy = matchMedia('(min-height: 800px) and (min-width: 701px)');
 
 function onRoomy(listener: () => void): () => void {

@@ -25,8 +25,8 @@ export interface WorkbenchProps {
 export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
   const t = useTranslate();
   const isPast = usePastMoment() !== null;
-  const kept = isPast ? pastShare : liveShare;
-  const share = useStore(kept, (now) => now);
+  const stored = isPast ? pastShare : liveShare;
+  const share = useStore(stored, (now) => now);
   usePaneKey();
   const { path, search } = useTreeParams();
   useNavigationFocus(JSON.stringify([path, search.pane]));
@@ -44,7 +44,7 @@ export function Workbench({ pane, tree, node, below }: WorkbenchProps) {
         <div className={css.tree} data-pane-stop>
           {tree}
         </div>
-        <Divider kept={kept} />
+        <Divider kept={stored} />
         <div className={css.node} data-pane-stop>
           {node}
         </div>

@@ -179,7 +179,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         isHex ? [] : highlightTrailingWhitespace(),
         highlightActiveLine(),
         history(),
-        keptHistory(caret, doc),
+        storedHistory(caret, doc),
         EDITING,
         EditorView.lineWrapping,
         placeholder(hint),
@@ -247,7 +247,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
 /** The last state of each editor, by its caret. Rebuilding the editor must not end what can be undone. */
 const LEFT_STATES = new WeakMap<RefObject<Caret | null>, EditorState>();
 
-function keptHistory(caret: RefObject<Caret | null>, doc: Text): Extension {
+function storedHistory(caret: RefObject<Caret | null>, doc: Text): Extension {
   const left = LEFT_STATES.get(caret);
   return left?.doc.eq(doc) === true ? historyField.init(() => left.field(historyField)) : [];
 }

@@ -1,17 +1,17 @@
-import { keptValue } from '../../../../shared/stores/kept-choice.ts';
+import { storedValue } from '../../../../shared/stores/stored-choice.ts';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import { ensembleKey } from '../../../../shared/wire/address.ts';
 
 const PATHS_MAX = 200;
 
 /** One line for each path, the latest first: the view, a blank and the path. A path has no line break. */
-const kept = keptValue<string>(ensembleKey('vivarium.views'), (text) => text ?? '');
+const stored = storedValue<string>(ensembleKey('vivarium.views'), (text) => text ?? '');
 
 const isOf = (line: string, path: string): boolean => line.slice(line.indexOf(' ') + 1) === path;
 
 /** Returns the view that was chosen by hand for a path. */
 export function chosenView(path: string): ViewParam | undefined {
-  return kept
+  return stored
     .get()
     .split('\n')
     .find((line) => isOf(line, path))
@@ -19,9 +19,9 @@ export function chosenView(path: string): ViewParam | undefined {
 }
 
 export function rememberView(path: string, view: ViewParam | undefined): void {
-  const others = kept
+  const others = stored
     .get()
     .split('\n')
     .filter((line) => line !== '' && !isOf(line, path));
-  kept.set([...(view === undefined ? [] : [`${view} ${path}`]), ...others].slice(0, PATHS_MAX).join('\n'));
+  stored.set([...(view === undefined ? [] : [`${view} ${path}`]), ...others].slice(0, PATHS_MAX).join('\n'));
 }

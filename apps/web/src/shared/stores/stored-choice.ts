@@ -2,12 +2,12 @@ import { lastingStorage } from '../browser-storage.ts';
 import { createStore, type Store } from '../store.ts';
 
 /** Creates a store whose value is saved in localStorage. The default is the first of `options`. */
-export function keptChoice<T extends string>(key: string, options: readonly [T, ...T[]]): Store<T> {
-  return keptValue(key, (text) => options.find((each) => each === text) ?? options[0]);
+export function storedChoice<T extends string>(key: string, options: readonly [T, ...T[]]): Store<T> {
+  return storedValue(key, (text) => options.find((each) => each === text) ?? options[0]);
 }
 
 /** Creates a store whose value is saved in localStorage. `parse` gets null if nothing is saved. */
-export function keptValue<T extends string | number>(
+export function storedValue<T extends string | number>(
   key: string,
   parse: (text: string | null) => T,
 ): Store<T> {

@@ -6,7 +6,7 @@ import type { RowWindow } from '../../shared/ui/use-row-window.ts';
 
 const SCREEN_ROWS = 100;
 
-interface KeptTopOptions extends Pick<RowWindow, 'top' | 'startAt'> {
+interface ScrollAnchorOptions extends Pick<RowWindow, 'top' | 'startAt'> {
   readonly isOn: boolean;
   readonly list: RefObject<HTMLElement | null>;
   readonly rows: readonly Row[];
@@ -14,7 +14,7 @@ interface KeptTopOptions extends Pick<RowWindow, 'top' | 'startAt'> {
   readonly onMore: (path: string) => void;
 }
 
-interface KeptTop {
+interface ScrollAnchor {
   /** The row to return to, while its folders are not loaded. */
   readonly awaited: string | undefined;
   /** Whether the position was restored for this cursor, which then must not scroll into view. */
@@ -22,18 +22,28 @@ interface KeptTop {
 }
 
 /** Remembers the first row in view, and returns to it if the tree appears again with the same znode open. */
-export function useKeptTop({ isOn, list, rows, cursor, top, startAt, onMore }: KeptTopOptions): KeptTop {
-  const [kept, setKept] = useState(() => (isOn ? treeLocation.get('top') : null));
+export function useScrollAnchor({
+  isOn,
+  list,
+  rows,
+  cursor,
+  top,
+  startAt,
+  onMore,
+}: ScrollAnchorOptions): ScrollAnchor {
+  const [retained, setKept] = useState(() => (isOn ? treeLocation.get('top') : null));
   const [isReached, setReached] = useState(false);
   // At the very top, the open znode's row may not have been loaded yet when the position was stored.
-  if (kept !== null && (kept.cursor !== cursor || kept.at === 0)) setKept(null);
-  const awaited = isReached ? undefined : kept?.path;
+  if (retained !== null && (retained.cursor !== cursor || retained.at === 0)) setKept(null);
+  const awaited = isReached ? undefined : retained?.path;
   const at =
     awaited === undefined ? -1 : rows.findIndex((row) => row.kind === 'node' && row.path === awaited);
   const more =
     awaited === undefined || at >= 0
       ? undefined
-      : rows.find((row, nth) => row.kind === 'more' && isWithin(awaited, row.path) && nth <= (kept?.at ?? 0));
+      : rows.find(
+          (row, nth) => row.kind === 'more' && isWithin(awaited, row.path) && nth <= (retained?.at ?? 0),
+        );
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs once for each page of children.
   useEffect(() => more && onMore(more.path), [more?.path, more?.kind === 'more' && more.left]);
   // Without enough rows below it, the row cannot be scrolled to the top.
@@ -53,5 +63,5 @@ export function useKeptTop({ isOn, list, rows, cursor, top, startAt, onMore }: K
   useEffect(() => {
     if (path !== undefined) treeLocation.set('top', { path, at: top, cursor });
   }, [path, top, cursor]);
-  return { awaited, isRestored: kept !== null && (isReached || at >= 0) };
+  return { awaited, isRestored: retained !== null && (isReached || at >= 0) };
 }
